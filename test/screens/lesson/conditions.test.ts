@@ -1,4 +1,7 @@
-/** Tests of the conditions: each form holds in one scene and not in another, and says why. */
+/**
+ * Tests lesson conditions. Each form must hold in one scene, fail in another, and explain both
+ * results.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -84,7 +87,10 @@ const voted = sceneOf({
   held: [{ type: 'message', node: n2, number: 1, message: vote }],
 });
 
-/** For each form: a sentence, a scene in which it holds and what is said, and the same for not. */
+/**
+ * One row per form: the condition, a scene where it holds with the expected explanation, and a
+ * scene where it fails with the expected explanation.
+ */
 const cases: readonly (readonly [string, LessonScene, string, LessonScene, string])[] = [
   [
     'there is a leader',
@@ -321,21 +327,21 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
 ];
 
 for (const [sentence, good, evidence, bad, obstacle] of cases) {
-  test(`${sentence}: holds when it is so, and says what is so otherwise`, () => {
+  test(`the condition "${sentence}" holds in a matching cluster state, fails in another, and explains both`, () => {
     const condition = parseCondition(sentence, () => {});
     assert.deepEqual(condition(good), { holds: true, text: evidence, wanted: sentence });
     assert.deepEqual(condition(bad), { holds: false, text: obstacle, wanted: sentence });
   });
 }
 
-test('every form of a condition is tested above, and fits one form only', () => {
+test('the test cases in this file cover every form of condition', () => {
   const formsOf = (sentence: string) =>
     conditionForms.filter((form) => patternOf(form).test(sentence));
   const tested = cases.flatMap(([sentence]) => formsOf(sentence)[0] ?? []);
   assert.deepEqual([...new Set(tested)].sort(), [...conditionForms].sort());
 });
 
-test('a condition may have any letter case, and a full stop', () => {
+test('a condition is case-insensitive and may end with a full stop', () => {
   const inCapitals = (sentence: string) =>
     sentence.replace(/`[^`]*`|[^`]+/g, (part) =>
       part.startsWith('`') ? part.replace('SET', 'set') : part.toUpperCase(),
@@ -347,7 +353,7 @@ test('a condition may have any letter case, and a full stop', () => {
   assert.equal(parseCondition('a vote is on its way FROM n2', () => {})(voted).holds, false);
 });
 
-test('`not` turns a condition around, except in a command', () => {
+test('the word "not" negates a condition, unless it is part of a quoted command', () => {
   const { holds } = parseCondition('n2 is not the leader', () => {})(healthy);
   assert.equal(holds, true);
   const committed = parseCondition('`SET a not` is committed', () => {});

@@ -1,4 +1,4 @@
-/** A fake cluster and a fake student, with which the runner of lessons is tested. */
+/** A fake cluster and a fake student interface for testing the lesson runner. */
 
 import type { ClusterView, Intent } from '../../../src/core/control/index.js';
 import type {
@@ -12,14 +12,14 @@ import type {
 import { clusterView } from '../../core/control/fixtures.js';
 import { turn } from '../../helpers/load.js';
 
-/** A cluster whose view and replies the test decides; every node holds the same values. */
+/** A cluster whose view and replies are set by the test. Every node holds the same values. */
 export class FakeCluster implements LessonCluster {
   readonly values: Record<string, string> = {};
   readonly dispatched: Intent[] = [];
   /** The commands that were sent, as text. */
   readonly sent: string[] = [];
   readonly renewed: LessonSettings[] = [];
-  /** What the student has done, until the lesson looks at it. */
+  /** The student's actions that the lesson has not consumed yet. */
   readonly studentActions: StudentAction[] = [];
   currentView: ClusterView = clusterView();
   onDispatch: (intent: Intent) => void = () => {};
@@ -59,7 +59,7 @@ export class FakeCluster implements LessonCluster {
     return turn();
   }
 
-  /** A new cluster has no values. */
+  /** Simulates replacing the cluster with a new, empty one. */
   async renew(settings: LessonSettings): Promise<void> {
     this.renewed.push(settings);
     for (const key of Object.keys(this.values)) delete this.values[key];
@@ -70,14 +70,20 @@ export class FakeCluster implements LessonCluster {
   }
 }
 
-/** A student's terminal: the test makes the requests, and reads the events. */
+/**
+ * A fake student terminal. The test sends requests through it and reads the lesson's events from
+ * it.
+ */
 export class FakeLessonUi implements LessonUi {
   readonly events: LessonEvent[] = [];
   pausesAfterSteps = false;
   #request: LessonRequest | null = null;
   readonly #isEager: boolean;
 
-  /** An eager student asks for help at once at every step, as `--auto` does. */
+  /**
+   * With `isEager`, the student immediately asks the program to perform every step, as `--auto`
+   * does.
+   */
   constructor(isEager = false) {
     this.#isEager = isEager;
   }
@@ -92,23 +98,23 @@ export class FakeLessonUi implements LessonUi {
     return request;
   }
 
-  /** Makes a request. Without one the student presses Enter. */
+  /** Sends a request. The default is the same as pressing Enter. */
   press(request: LessonRequest = 'go'): void {
     this.#request = request;
   }
 
-  /** Resolves once the step of that number, or its evidence, is shown. */
+  /** Resolves once the given step, or its evidence, has been shown `times` times. */
   async shows(type: 'step' | 'evidence', number: number, times = 1): Promise<void> {
     const matches = (event: LessonEvent) => event.type === type && event.number === number;
     while (this.events.filter(matches).length < times) await turn();
   }
 
-  /** Resolves once a line of `lines` is there. */
+  /** Resolves once `lines()` contains the given line. */
   async says(line: string): Promise<void> {
     while (!this.lines().includes(line)) await turn();
   }
 
-  /** The events, one a line: `step 1: command`, `did ...`, `student 1: evidence`. */
+  /** Returns one line per event, such as `step 1: command`, `did ...` or `student 1: evidence`. */
   lines(): string[] {
     return this.events.map(toLine);
   }

@@ -1,6 +1,7 @@
 /**
- * Makes each condition of the lessons false in turn, on a fake cluster: the lesson must then fail.
- * That the conditions hold on a real cluster is shown by test/product/e2e/lesson.slow.test.ts.
+ * Makes each condition of each built-in lesson false in turn, on a fake cluster, and expects the
+ * lesson to fail. test/product/e2e/lesson.slow.test.ts checks that the conditions hold on a real
+ * cluster.
  */
 
 import assert from 'node:assert/strict';
@@ -13,7 +14,10 @@ import { FakeCluster, FakeLessonUi } from './fake-cluster.js';
 const holds: Condition = () => ({ holds: true, text: 'so it is' });
 const fails: Condition = () => ({ holds: false, text: 'it is not so' });
 
-/** The step alone, with every condition true but the one at `falseAt`. */
+/**
+ * Returns a lesson with only this step, in which every condition is true except the one at
+ * `falseAt`.
+ */
 function lessonOf(lesson: Lesson, step: Step, falseAt: number | null): Lesson {
   const until = step.until.map((_condition, at) => (at === falseAt ? fails : holds));
   const rest = { when: [], show: [], actions: () => [], repeated: () => [], remember: {} };
@@ -29,7 +33,7 @@ async function outcomeOf(lesson: Lesson, stepTimeoutMs: number): Promise<string>
 }
 
 for (const lesson of readLessons()) {
-  test(`${lesson.name} fails when any of its conditions is false`, async () => {
+  test(`each step of the lesson ${lesson.name} times out if any one of its conditions is false`, async () => {
     for (const step of lesson.steps) {
       assert.equal(await outcomeOf(lessonOf(lesson, step, null), 60_000), 'done', step.title);
       for (const at of step.until.keys()) {

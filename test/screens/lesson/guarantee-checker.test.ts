@@ -1,4 +1,4 @@
-/** Tests of the checker of Raft's guarantees during a lesson. */
+/** Tests GuaranteeChecker, which checks Raft's guarantees while a lesson runs. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -24,7 +24,7 @@ function inTerm(term: number, startedAtMs = 1000): LessonScene['view'] {
   return clusterView(nodeView('n2', { startedAtMs, report: report({ term: term as Term }) }));
 }
 
-test('a term that falls within a life is a violation; after a restart it may be lower', () => {
+test('a decreasing term is a violation while a node keeps running, but not across a restart', () => {
   const checker = new GuaranteeChecker();
   assert.equal(checker.findViolation(sceneOf(inTerm(4))), null);
   assert.equal(checker.findViolation(sceneOf(inTerm(3, 2000))), null);
@@ -34,7 +34,7 @@ test('a term that falls within a life is a violation; after a restart it may be 
   );
 });
 
-test('different commands that two nodes applied at one index are a violation', () => {
+test('two nodes applying different commands at the same index is a violation', () => {
   const checker = new GuaranteeChecker();
   const logs = { n1: [entry(1, 1, 'SET a 1')], n2: [entry(1, 2, 'SET a 2', false)] };
   assert.equal(checker.findViolation(sceneOf(clusterView(), logs)), null);
@@ -45,7 +45,7 @@ test('different commands that two nodes applied at one index are a violation', (
   );
 });
 
-test('entries may vanish once a disk has lied', () => {
+test('conflicting applied entries are not a violation once a disk has lied about syncing', () => {
   const events = [{ at: '', node: 'n1', event: 'diskChanged', fault: 'lying' } as never];
   const checker = new GuaranteeChecker();
   const logs = { n1: [entry(1, 1, 'SET a 1')], n2: [entry(1, 2, 'SET a 2')] };
@@ -53,7 +53,7 @@ test('entries may vanish once a disk has lied', () => {
   assert.equal(checker.heldGuarantees().length, 2);
 });
 
-test('the guarantees that held are described', () => {
+test('heldGuarantees describes each guarantee that was checked and held', () => {
   const checker = new GuaranteeChecker();
   const leads = { at: '', node: 'n1', event: 'becameLeader', term: 2 } as never;
   checker.findViolation(

@@ -1,10 +1,15 @@
-/** A built-in lesson with hostile text in every line that may have it. */
+/**
+ * A built-in lesson with escape sequences and HTML appended to every line that accepts free text.
+ */
 
 import { readLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { parseLesson } from '../../../src/screens/lesson/index.js';
 import { hostile } from '../../helpers/hostile-text.js';
 
-/** Commands and replies decide how a lesson goes, so they get their text in a step of their own. */
+/**
+ * Changing commands or replies would change how the lesson runs, so a separate step puts the
+ * hostile text into them.
+ */
 const valueStep = `
 ## A value
 

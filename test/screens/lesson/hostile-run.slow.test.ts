@@ -1,4 +1,6 @@
-/** Runs a lesson that has hostile text wherever a lesson may have it, and checks every output. */
+/**
+ * Runs a lesson with escape sequences and HTML in all of its free text, and checks every output.
+ */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -23,7 +25,7 @@ async function runLesson(program: Program, ...flags: readonly string[]): Promise
   return stdout;
 }
 
-test('the console and the report show the text of a lesson as text', async (t) => {
+test('control characters and HTML in a lesson are escaped in the console and in the report', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'report.md');
   assert.match(await runLesson(program, '--plain', '--report', file), /\\x1b\]0;MARK\\x07/);
@@ -33,7 +35,7 @@ test('the console and the report show the text of a lesson as text', async (t) =
   assertInertMarkdown(report);
 });
 
-test('--json keeps the text, and no field of an event can break out of the report', async (t) => {
+test('--json outputs lesson text unchanged, and no event field can inject markup into the report', async (t) => {
   const lines = (await runLesson(Program.create(t), '--json')).trimEnd().split('\n');
   const events = lines.map((line): TimedLessonEvent => JSON.parse(line));
   assert.ok(events.some((event) => event.type === 'lesson' && event.title.endsWith(hostile)));
@@ -43,7 +45,7 @@ test('--json keeps the text, and no field of an event can break out of the repor
   assertInertMarkdown(renderLessonReport(marked));
 });
 
-test('an error about a hostile or huge word is one short line of text', async (t) => {
+test('an error that quotes a huge argument with control characters is one short, escaped line', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'lesson.md');
   const word = hostile + 'x'.repeat(9000);

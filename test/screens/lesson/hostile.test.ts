@@ -1,4 +1,4 @@
-/** A lesson may come from anybody: its text stays text, and its size is limited. */
+/** Lesson files are untrusted, so their text must be escaped and their size limited. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +18,7 @@ function assertRefused(text: string, message: RegExp): void {
   assert.throws(() => parseLesson(text, 'l.md', 'l'), { code: 'LETO_BAD_OPTION', message });
 }
 
-test('a lesson beyond a limit is refused with the line and the limit', () => {
+test('a lesson that exceeds a size limit is rejected with the line number and the limit', () => {
   const { stepsMax, itemsMax, textLengthMax, namesMax } = lessonLimits;
   assert.equal(parseLesson(head + step.repeat(stepsMax), 'l.md', 'l').steps.length, stepsMax);
   assertRefused(head + step.repeat(stepsMax + 1), /^l.md:1005: a lesson has at most 200 steps/);
@@ -32,7 +32,7 @@ test('a lesson beyond a limit is refused with the line and the limit', () => {
   assertRefused(`${head + step}- remember: ${'a'.repeat(65)} = leader`, /at most 64 characters/);
 });
 
-test('an action is limited in what it sends, and in the words that it names', () => {
+test('a lesson action with too many commands, too many bytes or an invalid argument is rejected', () => {
   const refusals = {
     '99999999999 x leader> incr a': /at most 100000 commands/,
     '50001 x leader> incr a; incr b': /at most 100000 commands/,
@@ -46,7 +46,7 @@ test('an action is limited in what it sends, and in the words that it names', ()
   parseLesson(`${head + step}- do: record --stop\n- do: run n1`, 'l.md', 'l');
 });
 
-test('a lesson records under any name, but never to another host or to a file that a program would run', () => {
+test('file names in a record action are sanitized so they cannot name a network share or a shell startup file', () => {
   const files = {
     '../out/run.jsonl': '../out/run.jsonl',
     'run.log': 'run.log',
@@ -65,7 +65,7 @@ test('a lesson records under any name, but never to another host or to a file th
   }
 });
 
-test('text that would take hours to parse in quadratic time is refused', () => {
+test('input that would take quadratic time to parse is rejected by the length limit', () => {
   const count = 2 ** 19;
   for (const text of [
     '<!--'.repeat(count),
@@ -77,7 +77,7 @@ test('text that would take hours to parse in quadratic time is refused', () => {
   }
 });
 
-test('a list of long mistakes ends with the number of the others', () => {
+test('with many long parse errors, each line is shortened and the list ends with a count of the rest', () => {
   const lines = `- until: ${'word '.repeat(1000)}\n`.repeat(12);
   assert.throws(
     () => parseLesson(head + step + lines, 'l.md', 'l'),
@@ -87,7 +87,7 @@ test('a list of long mistakes ends with the number of the others', () => {
   );
 });
 
-test('no text of a block becomes HTML, a link or another block', () => {
+test('toMarkdown escapes text so that it cannot become HTML, a link or another block', () => {
   const texts = [hostile, `a\n\n${hostile}`, '``<b>`', '\\`<b>`', '`a`<b>`', '[a]: b'];
   const blocks = texts.flatMap((text): MarkdownBlock[] => [
     { type: 'heading', parts: [{ prose: text }, text] },
@@ -98,7 +98,7 @@ test('no text of a block becomes HTML, a link or another block', () => {
   assertInertMarkdown(toMarkdown(blocks));
 });
 
-test('prose keeps its code spans and emphasis, and a value keeps every character', () => {
+test('toMarkdown keeps code spans and emphasis in prose, and escapes Markdown syntax in plain values', () => {
   const paragraph = (part: string | { prose: string }) =>
     toMarkdown([{ type: 'paragraph', parts: [part] }]).trimEnd();
   const prose = 'Type `kill <node>`, *now*: n1 > n2 & so on.';

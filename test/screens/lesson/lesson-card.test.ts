@@ -1,4 +1,4 @@
-/** Tests of what a lesson shows below the panels of its cluster, and of its keys. */
+/** Tests the card that a lesson shows below the cluster's panels, and the lesson's key bindings. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -46,7 +46,7 @@ function texts(...more: readonly LessonEvent[]) {
 const keysOf = (card: LessonCard | null) =>
   card?.actions.map(({ key, text }) => `${key} ${text}`) ?? [];
 
-test('a step shows what to do, the question, and how to type the commands here', () => {
+test("a step's card shows the instructions, the question, and the commands as typed in the terminal UI", () => {
   const card = lessonCard(begin, clusterView(), 'Enter');
   assert.deepEqual([card?.title, card?.step], ['What happens?', '1/2 Write']);
   assert.deepEqual(keysOf(card).slice(0, 2), ['Enter do it for me', 'H hint']);
@@ -60,7 +60,7 @@ test('a step shows what to do, the question, and how to type the commands here',
   assert.equal(lessonCard(begin.slice(0, 1), clusterView(), 'Enter'), null);
 });
 
-test('a student who has left the path reads why, and the commands that fit now', () => {
+test('when a step is not complete yet, the card shows the latest reason and the updated commands', () => {
   const news = texts(
     { type: 'commands', commands: ['leto-cluster restart all'] },
     { type: 'hint', text: 'Restart it.' },
@@ -76,7 +76,7 @@ test('a student who has left the path reads why, and the commands that fit now',
   ]);
 });
 
-test('a step that is done shows the answer, the evidence and what comes next', () => {
+test("the card of a completed step shows the answer, the evidence and the next step's title", () => {
   const place = { number: 1, by: 'student', next: 'Kill' } as const;
   const done: LessonEvent = {
     type: 'evidence',
@@ -96,7 +96,7 @@ test('a step that is done shows the answer, the evidence and what comes next', (
   assert.equal(end?.at(-1), 'one leader');
 });
 
-test('keys become requests, and other keys are left to the panels', () => {
+test('LessonGuide maps its keys to lesson requests, and leaves other keys to the panels', () => {
   const guide = new LessonGuide(clusterView, null);
   assert.equal(guide.takeRequest(), null);
   assert.equal(guide.press('x'), false);
@@ -113,7 +113,7 @@ test('keys become requests, and other keys are left to the panels', () => {
   }
 });
 
-test('a presenter is asked for nothing, and space goes on before the pace is over', () => {
+test('in presenter mode, the lesson advances when its delay expires or earlier if space is pressed', () => {
   const guide = new LessonGuide(clusterView, new LessonPace(3_600_000));
   assert.equal(guide.takeRequest(), null);
   assert.equal(guide.press(' '), true);

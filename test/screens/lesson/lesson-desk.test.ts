@@ -1,4 +1,7 @@
-/** Tests of a desk: a page gives one lesson after the other. The runner has run-lesson.test.ts. */
+/**
+ * Tests LessonDesk, which runs one lesson after another for a web page. The lesson runner itself is
+ * tested in run-lesson.test.ts.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -23,15 +26,15 @@ const lessons = ['first', 'second'].map((name) =>
 function open() {
   const cluster = new FakeCluster();
   const desk = new LessonDesk({ lessons, cluster, pace: null });
-  const shows = async (isSo: (state: DeskState) => boolean) => {
-    while (!isSo(desk.state())) await turn();
+  const shows = async (predicate: (state: DeskState) => boolean) => {
+    while (!predicate(desk.state())) await turn();
   };
   const goKeyDoes = (text: string) =>
     shows(({ card }) => card?.actions[0]?.text === text && !card.actions[0].isHeld);
   return { cluster, desk, shows, goKeyDoes };
 }
 
-test('a student goes from a step to its answer, to the end, and to the next lesson', async () => {
+test('a student can advance from a step to its answer, to the end of the lesson, and to the next lesson', async () => {
   const { cluster, desk, goKeyDoes } = open();
   desk.take({ type: 'begin', name: 'first' });
   await goKeyDoes('do it for me');
@@ -53,7 +56,7 @@ test('a student goes from a step to its answer, to the end, and to the next less
   assert.equal((await desk.close())?.type, 'stopped');
 });
 
-test('another lesson begins when the last one has let go of the cluster', async () => {
+test('beginning a second lesson cancels the first, and the cluster is set up only once', async () => {
   const { cluster, desk, goKeyDoes } = open();
   desk.take({ type: 'begin', name: 'first' });
   desk.take({ type: 'begin', name: 'second' });
@@ -64,7 +67,7 @@ test('another lesson begins when the last one has let go of the cluster', async 
   await desk.close();
 });
 
-test('a cluster that does not start is an end that says why', async () => {
+test('if the cluster fails to start, the lesson ends and shows the error', async () => {
   const { cluster, desk, goKeyDoes } = open();
   cluster.renew = () => Promise.reject(new Error('no memory'));
   desk.take({ type: 'begin', name: 'first' });

@@ -1,4 +1,7 @@
-/** Tests of the form of the lessons that come with the program; test/product/e2e/lesson.slow.test.ts runs them. */
+/**
+ * Checks the structure and wording of the built-in lessons. test/product/e2e/lesson.slow.test.ts
+ * runs them.
+ */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -12,7 +15,7 @@ import {
 import { fromLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
-test('a lesson teaches one sentence, names its section, and directs every step', () => {
+test('every built-in lesson has a one-sentence summary, a section number, and drawing cues for each step', () => {
   for (const { name, teaches, section, steps } of readLessons()) {
     assert.match(teaches, /^[^.]+\.$/, name);
     assert.match(section, /^\d+(\.\d+)*$/, name);
@@ -23,7 +26,7 @@ test('a lesson teaches one sentence, names its section, and directs every step',
   }
 });
 
-test('the texts of a step are short enough to leave room for its picture', () => {
+test("each step's texts are short enough to leave room for its picture", () => {
   const over = (lengthMax: number, ...texts: readonly string[]) =>
     texts.filter(({ length }) => length > lengthMax);
   const tooLong = readLessons()
@@ -38,7 +41,7 @@ test('the texts of a step are short enough to leave room for its picture', () =>
   assert.deepEqual(tooLong, []);
 });
 
-test('the core lessons come first, run without PreVote, and ask for a prediction at every question', () => {
+test('the core lessons are listed first, run without PreVote, and have a right answer for every question', () => {
   const lessons = readLessons();
   const core = lessons.filter(({ track }) => track === 'core');
   assert.deepEqual(lessons.slice(0, core.length), core);
@@ -56,14 +59,14 @@ const questions = readLessons().flatMap(({ name, track, steps }) =>
   ),
 );
 
-test('every wrong choice says why it is wrong', () => {
+test('every wrong choice of a multiple-choice question has an explanation', () => {
   const unexplained = questions.flatMap(({ where, choices, correct, rebuttals }) =>
     choices.filter((_, at) => at !== correct && !rebuttals[at]).map((one) => `${where}: ${one}`),
   );
   assert.deepEqual(unexplained, []);
 });
 
-/** Rates a choice without any knowledge of Raft. */
+/** Rates a multiple-choice option by a superficial feature, without any knowledge of Raft. */
 type Clue = (choice: string, at: number, all: readonly string[]) => number | boolean;
 
 const clues: Record<string, Clue> = {
@@ -78,10 +81,13 @@ const clues: Record<string, Clue> = {
   'the answer No': (choice) => /^No(?:[,:]|$)/.test(choice),
 };
 
-/** How many standard deviations a blind strategy may score above random guessing. */
+/** The number of standard deviations by which such a strategy may beat random guessing. */
 const deviationsMax = 2;
 
-/** Scores a student who picks among the best-rated choices, on the questions where the ratings differ. */
+/**
+ * Scores a student who always picks one of the best-rated choices. Questions whose choices all have
+ * the same rating are skipped.
+ */
 function scoreOf(asked: typeof questions, clue: Clue, best: typeof Math.max) {
   const total = { score: 0, chance: 0, variance: 0 };
   for (const { choices, correct } of asked) {
@@ -97,7 +103,7 @@ function scoreOf(asked: typeof questions, clue: Clue, best: typeof Math.max) {
 }
 
 for (const tracks of [['core'], ['advanced'], ['core', 'advanced']]) {
-  test(`no blind strategy scores much above chance in the ${tracks.join(' and ')} lessons`, () => {
+  test(`guessing answers by length, position or wording does not beat chance in the ${tracks.join(' and ')} lessons`, () => {
     const asked = questions.filter(({ track }) => tracks.includes(track ?? ''));
     assert.ok(asked.length > 0);
     const winners = Object.entries(clues).flatMap(([name, clue]) =>
@@ -112,8 +118,9 @@ for (const tracks of [['core'], ['advanced'], ['core', 'advanced']]) {
 }
 
 /**
- * The steps of release 0.2.0, whose links carry step numbers and the positions of choices. `2/3` means that the second
- * of three choices is right, and `-` that the step has none.
+ * The steps of each lesson in release 0.2.0, whose links contain step numbers and the positions of
+ * choices. `2/3` means that the second of three choices is right, and `-` means that the step has
+ * no choices.
  */
 const releasedSteps = {
   basics: '- - - - - - - - 2/3 - - - - 1/3',
@@ -136,7 +143,7 @@ const releasedSteps = {
   'why-raft': '3/3 3/3 1/3 1/3 2/3 2/2 3/3',
 };
 
-/** The same for release 0.3.0, whose links have version 2. */
+/** The steps of each lesson in release 0.3.0, whose links have version 2. */
 const laterSteps = {
   basics: '- - - - - - - - - - - - - - - 2/3 - - - - 1/3',
   'first-write': '2/3 - 1/3 - 2/2 1/3 2/3',
@@ -160,7 +167,7 @@ const laterSteps = {
 
 for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
   const version = at + 1;
-  test(`a link of version ${version} reaches a step of its own, with the right choice at the same position`, () => {
+  test(`each old lesson link of version ${version} opens a distinct step whose right answer has not moved`, () => {
     const lessons = readLessons();
     const reached = new Set();
     for (const [name, released] of Object.entries(steps)) {
@@ -179,7 +186,7 @@ for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
   });
 }
 
-test('a link to a thought experiment of membership opens the lesson that has it now', () => {
+test('an old link to a step that moved out of the membership lesson opens the lesson that now contains it', () => {
   const link = '#lesson=membership&step=7&predictions=6c&v=2';
   assert.deepEqual(fromLessonLink(link, readLessons()), {
     bookmark: { name: 'one-at-a-time', step: 4, predictions: { 3: 2 } },
@@ -187,14 +194,14 @@ test('a link to a thought experiment of membership opens the lesson that has it 
   });
 });
 
-test('every lesson begins with its question as a title, and has no warnings', () => {
+test("every lesson's title is a question shown on its first slide, and parsing it gives no warnings", () => {
   for (const { title, steps, warnings } of readLessons()) {
     assert.match(title, /\?$/);
     assert.deepEqual([steps[0]?.cues?.before.title, warnings], [title, []]);
   }
 });
 
-test('no question is asked before its fault is drawn', () => {
+test('a step that asks a question injects its fault before the question, not after it', () => {
   const isFault = /^- do: (kill|isolate|partition|cut|pause|disk) .*/m;
   const late = Object.entries(readLessonTexts()).flatMap(([name, text]) =>
     text
@@ -202,11 +209,12 @@ test('no question is asked before its fault is drawn', () => {
       .filter((step) => /^- question:/m.test(step) && isFault.test(step))
       .map((step) => `${name}: ${step.split('\n')[0]}`),
   );
-  // This one asks about the lying disks, and a drawing of the power failure would be the answer.
+  // This step is the exception. It asks about the lying disks, and drawing the power failure first
+  // would give the answer away.
   assert.deepEqual(late, ['fsync: Cut the power again']);
 });
 
-test('an unknown lesson is a usage error that lists the lessons', () => {
+test('an unknown lesson name is a usage error that lists the available lessons', () => {
   assert.equal(findLesson('election').title, 'Who leads, and why only one?');
   assert.throws(() => findLesson('elections'), {
     code: 'LETO_BAD_OPTION',
@@ -215,7 +223,7 @@ test('an unknown lesson is a usage error that lists the lessons', () => {
   });
 });
 
-test('a lesson is read from a file of a teacher, and a missing file is an error', (t) => {
+test('findLesson loads a custom lesson from a file path, and throws if the file is missing', (t) => {
   const folder = temporaryFolder(t);
   const file = join(folder, 'my-lesson.md');
   writeFileSync(file, '# Mine\n\nNothing.\n\n## Wait\n\nWait.\n\n- until: there is a leader\n');

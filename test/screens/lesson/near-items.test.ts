@@ -1,10 +1,13 @@
-/** Lines of a lesson file that look like items, and the items of version 4. */
+/**
+ * Tests lesson file lines that almost match the `- key: value` item syntax, and the items added in
+ * version 4 of the format.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseLesson } from '../../../src/screens/lesson/index.js';
 
-/** `body` begins in line 11. */
+/** Parses a lesson with one step. `body` starts on line 11 of the file. */
 function parse(body: string, version = 4) {
   return parseLesson(
     `# T\n\nT.\n\n- version: ${version}\n\n## S\n\nLook.\n\n${body}\n`,
@@ -13,13 +16,13 @@ function parse(body: string, version = 4) {
   );
 }
 
-test('an item of the picture without its space is obeyed, with a warning', () => {
+test('"- reveal:roles" without a space after the colon still takes effect, with a warning', () => {
   const { steps, warnings } = parse('- reveal:roles');
   assert.deepEqual([steps[0]?.cues?.before.layers, steps[0]?.instructions], [['roles'], 'Look.']);
   assert.deepEqual(warnings, ['my.md:11: put a space after "reveal:"']);
 });
 
-test('any other line that looks like an item stays text, and gets a warning with its line', () => {
+test('a line that resembles a "- key: value" item but is malformed is kept as text, with a warning', () => {
   const lines = [
     ...['- reveal roles', '-reveal: roles', 'reveal: roles', '+ hide: roles', '– point: n1'],
     ...[
@@ -38,12 +41,12 @@ test('any other line that looks like an item stays text, and gets a warning with
   }
 });
 
-test('an indented item gets a warning, because it continues the item above', () => {
+test('an indented item causes a warning, because it is read as a continuation of the previous item', () => {
   const { warnings } = parse('- answer: So.\n  - until: there is a leader');
   assert.match(warnings.join(), /^my\.md:12: .* begin it with "- until: "$/);
 });
 
-test('prose gets no warning', () => {
+test('ordinary prose with colons, lists or URLs causes no warning', () => {
   const lines = [
     'Question: why?',
     '- **Leader**: leads',
@@ -59,18 +62,18 @@ test('prose gets no warning', () => {
     assert.deepEqual(parse(line).warnings, [], line);
 });
 
-test('in a lesson without a picture, such a line is the text that it has always been', () => {
+test('in a version 2 lesson, "- reveal:roles" is kept as plain text, with a warning', () => {
   const { steps, warnings } = parse('- reveal:roles', 2);
   assert.equal(steps[0]?.instructions, 'Look.\n\n- reveal:roles');
   assert.equal(warnings.length, 1);
 });
 
-test('the items of version 4 say that they need it', () => {
+test('the items "first" and "suppose" are rejected unless the lesson declares version 4', () => {
   for (const item of ['first: kill n1', 'suppose: that it rains'])
     assert.throws(() => parse(`- ${item}`, 3), { message: /^my\.md:11: .* - version: 4$/ });
 });
 
-test('a majority of named nodes must be called a supposition', () => {
+test('"point: majority of n1, n2" is rejected unless the step also has a "suppose" item', () => {
   const point = '- point: majority of n1, n2';
   assert.throws(() => parse(point), { message: /^my\.md:11: .* needs an item suppose/ });
   assert.equal(parse(`${point}\n- suppose: so`).steps[0]?.cues?.after.supposition, 'so');

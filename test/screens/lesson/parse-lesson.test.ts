@@ -1,4 +1,7 @@
-/** Tests of reading lesson files: what each part becomes, and the line of each kind of mistake. */
+/**
+ * Tests the lesson parser: the result for each part of a file, and the line reported for each kind
+ * of error.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -40,7 +43,7 @@ Restart it.
 - reply: OK
 `;
 
-test('a file becomes a lesson with its settings, steps and texts', () => {
+test('parseLesson reads the settings, steps and texts of a lesson file', () => {
   const lesson = parseLesson(good, 'x.md', 'x');
   const [kill, restart] = lesson.steps;
   assert.ok(kill && restart);
@@ -70,7 +73,7 @@ test('a file becomes a lesson with its settings, steps and texts', () => {
   });
 });
 
-test('a lesson may name nodes in any letter case', () => {
+test('node names in a lesson file are case-insensitive', () => {
   const capitalised = good.replace('follower>', 'Follower>').replace('until: n1', 'until: N1');
   const [plain, other] = [good, capitalised.replace('kill leader', 'kill Leader')].map((text) => {
     const [kill] = parseLesson(text, 'x.md', 'x').steps;
@@ -81,7 +84,7 @@ test('a lesson may name nodes in any letter case', () => {
   assert.throws(() => parseLesson(dashed, 'x.md', 'x'), /an en dash, .*; type --no-pre-vote$/);
 });
 
-test('the actions of a step name the nodes of the scene', () => {
+test('a step\'s actions resolve words such as "follower" to nodes of the current cluster', () => {
   const [kill] = parseLesson(good, 'x.md', 'x').steps;
   const [first, second] = kill?.actions(sceneOf()) ?? [];
   assert.deepEqual(first, { type: 'intent', intent: { type: 'kill', target: 'leader' } });
@@ -93,7 +96,10 @@ test('the actions of a step name the nodes of the scene', () => {
   ]);
 });
 
-/** Each mistake: what replaces which line of the good file, and what is said about it. */
+/**
+ * Each row holds a line number in the valid file, the text that replaces that line, and the
+ * expected error.
+ */
 const mistakes: readonly (readonly [line: number, text: string, message: RegExp])[] = [
   [1, '## A title', /the first heading is the title of the lesson/],
   [5, '- sektion: 3.5', /there is no item sektion here; use section, nodes, cluster/],
@@ -131,7 +137,7 @@ const mistakes: readonly (readonly [line: number, text: string, message: RegExp]
   [25, '- answer: Try it.', /answer is there twice/],
 ];
 
-test('each kind of mistake names its line', () => {
+test('each kind of parse error reports its line number', () => {
   parseLesson(good, 'x.md', 'x');
   for (const [line, text, message] of mistakes) {
     const lines = good.split('\n');
@@ -150,7 +156,7 @@ test('each kind of mistake names its line', () => {
   }
 });
 
-test('what a file lacks is said where it belongs', () => {
+test('a missing title, step, instruction or item is reported at the line where it is expected', () => {
   const says = (text: string, message: RegExp) =>
     assert.throws(() => parseLesson(text, 'x.md', 'x'), { code: 'LETO_BAD_OPTION', message });
   says('', /^x\.md:1: the file begins with a title, as in: # My lesson$/);
@@ -161,21 +167,21 @@ test('what a file lacks is said where it belongs', () => {
   says(`${head}\nDo it.\n\n- until: there is a leader\n- question: Why?`, /^x\.md:10: .* answer/);
 });
 
-test('a file with very many mistakes reports the first ten', () => {
+test('for a file with many errors, only the first ten are reported', () => {
   const text = `# Title\n\nTeaches.\n\n## Step\n\nDo it.\n${'\n- until: x'.repeat(30)}`;
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
     message: /\nx\.md:18: .*\nand 20 more$/,
   });
 });
 
-test('all mistakes of a file are reported together, in the order of their lines', () => {
+test('all errors in a file are reported together, in line order', () => {
   const text = '# Title\n\nTeaches.\n\n## Step\n\nDo it.\n\n- until: x\n- do: y\n';
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
     message: /^x\.md:9: there is no condition "x".*\nx\.md:10: unknown command 'y'/,
   });
 });
 
-test('a direction that cannot be drawn says what to write instead', () => {
+test('an invalid "reveal" or "point" item is rejected with a hint on the correct form', () => {
   const head = '# Title\n\nTeaches.\n\n- version: 3\n\n## Step\n\nLook.\n\n';
   for (const [item, message] of [
     ['reveal: roles, tabs', /:11: there is no "tabs" to reveal or hide; use roles, terms/],
@@ -188,7 +194,7 @@ test('a direction that cannot be drawn says what to write instead', () => {
   }
 });
 
-test('a list in an older lesson may begin with a word that is now a key', () => {
+test('in a lesson of an older version, a list line that starts with a newer keyword is kept as text', () => {
   const list = '- point at the leader\n- time the election';
   const [step] = parseLesson(`# Title\n\nTeaches.\n\n## Step\n\n${list}`, 'x.md', 'x').steps;
   assert.deepEqual([step?.instructions, step?.cues], [list, null]);

@@ -1,4 +1,7 @@
-/** Tests of predictions and votes, from the requests of a page to the card, the events and the report. */
+/**
+ * Tests students' predictions and class votes, from the page's requests through to the card, the
+ * events and the report.
+ */
 
 import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
@@ -47,7 +50,7 @@ function open(t: TestContext) {
 const marks = (card: LessonCard | null) =>
   card?.choices.map(({ isChosen, isRight }) => [isChosen, isRight]);
 
-test('a choice can be changed until the step is played, and the first play counts', async (t) => {
+test('a prediction can be changed until the step runs, and repeating the step does not change the score', async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
@@ -80,7 +83,7 @@ test('a choice can be changed until the step is played, and the first play count
   assert.ok(desk.state().report?.includes(`## My predictions\n\n${own}\n0 of 1 prediction right.`));
 });
 
-test('a resumed lesson keeps the earlier predictions that it still has', async (t) => {
+test('resuming a lesson keeps saved predictions and drops those for steps or choices that do not exist', async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz', step: 2, predictions: { 1: 1, 2: 4, 9: 0 } });
   await shows(2, 'asking');
@@ -89,7 +92,7 @@ test('a resumed lesson keeps the earlier predictions that it still has', async (
   assert.equal((await go(2, 'ended')).verdict, '1 of 1 prediction right');
 });
 
-test('a viewer learns neither the answer nor the tally before the step is done', async (t) => {
+test('a viewer sees neither the answer nor the vote counts until the step is done', async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
@@ -139,7 +142,7 @@ const evidence: LessonEvent = {
   next: null,
 };
 
-test('a lesson has a limited number of voters, who can still change their votes', () => {
+test('a vote from a new voter is rejected beyond the voter limit, but existing voters can change theirs', () => {
   const votes = new ClassVotes();
   votes.follow(step);
   for (let voter = 0; voter < votersMax; voter += 1) votes.cast(String(voter), 0);
@@ -148,7 +151,7 @@ test('a lesson has a limited number of voters, who can still change their votes'
   assert.deepEqual(votes.tally, [votersMax - 1, 0, 0, 1]);
 });
 
-test('the terminal takes digits only while a question is open, and Enter does not skip the answer', () => {
+test('the terminal accepts digit keys only while a question is open, and repeated Enter does not skip the answer', () => {
   const guide = new LessonGuide(clusterView, null);
   const lines = () => {
     const text = guide.current();
@@ -173,7 +176,7 @@ test('the terminal takes digits only while a question is open, and Enter does no
   assert.equal(lines()[0], '= n2 leads');
 });
 
-test('below a slide, an answer repeats the question and rebuts only the chosen mistake', () => {
+test('in slide mode, the answer repeats the question and explains only the wrong choice that was picked', () => {
   const guide = new LessonGuide(clusterView, null, true);
   guide.emit(step);
   guide.press('3');
@@ -188,7 +191,7 @@ test('below a slide, an answer repeats the question and rebuts only the chosen m
   assert.deepEqual(guide.current()?.evidence, []);
 });
 
-test('in plain text a number predicts and plays the step', async (t) => {
+test("in plain-text mode, typing a choice's number records the prediction and runs the step", async (t) => {
   const input = new PassThrough();
   const shown: string[] = [];
   const textOf = lessonNarrator(false);
@@ -203,7 +206,7 @@ test('in plain text a number predicts and plays the step', async (t) => {
     shown.join('\n'),
     /2\) Two\n[\s\S]*one of the numbers[\s\S]*You were right. You chose 2\) Two/,
   );
-  // The sentence under the title would give the answers away.
+  // The lesson's summary is shown only at the end, because it would give the answers away.
   assert.deepEqual(
     shown.filter((text) => text.includes(quiz.teaches)),
     shown.slice(-1),
@@ -214,7 +217,7 @@ test('in plain text a number predicts and plays the step', async (t) => {
   );
 });
 
-test('the text of a lesson has lists, emphasis and code, and nothing else', () => {
+test('lesson text supports lists, emphasis and code spans, and treats other markup as plain text', () => {
   const blocks = proseBlocks('One\nline.\n\n- a\n- b\n\n2. c');
   assert.deepEqual(
     blocks.map(({ marker, text }) => [marker, text]),

@@ -1,4 +1,4 @@
-/** A lesson of one question and one poll, which needs nothing of its cluster. */
+/** A lesson with one question and one poll. It does not use its cluster. */
 
 import { parseLesson } from '../../../src/screens/lesson/index.js';
 

@@ -1,4 +1,7 @@
-/** A presenter with only a forward button: stray presses, spoiled steps and the workshop. */
+/**
+ * Tests presenting a lesson with only a Next button: accidental presses, steps blocked by a fault,
+ * and the workshop sequence.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -67,7 +70,7 @@ function open(t: TestContext, ...steps: readonly (readonly string[])[]) {
   return { desk, lessons, press, offers, act };
 }
 
-test('Next finishes a frame, and a held key passes no frame, question or answer', async (t) => {
+test('Next finishes the running step, but holding the key down does not skip a step, question or answer', async (t) => {
   const { desk, press, offers } = open(t, frame, question);
   assert.equal(desk.state().card?.phase, 'starting');
   assert.equal((await offers('finish the step')).phase, 'playing');
@@ -82,7 +85,7 @@ test('Next finishes a frame, and a held key passes no frame, question or answer'
   }
 });
 
-test('a prediction lets Next through immediately, and the report rebuts a wrong one', async (t) => {
+test('after a prediction Next works without delay, and the report explains a wrong prediction', async (t) => {
   const { desk, press, offers } = open(t, write);
   const { actions } = await offers('see what happens');
   assert.ok(actions.every(({ request }) => request !== 'hint'));
@@ -101,7 +104,7 @@ for (const [fault, words, repair] of [
   ['cut n1 n2', 'cut the link between n1 and n2', 'heal'],
   ['disk n2 full', 'broke the disk of n2', 'disk n2 ok'],
 ] as const) {
-  test(`${fault} spoils a step until it is repaired, and then the vote goes on`, async (t) => {
+  test(`"${fault}" blocks a step that needs the node, and the question reopens once the fault is repaired`, async (t) => {
     const { press, offers, act } = open(t, write);
     await offers('see what happens');
     act(fault);
@@ -116,7 +119,7 @@ for (const [fault, words, repair] of [
   });
 }
 
-test('a step that does not finish names the fault, although it does not name the node', async (t) => {
+test('a step that cannot finish reports the killed node, even if its condition does not mention that node', async (t) => {
   const until = 'until: `SET a 1` is in the log of 3 nodes';
   const { press, offers, act } = open(t, ['do: n1> set a 1', until, ...question]);
   await offers('see what happens');
@@ -127,7 +130,7 @@ test('a step that does not finish names the fault, although it does not name the
   assert.equal(news[0]?.text, 'You killed n3, and this step did not finish.');
 });
 
-test('Next repeats a step whose leader was lost during the answer before it', async (t) => {
+test('Next offers to repeat a step if its leader was killed while the previous answer was on screen', async (t) => {
   const { press, offers, act } = open(t, question, frame);
   await offers('see what happens');
   press();
@@ -145,7 +148,7 @@ for (const [verb, step] of [
   ['kill n1', ['do: kill leader', 'until: there is a new leader', ...question]],
   ['pause n1', ['do: kill n1', 'until: there is a new leader', ...question]],
 ] as const) {
-  test(`${verb} does not spoil "${step[0]}"`, async (t) => {
+  test(`"${verb}" does not block a step that begins with "${step[0]}"`, async (t) => {
     const { desk, press, offers, act } = open(t, step);
     await offers('see what happens');
     act(verb);
@@ -157,7 +160,7 @@ for (const [verb, step] of [
   });
 }
 
-test('the workshop leads through its lessons to a closing card, and links keep it', async (t) => {
+test('the workshop runs its lessons in order up to a closing card, and links preserve workshop mode', async (t) => {
   const { lessons, press, offers } = open(t, []);
   for (const name of workshop.lessons.slice(1)) {
     await offers('next');
@@ -173,7 +176,7 @@ test('the workshop leads through its lessons to a closing card, and links keep i
     assert.deepEqual(fromLessonLink(link, lessons)?.bookmark, bookmark);
 });
 
-test('a fault is reported while a write waits for its reply', async (t) => {
+test("a fault that blocks a step is reported even while the step's write is waiting for a reply", async (t) => {
   const { desk, press, offers, act } = open(t, frame);
   await offers('finish the step');
   act('isolate n1');
@@ -184,7 +187,7 @@ test('a fault is reported while a write waits for its reply', async (t) => {
   await offers('next');
 });
 
-test('a harmless action on the card before leaves the vote open', async (t) => {
+test("killing an unneeded node during the previous step leaves the next step's question open", async (t) => {
   const { press, offers, act } = open(t, [], write);
   await offers('next');
   act('kill n3');

@@ -93,7 +93,7 @@ The last step was completed at 2000-01-01T12:00:08.000Z.
   assert.equal(renderLessonReport(timed([...firstEvents, { type: 'end', outcome }])), head + end);
 });
 
-test('the report of an unfinished lesson says where it ended', () => {
+test('the report of an unfinished lesson states the step at which it stopped', () => {
   const outcome = { type: 'stopped', why: 'stopped in step 2 of 2' } as const;
   const end = `
 ## Not finished

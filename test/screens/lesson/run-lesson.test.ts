@@ -1,4 +1,4 @@
-/** Tests of the runner of lessons, with a fake cluster and a fake student. */
+/** Tests the lesson runner with a fake cluster and a fake student. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -20,12 +20,12 @@ const signal = new AbortController().signal;
 const manual = { isAuto: false, stepTimeoutMs, signal };
 const auto = { ...manual, isAuto: true };
 
-/** The actions of one line of a lesson file. */
-function does(line: string, reply = '', isDeferred = false): Step['actions'] {
+/** Parses one action line of a lesson file. */
+function parseActions(line: string, reply = '', isDeferred = false): Step['actions'] {
   return parseActionLine(line, { expects: expectedReply(reply), isDeferred }, () => {});
 }
 
-/** A step that is complete when every node has that value. */
+/** Returns a step that sets a key, and is complete once every node has the value. */
 function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
   return {
     title: `Set ${key}`,
@@ -45,7 +45,7 @@ function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
     answer: '',
     hint: '',
     when: [],
-    actions: does(`leader> set ${key} ${value}`),
+    actions: parseActions(`leader> set ${key} ${value}`),
     leavesNoTrace: false,
     repeated: () => [],
     until: [
@@ -77,7 +77,7 @@ function settingCluster(): FakeCluster {
   return cluster;
 }
 
-test('with --auto the program performs every step, and shows its commands and the evidence', async () => {
+test('with --auto the runner performs every step, and shows its commands and the evidence of success', async () => {
   const ui = new FakeLessonUi(true);
   const lesson = lessonOf(setStep('a', '1'), setStep('b', '2'));
   const outcome = await runLesson(lesson, settingCluster(), ui, auto);
@@ -96,7 +96,7 @@ test('with --auto the program performs every step, and shows its commands and th
   assert.equal(outcome.type, 'done');
 });
 
-test('a student does one step in another terminal, and presses Enter for the other', async () => {
+test('a step completes whether the student performs it in another terminal or presses Enter to have it run', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const run = runLesson(lessonOf(setStep('a', '1'), setStep('b', '2')), cluster, ui, manual);
   await ui.shows('step', 1);
@@ -110,7 +110,7 @@ test('a student does one step in another terminal, and presses Enter for the oth
   assert.deepEqual(shown, ['student 1: a is 1', 'program 2: b is 2']);
 });
 
-test('a step done early does not complete the step before it, and counts in its turn', async () => {
+test('performing step 2 early does not complete step 1, but counts once step 2 is reached', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const run = runLesson(lessonOf(setStep('a', '1'), setStep('b', '2')), cluster, ui, manual);
   await ui.shows('step', 1);
@@ -123,15 +123,15 @@ test('a step done early does not complete the step before it, and counts in its 
   assert.deepEqual(cluster.sent, []);
 });
 
-test('a later step knows the node that an earlier step gave a name', async () => {
+test('a later step can refer to a node by a name that an earlier step remembered', async () => {
   const first = setStep('a', '1', { remember: { old: 'follower' } });
-  const second = setStep('b', '2', { actions: does('old> set b 2') });
+  const second = setStep('b', '2', { actions: parseActions('old> set b 2') });
   const ui = new FakeLessonUi(true);
   await runLesson(lessonOf(first, second), settingCluster(), ui, auto);
   assert.ok(ui.lines().includes('did redis-cli -p 5380 set b 2'));
 });
 
-test('an action that fails for now is reported once and retried', async () => {
+test('an action that fails temporarily is reported once and retried', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
   let failures = 2;
   cluster.onDispatch = () => {
@@ -139,13 +139,13 @@ test('an action that fails for now is reported once and retried', async () => {
     if (failures >= 0) throw new LetoError('LETO_NODE_STATE', 'not yet');
     cluster.values.a = '1';
   };
-  const lesson = lessonOf(setStep('a', '1', { actions: does('heal') }));
+  const lesson = lessonOf(setStep('a', '1', { actions: parseActions('heal') }));
   assert.equal((await runLesson(lesson, cluster, ui, auto)).type, 'done');
   assert.equal(cluster.dispatched.length, 3);
   assert.equal(ui.lines().filter((line) => line === 'trouble not yet').length, 1);
 });
 
-test('a temporary refusal is retried; an unexpected reply fails the lesson the second time', async () => {
+test('a "not leader" or CLUSTERDOWN reply is retried, but a second unexpected reply fails the lesson', async () => {
   const cluster = settingCluster();
   const replies = ['(error) not leader', '(error) CLUSTERDOWN no leader', '(error) ERR no'];
   replies.push('(error) ERR no');
@@ -162,20 +162,20 @@ test('a temporary refusal is retried; an unexpected reply fails the lesson the s
   });
 });
 
-test('a step that repeats is performed until it is complete', async () => {
+test("a step's repeated action runs until the step's condition holds", async () => {
   const cluster = new FakeCluster();
   cluster.onDispatch = () => {
     if (cluster.dispatched.length === 4) cluster.values.a = '1';
   };
   const step = setStep('a', '1', {
     actions: () => [],
-    repeated: does('step'),
+    repeated: parseActions('step'),
   });
   await runLesson(lessonOf(step), cluster, new FakeLessonUi(true), auto);
   assert.equal(cluster.dispatched.length, 4);
 });
 
-test('a deferred reply is awaited in the next step, which causes it', async () => {
+test('a step can finish before its command is answered, and the reply is awaited in the next step', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
   let answer: (reply: string) => void = () => {};
   cluster.onCommand = () => {
@@ -189,8 +189,8 @@ test('a deferred reply is awaited in the next step, which causes it', async () =
     answer('(error) UNCERTAIN');
   };
   const steps = [
-    setStep('a', '1', { actions: does('n1> set a 1', 'UNCERTAIN', true) }),
-    setStep('b', '2', { actions: does('heal') }),
+    setStep('a', '1', { actions: parseActions('n1> set a 1', 'UNCERTAIN', true) }),
+    setStep('b', '2', { actions: parseActions('heal') }),
   ];
   assert.equal((await runLesson(lessonOf(...steps), cluster, ui, auto)).type, 'done');
   const lines = ui.lines();
@@ -198,7 +198,7 @@ test('a deferred reply is awaited in the next step, which causes it', async () =
   assert.ok(lines.indexOf('reply (error) UNCERTAIN') < lines.indexOf('program 2: b is 2'));
 });
 
-test('a step that is performed but never completes times out', async () => {
+test('a step times out if its actions run but its condition never holds', async () => {
   const options = { ...auto, stepTimeoutMs: 1 };
   const cluster = new FakeCluster();
   const outcome = await runLesson(
@@ -256,7 +256,7 @@ test('a lesson fails when a guarantee of Raft is violated', async () => {
   });
 });
 
-test('a step is not shown before it can be done: its commands need a leader', async () => {
+test('a step whose commands need a leader is not shown until there is one', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
   const withoutLeader = clusterView(nodeView('n1'));
   cluster.currentView = withoutLeader;
@@ -268,18 +268,18 @@ test('a step is not shown before it can be done: its commands need a leader', as
   assert.equal(ui.lines()[1], 'step 1: redis-cli -p 5381 set a 1');
 });
 
-test('an error that no retry can cure is passed on', async () => {
+test('runLesson rejects with an error that cannot be retried, such as a closed cluster', async () => {
   const cluster = settingCluster();
   cluster.onDispatch = () => {
     throw new LetoError('LETO_CLUSTER_GONE', 'the cluster is closing');
   };
-  const lesson = lessonOf(setStep('a', '1', { actions: does('heal') }));
+  const lesson = lessonOf(setStep('a', '1', { actions: parseActions('heal') }));
   await assert.rejects(runLesson(lesson, cluster, new FakeLessonUi(true), auto), {
     code: 'LETO_CLUSTER_GONE',
   });
 });
 
-test('back and repeat begin a step on a new cluster, where the steps before it are done again', async () => {
+test('going back or repeating a step starts a new cluster and replays the earlier steps on it', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const lesson = { ...lessonOf(setStep('a', '1'), setStep('b', '2')), settings: { nodes: 3 } };
   const run = runLesson(lesson, cluster, ui, manual);
@@ -307,7 +307,7 @@ test('back and repeat begin a step on a new cluster, where the steps before it a
   assert.equal((await run).type, 'done');
 });
 
-test('a step with a cluster of its own begins on it, also when it is repeated', async () => {
+test('a step with its own cluster settings starts a new cluster, also when it is repeated', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const second = setStep('b', '2', { newCluster: { preVote: false } });
   const run = runLesson(lessonOf(setStep('a', '1'), second), cluster, ui, manual);
@@ -324,7 +324,7 @@ test('a step with a cluster of its own begins on it, also when it is repeated', 
   assert.deepEqual(cluster.sent, ['set a 1', 'set b 2']);
 });
 
-test('a student who does something else reads what is missing, and a reply counts', async () => {
+test('after an unrelated student action the runner shows the unmet condition, and the right reply completes the step', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const until = [
     ({ replies }: { replies: readonly string[] }) => ({
@@ -350,7 +350,7 @@ test('a student who does something else reads what is missing, and a reply count
   assert.equal(ui.lines().at(-2), 'student 1: 1 replies');
 });
 
-test('what the program cannot do for a student is said, and the lesson goes on', async () => {
+test('if the runner fails to perform a step for the student, it reports the error and keeps waiting', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   cluster.onCommand = () => '(error) ERR no';
   const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, manual);
@@ -361,7 +361,7 @@ test('what the program cannot do for a student is said, and the lesson goes on',
   assert.equal((await run).type, 'done');
 });
 
-test('a student who reads the answer first asks for the next step', async () => {
+test('with pausesAfterSteps, the next step is not shown until the student asks for it', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   ui.pausesAfterSteps = true;
   const run = runLesson(lessonOf(setStep('a', '1'), setStep('b', '2')), cluster, ui, manual);
@@ -378,7 +378,7 @@ test('a student who reads the answer first asks for the next step', async () => 
   assert.equal((await run).type, 'done');
 });
 
-test('new commands are shown when another node leads', async () => {
+test("a step's commands are shown again with the new port when the leader changes", async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, manual);
   await ui.shows('step', 1);
@@ -389,7 +389,7 @@ test('new commands are shown when another node leads', async () => {
   assert.equal((await run).type, 'done');
 });
 
-test('a message that arrives while the scene is read is seen before it is released', async () => {
+test('a message that arrives while the runner reads the cluster state is checked before it is delivered', async () => {
   const cluster = new FakeCluster();
   const node = nodeView('n3').id;
   const { term } = assertPresent(nodeView('n3').report, 'a running node reports');

@@ -1,4 +1,4 @@
-/** Scenes with which conditions are tested. */
+/** Cluster states (scenes) for testing lesson conditions. */
 
 import type { ClusterView, LogEntryView } from '../../../src/core/control/index.js';
 import type { LessonScene, NodeContents } from '../../../src/screens/lesson/lesson-scene.js';
@@ -9,7 +9,10 @@ export function entry(index: number, term: number, command: string, state = 'app
   return { index, term, command, committed, applied: state === 'applied' } as LogEntryView;
 }
 
-/** The scene of a view in which every node has the same log and values, unless `own` says so. */
+/**
+ * Returns a scene in which every node has the same log and values, except for the per-node
+ * overrides in `own`.
+ */
 export function sceneOf(
   view: ClusterView = clusterView(),
   contents: Partial<NodeContents> = {},

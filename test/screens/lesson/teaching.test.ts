@@ -1,4 +1,7 @@
-/** Keeps docs/teaching/writing-lessons.md true: what it lists is what the program knows, and its lesson is one. */
+/**
+ * Checks docs/teaching/writing-lessons.md against the code: its lists must be complete, and its
+ * example lesson must parse.
+ */
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -18,7 +21,7 @@ function blockOf(language: string): string {
   return blocks.find((block) => block.language === language)?.text ?? '';
 }
 
-test('the page for teachers lists all conditions, events and words for nodes', () => {
+test('writing-lessons.md lists every condition, event and node keyword', () => {
   assert.deepEqual(blockOf('text').split('\n'), conditionForms);
   const events = /The events are those of `leto-cluster events`: ([^.]+)\./.exec(text)?.[1];
   assert.deepEqual(events?.match(/\w+/g), [...eventNames]);
@@ -27,6 +30,6 @@ test('the page for teachers lists all conditions, events and words for nodes', (
   }
 });
 
-test('the lesson on the page for teachers has no mistake', () => {
+test('the example lesson in writing-lessons.md parses without errors', () => {
   assert.equal(parseLesson(blockOf('md'), 'teaching.md', 'example').steps.length, 3);
 });

@@ -1,4 +1,7 @@
-/** Types the commands that lessons show into the `:` line, and compares what that does with what the lesson would do. */
+/**
+ * Types the commands that lessons display into the `:` prompt, and checks that they do the same as
+ * the lesson's own actions.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -23,7 +26,7 @@ import { requestAll } from '../../../src/screens/web/page/sources/world-client.j
 import { clusterView, nodeView, report } from '../../core/control/fixtures.js';
 import { sceneOf } from './scenes.js';
 
-/** Has a node for most of the words by which lessons name one. */
+/** A cluster with a node for most of the keywords that lessons use to refer to nodes. */
 const real: ClusterView = {
   ...clusterView(),
   cluster: 'lesson',
@@ -62,7 +65,10 @@ function typedInTerminal(shown: string, view: ClusterView) {
   return last.type === 'dispatch' ? last.intent : last;
 }
 
-/** The page's field gets the colon too when it is clicked first. */
+/**
+ * The leading colon is kept, because it also ends up in the page's input field if the user clicks
+ * the field first.
+ */
 function typedOnPage(shown: string, view: ClusterView) {
   const verb = typedVerb(shown);
   if (verb !== null) return parseVerbLine(verb);
@@ -83,18 +89,18 @@ function typeAll(lesson: Lesson): number {
   return Math.min(...counts);
 }
 
-test('each command of the built-in lessons does what the lesson would, typed as it is shown', () => {
+test("typing a command as a built-in lesson displays it has the same effect as the lesson's own action", () => {
   for (const lesson of readLessons()) assert.ok(typeAll(lesson) > 0, lesson.name);
 });
 
-test('so do repeats, several commands, sizes and words with quotes', () => {
+test('displayed commands with repeat counts, semicolons, size placeholders or quotes can be typed as shown', () => {
   const lines = ['3 x n2> incr a', '2 x n2> set a <5 bytes>; get a', `n2> mset "a b;c \\u0041 $é'`];
   const items = lines.map((line) => `- do: ${line}\n`).join('');
   const text = `# Mine\n\nNothing.\n\n## Type\n\nType.\n\n${items}- until: there is a leader\n`;
   assert.equal(typeAll(parseLesson(text, 'mine.md', 'mine')), lines.length);
 });
 
-test('a line that cannot be sent says why', () => {
+test('readClientLine rejects an unknown node, an empty command and an invalid repeat count', () => {
   const read = (line: string) => () => readClientLine(line, 'n1', real);
   assert.throws(read('n9> get a'), /there is no node n9; the nodes are n1, /);
   assert.throws(read('n2>'), /give a Redis command/);
@@ -102,7 +108,7 @@ test('a line that cannot be sent says why', () => {
   assert.throws(read('999999999999 x n2> get a'), /at most 100000 commands/);
 });
 
-test('a simulated node takes the commands of a line as one connection', () => {
+test('a simulated node runs all commands of one line on the same connection', () => {
   const world = createWorld({ seed: 1 });
   world.advance(2000);
   const repliesTo = (line: string) => {

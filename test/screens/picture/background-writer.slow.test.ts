@@ -1,4 +1,4 @@
-/** The background writer and the timeline on real clusters. */
+/** Tests the background writer and the leader timeline on real clusters. */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -39,7 +39,10 @@ async function start(t: TestContext, engine: 'raft' | 'sentinel' | 'lab'): Promi
 const sendTo = (cluster: ClusterHandle, node: string, line: string) =>
   sendCommandToNode(cluster, readClientLine(line, node, cluster.view()), {});
 
-/** Starts a writer, and separately notes each acknowledged write. Replies are held back until `held` resolves. */
+/**
+ * Starts a writer, and keeps an independent record of each acknowledged write. Replies are delayed
+ * until `held` resolves.
+ */
 function write(t: TestContext, cluster: ClusterHandle) {
   const state = {
     cluster,
@@ -72,7 +75,7 @@ function write(t: TestContext, cluster: ClusterHandle) {
 
 for (const engine of ['raft', 'sentinel', 'lab'] as const) {
   const isRedis = engine === 'sentinel';
-  test(`on ${engine}, the tally has exactly the writes that an isolated leader lost`, {
+  test(`on the ${engine} engine, the count of lost writes matches the writes really lost by an isolated leader`, {
     skip: isRedis && skip,
   }, async (t) => {
     const cluster = await start(t, engine);
@@ -89,7 +92,7 @@ for (const engine of ['raft', 'sentinel', 'lab'] as const) {
     await until(() => (leaderOf(cluster.view())?.id ?? old) !== old);
     state.held = Promise.resolve();
     await untilMore(10);
-    // The old leader's last replies arrive only after the new leader has been read.
+    // Deliver the old leader's last replies only after the writer has read from the new leader.
     release();
     writer.setRunning(false);
     await until(
@@ -107,12 +110,12 @@ for (const engine of ['raft', 'sentinel', 'lab'] as const) {
     }
     assert.equal(state.tally.lost, missing);
     assert.equal(missing > 0, isRedis);
-    // An isolated master keeps accepting writes, so Redis has no gap.
+    // An isolated Redis master keeps accepting writes, so its timeline has no leaderless gap.
     assert.equal(runs.at(-2)?.leader?.id, isRedis ? old : undefined);
   });
 }
 
-test('the tally starts again when another cluster takes the place of the first', async (t) => {
+test('the write counts reset when the cluster is replaced by a new one', async (t) => {
   const first = await endWithTest(t, LocalCluster.start({ nodes: 1, port: 0 }));
   const { state, untilMore } = write(t, first);
   await untilMore(5);

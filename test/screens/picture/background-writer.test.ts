@@ -11,7 +11,9 @@ import {
   tallyText,
 } from '../../../src/screens/picture/index.js';
 
-/** Starts writers on a simulated cluster. `tallies` are those of the first. */
+/**
+ * Starts `count` writers on a simulated cluster. `tallies` records the counts of the first writer.
+ */
 function start(t: TestContext, count = 1) {
   t.mock.timers.enable({ apis: ['setInterval', 'Date'] });
   const cluster = { world: createWorld({ nodes: 3, seed: 1 }), refusesReads: false };
@@ -47,7 +49,7 @@ function start(t: TestContext, count = 1) {
   return { cluster, tallies, run };
 }
 
-test('two writers keep a key each, their reads add no entries, and the line never flickers', async (t) => {
+test('two background writers use separate keys, read without adding log entries, and report no failures', async (t) => {
   const { cluster, tallies, run } = start(t, 2);
   cluster.world.request('leader', 'SET trickle 7');
   await run(4000);
@@ -57,7 +59,7 @@ test('two writers keep a key each, their reads add no entries, and the line neve
   assert.deepEqual([report?.keys, report?.lastLogIndex], [3, 42]);
 });
 
-test('all writes are read from a new leader, also after writing has stopped', async (t) => {
+test('acknowledged writes are read back from a new leader, even after writing has stopped', async (t) => {
   const { cluster, run } = start(t);
   await run(30_000);
   await run(1000, false);
@@ -69,7 +71,7 @@ test('all writes are read from a new leader, also after writing has stopped', as
 });
 
 for (const type of ['isolate', 'pause'] as const) {
-  test(`after ${type} leader, writes go on with the next one, and none is lost`, async (t) => {
+  test(`after "${type} leader", background writes continue on the new leader and none is lost`, async (t) => {
     const { cluster, run } = start(t);
     await run(1150);
     cluster.world.act({ type, target: 'leader' });
@@ -83,7 +85,7 @@ for (const type of ['isolate', 'pause'] as const) {
 }
 
 for (const isOn of [true, false]) {
-  test(`FLUSHALL with writing ${isOn ? 'on' : 'off'} restarts the tally, and is no loss`, async (t) => {
+  test(`FLUSHALL while writing is ${isOn ? 'on' : 'off'} resets the write counts and is not reported as data loss`, async (t) => {
     const { cluster, tallies, run } = start(t);
     await run(4000);
     await run(500, isOn);
@@ -95,7 +97,7 @@ for (const isOn of [true, false]) {
   });
 }
 
-test('the line fits 54 characters, and a loss takes the place of the reads', () => {
+test('tallyText fits in 54 characters, and shows lost writes instead of the read-back status', () => {
   assert.equal(tallyText(noWrites), '');
   assert.equal(
     tallyText({ ...noWrites, acknowledged: 42, lost: 7 }),
@@ -106,7 +108,7 @@ test('the line fits 54 characters, and a loss takes the place of the reads', () 
   );
 });
 
-test('a background write has a short label, however much room there is', () => {
+test('a background write is labelled with just its number in the log, even when there is room for more', () => {
   const world = createWorld({ nodes: 1, seed: 1 });
   world.advance(2000);
   const grid = logGrid(world.view, { narrow: 9, wide: 9 }, null);

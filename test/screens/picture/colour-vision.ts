@@ -1,4 +1,4 @@
-/** Measures how legible colours are, and how different they look. */
+/** Measures the contrast of colours, and how far apart they look with colour blindness. */
 
 import assert from 'node:assert/strict';
 
@@ -17,7 +17,7 @@ const linear = (rgb: Rgb) =>
 
 const luminance = ([red, green, blue]: Rgb) => 0.2126 * red + 0.7152 * green + 0.0722 * blue;
 
-/** The contrast ratio of WCAG, from 1 to 21. Inverse text has the same one. */
+/** Returns the WCAG contrast ratio, from 1 to 21. The order of the two colours does not matter. */
 export function contrast(one: Rgb, other: Rgb): number {
   const [low = 0, high = 0] = [one, other]
     .map((rgb) => luminance(linear(rgb)))
@@ -25,7 +25,10 @@ export function contrast(one: Rgb, other: Rgb): number {
   return (high + 0.05) / (low + 0.05);
 }
 
-/** What people without one kind of cones see (Machado, Oliveira and Fernandes 2009), in linear light. */
+/**
+ * Matrices that simulate each kind of colour blindness in linear RGB (Machado, Oliveira and
+ * Fernandes 2009).
+ */
 const visions: Readonly<Record<string, readonly Rgb[]>> = {
   usual: [
     [1, 0, 0],
@@ -49,7 +52,7 @@ const visions: Readonly<Record<string, readonly Rgb[]>> = {
   ],
 };
 
-/** Translates linear light to CIELAB, where distances are those that people see. */
+/** Converts linear RGB to CIELAB, in which distance approximates perceived difference. */
 function toLab(rgb: Rgb): Rgb {
   const [red, green, blue] = rgb;
   const curve = (value: number) => (value > 0.008856 ? Math.cbrt(value) : 7.787 * value + 16 / 116);
@@ -66,8 +69,9 @@ function seenWith(matrix: readonly Rgb[], colour: Rgb): Rgb {
 }
 
 /**
- * Asserts that, with every kind of vision, each term differs from the next one, cyclically, and from the alert.
- * `distanceMin` is a distance in CIELAB, where 2.3 is just noticeable.
+ * Asserts that, for every kind of colour vision, each term's colour differs from the next term's
+ * (wrapping around) and from the alert colour. `distanceMin` is a distance in CIELAB, where 2.3 is
+ * just noticeable.
  */
 export function assertDistinct(terms: readonly Rgb[], alert: Rgb, distanceMin: number): void {
   for (const [vision, matrix] of Object.entries(visions)) {

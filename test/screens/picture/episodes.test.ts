@@ -12,7 +12,10 @@ import { createWorld, type World } from '../../../src/engines/world/index.js';
 import { episodesOf, partitionOf } from '../../../src/screens/picture/index.js';
 import { fc } from '../../helpers/fast-check.js';
 
-/** Returns a world in which n1 led before the verbs, each of which was given two seconds. */
+/**
+ * Returns a simulated cluster in which n1 was the leader and then each of `verbs` ran for two
+ * seconds.
+ */
 function after(verbs: string, options: Parameters<typeof createWorld>[0] = {}): World {
   const world = createWorld({ seed: 1, ...options });
   world.advance(2000);
@@ -59,12 +62,12 @@ const expected: Record<string, RegExp> = {
 };
 
 for (const [verbs, pattern] of Object.entries(expected)) {
-  test(`the last episode describes "${verbs}"`, () => {
+  test(`the latest event summary describes the effect of "${verbs}"`, () => {
     assert.match(latest(after(verbs).view), pattern);
   });
 }
 
-test('a failover is four short lines, whatever the number of nodes and the reader', () => {
+test('a failover is summarized in four short lines for 3, 5 and 9 nodes, and without "You" for a watcher', () => {
   for (const nodes of [3, 5, 9]) {
     const { view } = after('kill n1', { nodes });
     const fits = episodesOf(view, true)
@@ -75,7 +78,7 @@ test('a failover is four short lines, whatever the number of nodes and the reade
   }
 });
 
-test('uncertain writes and dropped entries belong to the cut and the heal', () => {
+test('an UNCERTAIN write is summarized with the partition, and the dropped entry with the heal', () => {
   const world = after('');
   act(world, 'isolate n1', 0);
   act(world, 'write');
@@ -84,7 +87,7 @@ test('uncertain writes and dropped entries belong to the cut and the heal', () =
   assert.match(latest(world.view), /^You healed 2 links\. .*n1 dropped entry/);
 });
 
-test('endless campaigns, evicted commits and new members change no earlier episode', () => {
+test('earlier summaries do not change with repeated elections, evicted commit events or membership changes', () => {
   for (const preVote of [true, false]) {
     const world = after('isolate n2', { preVote });
     const before = texts(world.view);
@@ -103,7 +106,7 @@ test('endless campaigns, evicted commits and new members change no earlier episo
   assert.doesNotMatch(latest({ ...world.view, events }), /after/);
 });
 
-test('an election is not blamed on an unrelated action', () => {
+test('an election is not attributed to an unrelated user action', () => {
   const world = after('kill n5', { nodes: 5 });
   act(world, 'kill n1', 10);
   act(world, 'snapshot n2');
@@ -112,7 +115,7 @@ test('an election is not blamed on an unrelated action', () => {
   assert.match(latest({ ...world.view, events }), /^n\d heard no leader.* Writes succeed again\.$/);
 });
 
-test('without guarantees or reasons, nothing is claimed about writes or votes', () => {
+test('if the engine gives no guarantees or reasons, the summary claims nothing about writes or votes', () => {
   const { view } = after('kill n1');
   const events = view.events.map(({ reason, ...event }) => event);
   const text = latest({ ...view, events, supports: ['raft', 'messages'] });
@@ -120,7 +123,7 @@ test('without guarantees or reasons, nothing is claimed about writes or votes', 
   assert.doesNotMatch(text, /Writes|heard no leader/);
 });
 
-test('what several Sentinels observe is said once', () => {
+test('the same observation from several Sentinels is summarized once', () => {
   const { view } = after('kill n1');
   const kills = view.events.filter(({ event }) => event === 'killed');
   const seen = ['n2', 'n3'].map((id, order) => {
@@ -133,7 +136,7 @@ test('what several Sentinels observe is said once', () => {
   ]);
 });
 
-test('only a clean split is a partition', () => {
+test('partitionOf returns groups only if all links between them are cut in both directions', () => {
   assert.deepEqual(partitionOf(after('isolate n2').view), [['n1', 'n3'], ['n2']]);
   for (const verbs of ['', 'cut n1 n2', 'cut n1 n2; cut n1 n3 --one-way']) {
     assert.equal(partitionOf(after(verbs).view), null);
@@ -164,7 +167,7 @@ function checkClaims(world: World): void {
   assert.equal(request?.reply?.type === 'simple', claim === 'go on', all);
 }
 
-test('after random actions, the claims agree with the state of the world', () => {
+test('after random actions, every statement in the summaries matches the state of the simulated cluster', () => {
   const verbs = [
     'kill',
     'restart',

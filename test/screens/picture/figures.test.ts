@@ -20,8 +20,11 @@ const faults: readonly Intent[] = [
   { type: 'resume', target: 'all' },
 ];
 
-/** Calls `look` a few times after each fault. */
-function troubledWorld(seed: number, look: (world: World) => void = () => {}): World {
+/**
+ * Runs a simulated cluster through a series of faults, and calls `look` several times after each
+ * one.
+ */
+function worldWithFaults(seed: number, look: (world: World) => void = () => {}): World {
   const world = createWorld({ nodes: 5, seed });
   world.advance(2000);
   for (const fault of faults) {
@@ -38,9 +41,9 @@ const diagramOf = ({ view }: World) =>
   spaceTimeFigure([], view.events, { columnsMax: 200, timeText: (at) => `${Date.parse(at)} ms` });
 const textsOf = ({ drawing }: Figure) => drawing.parts.flatMap(({ text }) => text ?? []);
 
-test('the history built from events ends with what the nodes are, and with the faulty links', () => {
+test("the role history rebuilt from events ends with each node's current role and the current link faults", () => {
   for (const seed of [1, 2, 3]) {
-    troubledWorld(seed, ({ view, nowMs }) => {
+    worldWithFaults(seed, ({ view, nowMs }) => {
       const { lanes, faultyLinks } = roleHistoryOf(view, nowMs);
       assert.deepEqual(
         lanes.map(({ intervals }) => intervals.at(-1)?.value),
@@ -51,8 +54,8 @@ test('the history built from events ends with what the nodes are, and with the f
   }
 });
 
-test('the diagram names times, messages, roles, terms and faults, and explains its lines', () => {
-  const figure = diagramOf(troubledWorld(1));
+test('the space-time diagram labels times, messages, roles, terms and faults, and has a legend', () => {
+  const figure = diagramOf(worldWithFaults(1));
   const texts = textsOf(figure);
   const named = ['RequestVote', 'vote', 'AppendEntries', '★ leader, term 2', 'candidate, term 2'];
   for (const text of [...named, 'killed', '4 links cut', '4 links healed']) {
@@ -64,8 +67,8 @@ test('the diagram names times, messages, roles, terms and faults, and explains i
     assert.ok(explained.includes(text));
 });
 
-test('no two texts of the diagram overlap, and none leaves it', () => {
-  const { drawing } = diagramOf(troubledWorld(2));
+test('labels in the space-time diagram neither overlap nor extend past its edge', () => {
+  const { drawing } = diagramOf(worldWithFaults(2));
   const ends = new Map<unknown, number>();
   for (const { text, attributes } of drawing.parts) {
     if (text === undefined) continue;
@@ -76,16 +79,16 @@ test('no two texts of the diagram overlap, and none leaves it', () => {
   assert.ok(Math.max(...ends.values()) <= drawing.width);
 });
 
-test('a repair is not drawn as a fault', () => {
-  const { parts } = diagramOf(troubledWorld(1)).drawing;
+test('the space-time diagram marks kills, cuts and pauses as faults, but not their repairs', () => {
+  const { parts } = diagramOf(worldWithFaults(1)).drawing;
   const red = parts
     .filter(({ kind }) => kind.includes('is-fault'))
     .flatMap(({ text }) => text ?? []);
   assert.deepEqual(red, ['killed', '4 links cut', 'paused']);
 });
 
-test('on the timeline of roles a bar has the term of its node, and a brief election can be seen', () => {
-  const { view, nowMs } = troubledWorld(1);
+test("each bar of the role timeline carries its node's term, and a brief candidacy is wide enough to see", () => {
+  const { view, nowMs } = worldWithFaults(1);
   const axis = { fromMs: 0, toMs: nowMs, width: 600, timeText: String };
   const { parts } = roleTimeline(roleHistoryOf(view, nowMs), axis).drawing;
   const terms = (phase: string) =>

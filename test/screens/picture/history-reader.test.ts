@@ -4,7 +4,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { HistoryReader } from '../../../src/screens/picture/history-reader.js';
 import { FakeCluster, healthy } from '../tui/fixtures.js';
 
-test('after a move to another entry and back, the entry is polled once a second until it is closed', async (t) => {
+test('HistoryReader polls only the selected log entry, once a second, and stops when it is deselected', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const { ask, questions } = new FakeCluster(healthy());
   const read = new Set<number>();

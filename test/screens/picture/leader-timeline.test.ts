@@ -14,7 +14,10 @@ const draw = (view: ClusterView, nowMs: number, sampler = new TimelineSampler())
 const shapeOf = ({ runs }: LeaderTimeline) =>
   runs.map(({ leader }) => (leader ? 'L' : '_')).join('');
 
-/** `run` writes five times a second, and draws frames at a pace that is out of step with the writes. */
+/**
+ * Starts a simulated cluster. The returned `run` writes five times a second, and draws frames at a
+ * different rate.
+ */
 function start(shown = (view: ClusterView) => view) {
   const world = createWorld({ nodes: 3, seed: 1 });
   const sampler = new TimelineSampler();
@@ -39,7 +42,7 @@ function start(shown = (view: ClusterView) => view) {
 }
 
 for (const type of ['kill', 'pause', 'isolate'] as const) {
-  test(`the gap after ${type} leader lasts from the fault to the election, and has no writes`, () => {
+  test(`after "${type} leader", the timeline shows a gap without writes from the fault to the next election`, () => {
     const { world, run } = start();
     run(4000);
     const faultMs = world.nowMs;
@@ -55,7 +58,7 @@ for (const type of ['kill', 'pause', 'isolate'] as const) {
   });
 }
 
-test('a short gap keeps its column as the span grows, and a no-op is no write', () => {
+test('a short leaderless gap stays visible as the time span grows, and a no-op does not count as a write', () => {
   const { world, run } = start();
   assert.equal(run(2000, false).spanMs, 10_000);
   world.act({ type: 'transfer', target: leaderOf(world.view)?.id === 'n1' ? 'n2' : 'n1' });
@@ -64,7 +67,7 @@ test('a short gap keeps its column as the span grows, and a no-op is no write', 
   assert.ok(timeline.rates.every((rate) => !rate));
 });
 
-test('steady writes look steady: live, after a late attach, after seeking, and without old events', () => {
+test('a constant write rate is drawn as constant live, after attaching late, after seeking, and without old events', () => {
   const { world, sampler, run } = start();
   run(8000);
   const { view, nowMs } = world;
@@ -79,7 +82,7 @@ test('steady writes look steady: live, after a late attach, after seeking, and w
   assert.equal(run(2000, false).perSecond, 0);
 });
 
-test('without events, leaders and rates come from the views', () => {
+test('without any events, the timeline derives leaders and write rates from successive views', () => {
   const { world, run } = start((view) => ({ ...view, events: [] }));
   run(3000);
   world.act({ type: 'isolate', target: 'leader' });
@@ -87,7 +90,7 @@ test('without events, leaders and rates come from the views', () => {
   assert.deepEqual([shapeOf(timeline), timeline.perSecond], ['L_L', 5]);
 });
 
-test('dates that are ahead of the clock, as after the machine has slept, leave the runs in place', () => {
+test("event timestamps ahead of the clock, as after a system sleep, do not shorten the leader's bar", () => {
   const { world, run } = start();
   const awake = run(5000);
   const slept = draw(world.view, world.nowMs - 3000);
@@ -96,7 +99,7 @@ test('dates that are ahead of the clock, as after the machine has slept, leave t
   assert.ok(ledMs(slept) >= ledMs(awake) - 1200);
 });
 
-test('without a failover the timeline comes to rest, so that an idle screen needs no redraw', () => {
+test('without a failover the timeline stops changing, so an idle screen needs no redraw', () => {
   const { run } = start();
   assert.deepEqual(run(15_000, false), run(20_000, false));
 });

@@ -9,7 +9,7 @@ import {
 } from '../../../src/screens/picture/index.js';
 import { assertDistinct, contrast, type Rgb, rgbOf } from './colour-vision.js';
 
-/** The share of a term's colour in the background of a log cell on the page. */
+/** The fraction of a term's colour that is mixed into the background of a log cell on the page. */
 const tintShare = 0.14;
 
 for (const [theme, panel, contrastMin, distanceMin] of [
@@ -19,7 +19,7 @@ for (const [theme, panel, contrastMin, distanceMin] of [
 ] as const) {
   const { terms, edges, alert } = palettes[theme];
 
-  test(`${theme} colours have a contrast of ${contrastMin}, also on their own tint`, () => {
+  test(`the ${theme} theme's colours have a contrast of at least ${contrastMin} on the panel and on tinted log cells`, () => {
     for (const colour of [...terms, alert].map(rgbOf)) {
       const tint = panel.map((value, at) =>
         Math.round(value + tintShare * ((colour[at] ?? 0) - value)),
@@ -30,17 +30,17 @@ for (const [theme, panel, contrastMin, distanceMin] of [
     }
   });
 
-  test(`neighbouring ${theme} terms and the red are ${distanceMin} apart for colour-blind users`, () => {
+  test(`in the ${theme} theme, consecutive term colours and the alert red differ by at least ${distanceMin} in CIELAB for colour-blind users`, () => {
     assertDistinct(terms.map(rgbOf), rgbOf(alert), distanceMin);
   });
 
-  test(`${theme} outlines have a contrast of 3, and outlines and fills differ for colour-blind users`, () => {
+  test(`the ${theme} theme's outlines have a contrast of at least 3, and colour-blind users can tell terms apart by outline and by fill`, () => {
     for (const edge of edges) assert.ok(contrast(rgbOf(edge), panel) >= 3, edge);
     for (const colours of [edges, termFills])
       assertDistinct(colours.map(rgbOf), rgbOf(alert), distanceMin);
   });
 
-  test(`terms cycle through all ${theme} colours, which are in the style sheet`, () => {
+  test(`terms cycle through all colours of the ${theme} theme, and the style sheet contains each colour`, () => {
     assert.deepEqual(
       terms.map((_, at) => termColour(terms.length + at)),
       [...terms.keys()],
@@ -50,6 +50,6 @@ for (const [theme, panel, contrastMin, distanceMin] of [
   });
 }
 
-test('text on the fill of a term has the contrast that a projector needs', () => {
+test("text on a term's fill colour has a contrast of at least 7, enough for a projector", () => {
   for (const fill of termFills) assert.ok(contrast(rgbOf(fill), rgbOf(onTermFill)) >= 7, fill);
 });

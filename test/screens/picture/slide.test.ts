@@ -1,4 +1,4 @@
-/** What the steps of small lessons show, on a simulated cluster. */
+/** Tests the slides that small lessons produce on a simulated cluster. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,10 @@ import { takeLesson } from '../../engines/world/lesson-class.js';
 
 const head = '# T\n\nT.\n\n- version: 3\n- cluster: --no-pre-vote --no-check-quorum\n';
 
-/** Each step is a list of items. Returns the slides at rest: one for a frame, and two for any other step. */
+/**
+ * Runs a lesson whose steps are given as lists of items. Returns its still slides: one for a step
+ * that plays automatically (a frame), and two, before and after, for any other step.
+ */
 async function run(signal: AbortSignal, ...steps: string[][]) {
   const texts = steps.map((items) => `\n## S\n\nS.\n\n- ${items.join('\n- ')}\n`);
   const { outcome, directed, world } = await takeLesson(
@@ -38,13 +41,13 @@ const verdicts = ({ comparisons }: Slide) =>
 
 const quiet = 'until: no message is on its way';
 const loneWrite = ['do: isolate n1', 'do: n1> set a 1', 'late reply: UNCERTAIN'];
-/** Leaves n1 cut off with the terms 1 1, and the others with 1 2. */
+/** Steps that leave n1 isolated with log terms 1 1, and the other nodes with log terms 1 2. */
 const diverge = [
   ['play: hidden', ...loneWrite, 'until: the log of n1 has the terms `1 1`'],
   ['play: hidden', 'do: timeout n2', 'until: the commit index of n3 is 2', quiet],
 ];
 
-test('a lesson begins bare, and a detail stays from its step until it is hidden', async ({
+test("a lesson's first slide shows no details, and a revealed detail stays visible until a step hides it", async ({
   signal,
 }) => {
   const { slides } = await run(
@@ -66,7 +69,7 @@ test('a lesson begins bare, and a detail stays from its step until it is hidden'
   ]);
 });
 
-test('a pointer dims the rest, and goes with its label when the student acts', async ({
+test('a "point" item highlights its target and dims the rest, and disappears when the student acts', async ({
   signal,
 }) => {
   const { slide, world, direction } = await run(signal, [
@@ -88,7 +91,7 @@ test('a pointer dims the rest, and goes with its label when the student acts', a
   assert.deepEqual([later.labels, pointedCells(later)], [[], []]);
 });
 
-test('the consistency check shows the message, the cells, the verdict and nextIndex', async ({
+test('slides of the AppendEntries consistency check show prevLog, the compared entries, the result and nextIndex', async ({
   signal,
 }) => {
   const check = ['point: check of n1', 'reveal: nextIndex'];
@@ -129,7 +132,9 @@ test('the consistency check shows the message, the cells, the verdict and nextIn
   );
 });
 
-test('a vote compares the last entries, and a dot waits for its reply', async ({ signal }) => {
+test('slides of a vote compare the last log entries, and show each vote only after its reply arrives', async ({
+  signal,
+}) => {
   const vote = 'point: vote for n3';
   const { slides, slide } = await run(
     signal,
@@ -160,7 +165,9 @@ test('a vote compares the last entries, and a dot waits for its reply', async ({
   assert.deepEqual(pointedCells(slide(2)), ['n3 2'], 'new entries were not compared');
 });
 
-test('an entry that a step both wrote and deleted is shown', async ({ signal }) => {
+test('an entry that is appended and truncated within one step is shown as deleted', async ({
+  signal,
+}) => {
   const { slide } = await run(signal, [
     ...loneWrite,
     'do: timeout n2',
@@ -171,13 +178,13 @@ test('an entry that a step both wrote and deleted is shown', async ({ signal }) 
   assert.deepEqual(deleted(slide(0)), ['2/1', '', '']);
 });
 
-test('a cluster without a first leader begins with followers in term 0', async ({ signal }) => {
+test('with --no-first-leader, all nodes start as followers in term 0', async ({ signal }) => {
   const { slide } = await run(signal, ['look: nodes'], ['cluster: --no-first-leader']);
   const nodes = slide(-1).rows.map(({ node: { report } }) => `${report?.role} ${report?.term}`);
   assert.deepEqual(nodes, Array(3).fill('follower 0'));
 });
 
-test('a cell tells what its node knows to be committed, before commits are revealed', async ({
+test("a log cell carries its own node's commit state even before the lesson reveals commits", async ({
   signal,
 }) => {
   const { slide } = await run(signal, ...diverge, ['look: logs']);

@@ -1,4 +1,4 @@
-/** How a lesson step repeats its motion. */
+/** Tests how a lesson step's animation loops. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,7 +14,10 @@ import {
 
 type World = ReturnType<typeof createWorld>;
 
-/** Plays a step of `acts`, one in each second, on a stopped cluster with a leader. */
+/**
+ * Plays a step made of `acts`, one per second, on a cluster that has a leader and whose time is
+ * stopped.
+ */
 function play(acts: readonly ((world: World) => unknown)[], loops = true) {
   const world = createWorld({ seed: 1 });
   world.advance(1000);
@@ -41,32 +44,32 @@ function play(acts: readonly ((world: World) => unknown)[], loops = true) {
 const step = (world: World) => world.act({ type: 'step', count: 1 });
 const kill = (world: World) => world.act({ type: 'kill', target: 'leader' });
 
-test('a step is replayed from the view before its first action, and says that it is a replay', () => {
+test("a step's animation loops from the view before its first action, and its frames are marked as a replay", () => {
   const { shown, frames } = play([kill, step]);
   assert.deepEqual(shown.slice(0, 7), [2, 0, 1, 2, 0, 1, 2]);
   assert.ok(frames.every(({ isReplay, direction }) => isReplay === (direction.moment === null)));
   assert.ok(Number(frames.at(-1)?.jumps) >= 2);
 });
 
-test('a round of heartbeats follows itself without a jump', () => {
+test('a step that is one round of heartbeats loops seamlessly and is not marked as a replay', () => {
   const { shown, frames } = play([step, step, step]);
   assert.deepEqual(shown.slice(0, 6), [3, 0, 1, 2, 3, 0]);
   assert.ok(frames.every(({ jumps, isReplay }) => jumps === 0 && !isReplay));
 });
 
-test('a step that does not loop shows the cluster, and sets no timer', () => {
+test('a step that does not loop keeps showing the current cluster, and sets no timer', () => {
   const { shown, frames } = play([kill, step], false);
   assert.deepEqual([shown, frames.at(-1)?.endMs], [[2], Infinity]);
 });
 
-test('the replay ends as soon as a student acts on the cluster', () => {
+test('the looping animation of a step stops as soon as the student acts on the cluster', () => {
   const { world, loop, played } = play([kill, step]);
   world.act({ type: 'restart', target: 'all' });
   const { view } = world;
   for (let ms = 3e4; ms < 4e4; ms += 500) assert.equal(loop.at(view, played, ms).view, view);
 });
 
-test('a step with a question stands still until it has played', () => {
+test('a step with a question is not animated until it has been played', () => {
   const { view } = createWorld({ seed: 1, speed: 0 });
   const [loop, start] = [new StepLoop(), stepStartOf(view)];
   const asking: Direction = {

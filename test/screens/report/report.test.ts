@@ -34,7 +34,7 @@ const cutLink = {
   jitterMs: 0,
 };
 
-/** n1 leads in term 2 and is killed after a second; n2 leads in term 3 from 1.4 s on. */
+/** In this recording, n1 leads in term 2 and is killed at 1 s. n2 leads in term 3 from 1.4 s. */
 const run: readonly RecordingLine[] = [
   { t: 100, view: firstView() },
   { t: 500, telemetry: commitOf('n2', 20) },
@@ -58,7 +58,7 @@ const run: readonly RecordingLine[] = [
   { t: 3000, telemetry: { type: 'speed', speed: 1 } },
 ];
 
-test('the summary has roles, leaders, terms, link faults and commits', (context) => {
+test('summarize extracts roles, leaders, terms, link faults and commits from a recording', (context) => {
   const summary = summarize(recordingOf(context, run));
   const [n1, n2] = summary.lanes;
   const words = (intervals: readonly { fromMs: number; toMs: number; value: unknown }[] = []) =>
@@ -79,7 +79,7 @@ test('the summary has roles, leaders, terms, link faults and commits', (context)
   assert.deepEqual(words(summary.commits), ['100-500 9', '500-1400 20', '1400-3000 21']);
 });
 
-test('the statistics at the top of a report are right', (context) => {
+test('runStatisticsOf computes time as leader, elections, leaderless time and commits', (context) => {
   assert.deepEqual(runStatisticsOf(summarize(recordingOf(context, run))), {
     durationMs: 3000,
     terms: [2, 3],
@@ -104,7 +104,7 @@ test('time after the last node has died does not count as leaderless', (context)
   assert.equal(leaderlessMs, 401);
 });
 
-test('the lane of a node covers only its time in the cluster', (context) => {
+test("a node's timeline lane covers only the time between its addition and its removal", (context) => {
   const [n3] = firstView().nodes.slice(2);
   assert.ok(n3);
   const node = { ...n3, id: nodeId('n4') };
@@ -121,7 +121,7 @@ test('the lane of a node covers only its time in the cluster', (context) => {
   });
 });
 
-test('the page is self-contained and names roles, terms, marks and events', (context) => {
+test('the HTML report has no external resources and labels roles, terms, faults and events', (context) => {
   const page = reportPage(summarize(recordingOf(context, run)));
   assert.doesNotMatch(page, /<script|<link|<img|https?:|@import|src=/);
   assert.match(page, /<title>n1: leader in term 2, 0\.100 s to 1\.000 s<\/title>/);
@@ -162,14 +162,14 @@ test('text from a recording is escaped in the page', (context) => {
   assertBalanced(page);
 });
 
-test('a long run lists a limited number of events and counts the rest', (context) => {
+test('the report of a long run lists a limited number of events and counts the rest', (context) => {
   const many = Array.from({ length: 2500 }, (_, at) => eventLine(200 + at, 'n2', 'resumed'));
   const page = reportPage(summarize(recordingOf(context, [...run.slice(0, 1), ...many])));
   assert.match(page, /503 more events are not shown/);
   assert.equal(page.split('<tr><td>').length - 1, 2001);
 });
 
-test('the page says that changes are missing', (context) => {
+test('the report says how many changes the recording missed because the disk was too slow', (context) => {
   const missed = { messages: 5, changes: 7 };
   const lines: RecordingLine[] = [...run, { t: 3000, missed }, { t: 3000, view: firstView() }];
   const page = reportPage(summarize(recordingOf(context, lines)));
@@ -200,7 +200,7 @@ test('the report shows the history of each dropped entry, with times since the s
 });
 
 for (const folder of ['/home/alice/', 'C:\\Users\\alice\\']) {
-  test(`neither the page nor the recording in it names the folder ${folder}`, async (context) => {
+  test(`neither the report nor its embedded recording reveals the local path ${folder}`, async (context) => {
     const view = firstView();
     const nodes = view.nodes.map((node) => ({ ...node, dataDir: `${folder}alice/${node.id}` }));
     const events = [
@@ -220,7 +220,7 @@ for (const folder of ['/home/alice/', 'C:\\Users\\alice\\']) {
   });
 }
 
-test('the space-time diagram begins with the first fault, and folds what came before', (context) => {
+test('the space-time diagram starts at the first fault, and earlier events are in a collapsed section', (context) => {
   const labelsOf = (lines: readonly RecordingLine[]) =>
     reportPage(summarize(recordingOf(context, lines)))
       .split('<summary>Before the first fault')

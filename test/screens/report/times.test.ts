@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { clockText } from '../../../src/core/control/index.js';
 import { preciseText } from '../../../src/screens/report/report-page.js';
 
-test('times are formatted as on a clock, or to the millisecond', () => {
+test('clockText formats a time as h:mm:ss, and preciseText includes milliseconds', () => {
   assert.deepEqual([0, 34_999, 725_000, 3_723_000].map(clockText), [
     '0:00',
     '0:34',

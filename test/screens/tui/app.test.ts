@@ -13,7 +13,7 @@ import {
   makeReport,
   withEvents,
 } from './fixtures.js';
-import { type Shown, show } from './harness.js';
+import { type RenderedUi, show } from './harness.js';
 import { until } from './until.js';
 
 const usual = { columns: 80, rows: 24 };
@@ -22,7 +22,7 @@ const down = '\x1b[B';
 const esc = '\x1b';
 
 /** Presses `keys` and returns the screen once it contains `seen`. */
-async function after(shown: Shown, keys: string, seen: string): Promise<string> {
+async function after(shown: RenderedUi, keys: string, seen: string): Promise<string> {
   shown.press(keys);
   await shown.sees(seen);
   return shown.screen();
@@ -45,48 +45,48 @@ for (const [keys, seen] of [
   });
 }
 
-test('k on the first node stays there', async () => {
+test('pressing k on the first node keeps it selected', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'kj', '▸n2');
   await after(shown, 'kkk', '▸n1');
   shown.close();
 });
 
-test('x kills the selected node and shows the command line that does the same', async () => {
+test('pressing x kills the selected node and shows the equivalent shell command', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'jx', 'last action: leto-cluster kill n2');
   assert.deepEqual(shown.cluster.intents, [{ type: 'kill', target: 'n2' }]);
   shown.close();
 });
 
-test('the command line names the cluster unless it is the default one', async () => {
+test('the equivalent shell command includes --name unless the cluster is the default one', async () => {
   const shown = await show({ ...healthy(), cluster: 'lab' }, usual);
   await after(shown, 'x', 'last action: leto-cluster --name lab kill n1');
   shown.close();
 });
 
-test('L kills the leader, whatever is selected', async () => {
+test('pressing L kills the leader, regardless of which node is selected', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'jL', 'last action: leto-cluster kill leader');
   assert.deepEqual(shown.cluster.intents, [{ type: 'kill', target: 'leader' }]);
   shown.close();
 });
 
-test('r restarts the selected node when it is dead', async () => {
+test('pressing r restarts the selected node if it is dead', async () => {
   const shown = await show(deadLeader(), usual);
   await after(shown, 'r', 'last action: leto-cluster restart n1');
   assert.deepEqual(shown.cluster.intents, [{ type: 'restart', target: 'n1' }]);
   shown.close();
 });
 
-test('r says why it does not restart a running node', async () => {
+test('pressing r on a running node explains that only a dead node can be restarted', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'jr', 'n2 is running: only a dead node can be restarted');
   assert.deepEqual(shown.cluster.intents, []);
   shown.close();
 });
 
-test('an action is shown while it runs', async () => {
+test('an action is shown as running until it finishes', async () => {
   const shown = await show(healthy(), usual);
   let finish = () => {};
   shown.cluster.answer = () =>
@@ -99,7 +99,7 @@ test('an action is shown while it runs', async () => {
   shown.close();
 });
 
-test('a failed action shows its reason over as many lines as needed', async () => {
+test('the error message of a failed action wraps over as many lines as needed', async () => {
   const shown = await show(deadLeader(), { columns: 60, rows: 24 });
   const why = 'there is no leader now; name a node, or try again';
   shown.cluster.answer = () => Promise.reject(new LetoError('LETO_NO_SUCH_NODE', why));
@@ -108,7 +108,7 @@ test('a failed action shows its reason over as many lines as needed', async () =
   shown.close();
 });
 
-test('a failure differs from a success in text and colour', async () => {
+test('a failed action is shown with different text and colour than a successful one', async () => {
   const shown = await show(deadLeader(), usual, paintFor(8, 'dark'));
   await after(shown, 'x', 'last action: leto-cluster kill n1');
   shown.cluster.answer = () => Promise.reject(new LetoError('LETO_NODE_STATE', 'n1 is dead'));
@@ -116,7 +116,7 @@ test('a failure differs from a success in text and colour', async () => {
   shown.close();
 });
 
-test('indexes that are too long for cards are whole in the table', async () => {
+test('log indexes too long for the node cards are shown in full in the node table', async () => {
   const report = makeReport({ lastLogIndex: 123_456_789_012_345 as never });
   const shown = await show(change(healthy(), 'n2', { report }), { columns: 60, rows: 15 });
   const line = shown.screen().split('\n')[3] ?? '';
@@ -134,10 +134,10 @@ test('? opens the help, and ? or Esc closes it', async () => {
   shown.close();
 });
 
-/** F5, which keeps the characters around it from counting as a paste. */
+/** F5 has no binding. Sending it between characters stops them from being treated as a paste. */
 const unknownKey = '\x1b[15~';
 
-test('no node is killed or selected while the help hides the nodes', async () => {
+test('keys do not kill or select nodes while the help is open', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, '?', 'kill the selected');
   await after(shown, [...'xLrj?'].join(unknownKey), '▸n1');
@@ -146,7 +146,7 @@ test('no node is killed or selected while the help hides the nodes', async () =>
 });
 
 for (const key of ['q', '\x03']) {
-  test(`${JSON.stringify(key)} quits, from the help and from a small terminal too`, async () => {
+  test(`the key ${JSON.stringify(key)} quits, even while the help is open or the terminal is too small`, async () => {
     const shown = await show(healthy(), usual);
     shown.press(key);
     assert.equal(shown.asked.quits, 1);
@@ -161,7 +161,7 @@ for (const key of ['q', '\x03']) {
   });
 }
 
-test('Ctrl-Z stops the program, from the help and a prompt too', async () => {
+test('Ctrl-Z suspends the program, even while the help or a prompt is open', async () => {
   const shown = await show(healthy(), usual);
   shown.press('\x1a');
   shown.press('?\x1a');
@@ -170,14 +170,14 @@ test('Ctrl-Z stops the program, from the help and a prompt too', async () => {
   shown.close();
 });
 
-test('Ctrl-L asks for the screen to be drawn again', async () => {
+test('Ctrl-L redraws the screen', async () => {
   const shown = await show(healthy(), usual);
   shown.press('\x0c');
   assert.equal(shown.asked.redraws, 1);
   shown.close();
 });
 
-test('a paste changes nothing, and the message line says how to paste a command', async () => {
+test('pasted text is not run as keys, and a hint explains how to paste a command', async () => {
   const shown = await show(healthy(), usual);
   for (const paste of ['\x1b[200~x\r\x1b[201~', 'x'.repeat(40)]) {
     await after(shown, 'j', '▸n2');
@@ -187,7 +187,7 @@ test('a paste changes nothing, and the message line says how to paste a command'
   shown.close();
 });
 
-test('a terminal that is too small shows the required size, and the cluster once it grows', async () => {
+test('a terminal that is too small shows the required size until it is enlarged', async () => {
   const shown = await show(healthy(), { columns: columnsMin, rows: rowsMin });
   assert.match(shown.screen(), /▸n1/);
   for (const [columns, rows] of [
@@ -215,7 +215,7 @@ test('keys do not act on nodes while the terminal is too small to show them', as
   shown.close();
 });
 
-test('changes of the view are shown', async () => {
+test('the screen updates when the cluster view changes', async () => {
   const shown = await show(healthy(), usual);
   shown.cluster.become(withEvents(shown.cluster.view(), makeEvent(30, 'n2', 'killed')));
   await shown.sees('03:04:30  You killed n2');
@@ -224,7 +224,7 @@ test('changes of the view are shown', async () => {
   shown.close();
 });
 
-test('nothing is drawn when nothing has changed', async () => {
+test('an unchanged view or a key without effect does not redraw the screen', async () => {
   const shown = await show(healthy(), usual);
   const frames = shown.frames();
   shown.cluster.become(shown.cluster.view());
@@ -235,7 +235,7 @@ test('nothing is drawn when nothing has changed', async () => {
   shown.close();
 });
 
-test('when the selected node leaves, the first is selected', async () => {
+test('when the selected node is removed, the first node becomes selected', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'jj', '▸n3');
   shown.cluster.become({ ...healthy(2), events: [] });
@@ -250,7 +250,7 @@ test('the reason for a crash is shown in full when there is room', async () => {
   shown.close();
 });
 
-test('y removes a node, and any other key cancels', async () => {
+test('removing a node asks for confirmation: y confirms and another key cancels', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'jd', 'remove n2 from the cluster?');
   await after(shown, 'n', 'x kill');
@@ -260,7 +260,7 @@ test('y removes a node, and any other key cancels', async () => {
   shown.close();
 });
 
-test('c and a number cut a link and show the command line that does the same', async () => {
+test("pressing c and a node's number cuts that link and shows the equivalent shell command", async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'c', 'cut or heal link n1 to: [n2]  n3');
   await after(shown, '3', 'last action: leto-cluster cut n1 n3');
@@ -277,7 +277,7 @@ test('a typed command is sent to the selected node and its reply shown', async (
   shown.close();
 });
 
-test('no key acts on the selected node while no panel marks it', async () => {
+test('keys do not act on the selected node while it is not visible', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, '5+', '▶ All events');
   await after(shown, 'x', 'the selected node is out of view');
@@ -285,14 +285,14 @@ test('no key acts on the selected node while no panel marks it', async () => {
   shown.close();
 });
 
-test('a pasted command with its colon opens the prompt', async () => {
+test('pasting text that starts with a colon opens the prompt without sending the command', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, '\x1b[200~  :n2> set x 1\n\x1b[201~', ':n2> set x 1_');
   assert.deepEqual(shown.cluster.commands, []);
   shown.close();
 });
 
-test('a command that fails or cannot be sent shows why', async () => {
+test('a typed command that cannot be parsed or sent shows the error', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, ':get "a\r', 'a quote is not closed');
   shown.cluster.reply = () => Promise.reject(new LetoError('LETO_NODE_STATE', 'n1 is silent'));
@@ -311,7 +311,7 @@ test('an open prompt takes the first line of a paste, and only Enter sends it', 
   shown.close();
 });
 
-test('a paste does not answer a question', async () => {
+test('a pasted "y" does not confirm the removal of a node', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'd', 'remove n1 from the cluster?');
   shown.press('\x1b[200~y\x1b[201~');
@@ -320,7 +320,7 @@ test('a paste does not answer a question', async () => {
   shown.close();
 });
 
-test('w starts and stops background writes to the leader, which are read back and counted', async (t) => {
+test('pressing w starts and stops background writes to the leader, which are read back and counted', async (t) => {
   const shown = await show(healthy(), usual);
   t.after(shown.close);
   shown.cluster.reply = async ({ commands: [words = []] }) => ({
@@ -367,7 +367,7 @@ test('a panel zooms to the whole screen and back', async () => {
   shown.close();
 });
 
-test('a verb from another terminal ends a greeting or a refusal, and other changes do not', async () => {
+test('an action from another terminal clears the greeting or error message, but a mere view change does not', async () => {
   const shown = await show(healthy(), usual, paintPlain, { greeting: 'Welcome' });
   shown.cluster.become(withEvents(healthy(), makeEvent(30, 'n2', 'killed')));
   await shown.sees('killed n2');
@@ -381,7 +381,7 @@ test('a verb from another terminal ends a greeting or a refusal, and other chang
   shown.close();
 });
 
-test('a watcher is offered no way to restart a node, nor said to have killed it', async () => {
+test('a read-only watcher sees no restart hint and no "You killed" message', async () => {
   const shown = await show(deadLeader(), usual, paintPlain, { isWatcher: true });
   assert.match(shown.screen(), /DEAD/);
   assert.doesNotMatch(shown.screen(), /restart|Next:|You /);

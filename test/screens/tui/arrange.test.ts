@@ -53,13 +53,13 @@ for (const focus of panelNames) {
   });
 }
 
-test('a larger terminal gets no more panels than one of 80x24', () => {
+test('a large terminal shows the same default panels as an 80x24 one', () => {
   for (const size of [small, wide, { columns: 300, rows: 100 }]) {
     assert.equal(shownAfter([], size), 'nodes log timeline events');
   }
 });
 
-test('a digit opens a panel, which remains without the focus until Esc closes it', () => {
+test('a digit key opens a panel, which stays open after losing the focus until Esc closes it', () => {
   assert.equal(shownAfter(['3', 'Esc'], wide), 'nodes log timeline links events');
   assert.match(shownAfter(['3', '1'], small), /^nodes log .*links/);
   assert.match(shownAfter(['3', '6', '1'], wide), /links events inspector$/);
@@ -67,7 +67,7 @@ test('a digit opens a panel, which remains without the focus until Esc closes it
   assert.equal(shownAfter(['3', 'Esc', 'Esc', 'Esc'], wide), 'nodes log timeline events');
 });
 
-test('Tab leaves no panel open behind it', () => {
+test('a panel opened with Tab closes again when Tab moves on', () => {
   assert.match(shownAfter(['Tab', 'Tab'], wide), /links/);
   assert.equal(
     shownAfter(
@@ -78,14 +78,14 @@ test('Tab leaves no panel open behind it', () => {
   );
 });
 
-test('a command opens the client, and stopped time the messages, at any size', () => {
+test('sending a command opens the client panel and stopping time opens the messages panel, at any size', () => {
   for (const size of sizes) {
     assert.match(shownAfter([...':ping', 'Enter'], size), /client/);
     assert.match(shownAfter([], size, { ...healthy(), speed: 0 }), /messages/);
   }
 });
 
-test('on the smallest terminal the log is below the nodes when it has the focus', () => {
+test('on the smallest terminal, the log panel replaces the timeline and events when it has the focus', () => {
   const size = { columns: 60, rows: 15 };
   assert.equal(shownAfter([], size), 'nodes timeline events');
   assert.equal(shownAfter(['2'], size), 'nodes log');

@@ -23,12 +23,12 @@ test('every symbol that the terminal UI can show becomes one ASCII character', (
   }
 });
 
-test('roles remain distinct in ASCII', () => {
+test('each role keeps a distinct symbol in ASCII mode', () => {
   const glyphs = Object.values(phaseGlyphs);
   assert.equal(new Set(glyphs.map(asAscii)).size, glyphs.length);
 });
 
-test('letters and colours are unchanged in ASCII', () => {
+test('ASCII mode leaves non-ASCII letters and colours unchanged', () => {
   const paint = paintFor(24, 'dark');
   assert.equal(
     inAscii(paint)([{ text: '★ Zoë 東京', term: 1 }]),
@@ -36,7 +36,7 @@ test('letters and colours are unchanged in ASCII', () => {
   );
 });
 
-test('a terminal has Unicode unless its locale or its type rules that out', () => {
+test('hasUnicode is true unless the locale or TERM rules out Unicode', () => {
   for (const [expected, env] of [
     [true, {}],
     [true, { LC_ALL: '', LANG: 'de_DE.utf8@euro', TERM: 'vte-256color' }],
@@ -58,7 +58,7 @@ test('a locale that names no charset counts as UTF-8', () => {
       assert.equal(hasUnicode({ [name]: locale }), true, `${name}=${locale}`);
 });
 
-test('a locale that names or implies another charset gets ASCII', () => {
+test('a locale that names or implies a charset other than UTF-8 selects ASCII mode', () => {
   for (const LANG of ['C', 'POSIX', 'de_DE@euro', 'ja_JP.eucJP', 'be_BY.CP1251@latin'])
     assert.equal(hasUnicode({ LC_ALL: '', LC_CTYPE: '', LANG }), false, LANG);
 });

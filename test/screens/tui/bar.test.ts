@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { bar } from '../../../src/screens/tui/text/bar.js';
 
-test('a bar is filled by what is left, and is empty only when nothing is', () => {
+test('a bar fills in proportion to the remaining amount, and is empty only at zero', () => {
   assert.equal(paintPlain(bar(400, 400, 4)), '━━━━');
   assert.equal(paintPlain(bar(200, 400, 4)), '━━──');
   assert.equal(paintPlain(bar(150, 400, 4)), '━━──');
@@ -11,7 +11,7 @@ test('a bar is filled by what is left, and is empty only when nothing is', () =>
   assert.equal(paintPlain(bar(0, 400, 4)), '────');
 });
 
-test('a bar keeps its width for any values', () => {
+test('a bar keeps its width even for negative, zero or out-of-range values', () => {
   for (const [left, total] of [
     [-5, 100],
     [500, 100],

@@ -4,7 +4,10 @@ import assert from 'node:assert/strict';
 import { widthOf } from '../../../src/screens/picture/index.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
 
-/** Asserts that a screen without colours fills its terminal, ends with the keys, and has only closed frames. */
+/**
+ * Asserts that an uncoloured screen fills the terminal, ends with the line of key hints, and has no
+ * broken panel borders.
+ */
 export function checkScreen(screen: string, { columns, rows }: Size): void {
   const lines = screen.split('\n');
   const grid = lines.map((line) =>

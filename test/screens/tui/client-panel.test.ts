@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { clientPanel } from '../../../src/screens/tui/panels/client-panel.js';
 import type { ClientExchange } from '../../../src/screens/tui/scene.js';
 import { healthy } from './fixtures.js';
-import { checkPictures, linesOf, sceneOf, textOf } from './panel-fixtures.js';
+import { checkPanelGolden, linesOf, sceneOf, textOf } from './panel-fixtures.js';
 
 function exchange(
   node: string,
@@ -21,12 +21,12 @@ const transcript = [
   exchange('n1', 'get long', [`"${'long '.repeat(40)}"`]),
 ];
 
-test('commands and replies are shown as redis-cli does, failures with a mark', () => {
+test('commands and replies are formatted as in redis-cli, and failures are marked', () => {
   const scene = sceneOf(healthy(), { transcript, focus: 'client' });
-  checkPictures('client', clientPanel, scene, 10);
+  checkPanelGolden('client', clientPanel, scene, 10);
 });
 
-test('the newest exchange is at the bottom, and scrolling shows older ones', () => {
+test('the newest command and reply are at the bottom, and scrolling shows older ones', () => {
   assert.equal(
     textOf(
       linesOf(clientPanel, sceneOf(healthy(), { transcript: transcript.slice(0, 3) }), 60, 2),
@@ -40,14 +40,14 @@ test('the newest exchange is at the bottom, and scrolling shows older ones', () 
   );
 });
 
-test('before the first command there is a hint on how to send one', () => {
+test('the empty client panel shows a hint on how to send a command', () => {
   assert.match(
     textOf(linesOf(clientPanel, sceneOf(healthy()), 60, 3)),
     /\n: sends a command to n1/,
   );
 });
 
-test('a long reply shows its beginning and counts the missing lines', () => {
+test('a long reply is cut to its first lines, followed by a count of the omitted ones', () => {
   const reply = Array.from({ length: 1000 }, (_, at) => `${at + 1}) "x"`);
   const scene = sceneOf(healthy(), { transcript: [exchange('n1', 'keys *', reply)] });
   assert.match(textOf(linesOf(clientPanel, scene, 60, 3)), /\n200\) "x"\nand 800 more lines$/);

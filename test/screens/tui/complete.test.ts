@@ -34,7 +34,7 @@ for (const [text, completed] of [
   });
 }
 
-test('the words that may follow are those of the verb and the nodes', () => {
+test('completion offers the nodes and keywords that are valid for the command typed so far', () => {
   assert.deepEqual(completionsOf('kill ', view), ['n1', 'n2', 'n3', 'leader', 'all']);
   assert.deepEqual(completionsOf('disk n1 ', view), ['ok', 'slow', 'full', 'failing', 'lying']);
   assert.deepEqual(completionsOf('link --drop 0.3 n1 n', view), ['n1', 'n2', 'n3']);
@@ -44,7 +44,7 @@ test('the words that may follow are those of the verb and the nodes', () => {
   assert.deepEqual(completionsOf('get ', view), []);
 });
 
-test('every verb is known, and commands of Redis are not verbs', () => {
+test('isForNode distinguishes Redis commands from cluster commands such as kill', () => {
   for (const { name } of verbs) assert.ok(!isForNode(name), name);
   for (const line of ['set a 1', 'SNAPSHOT', 'raft log', 'killer', '>kill', '']) {
     assert.ok(isForNode(line), line);

@@ -32,13 +32,13 @@ for (const [keys, intent] of [
   [['j', 'b'], { type: 'delay', event: '8' }],
   [['n'], { type: 'step', count: 1 }],
 ] as const) {
-  test(`while time is stopped, ${keys.join(' ')} asks for ${JSON.stringify(intent)}`, () => {
+  test(`while time is stopped, pressing ${keys.join(' ')} in the messages panel dispatches ${JSON.stringify(intent)}`, () => {
     const decision = press(keys);
     assert.deepEqual(decision.type === 'dispatch' && decision.intent, intent);
   });
 }
 
-test('the cursor stays on its event when others go, and returns to the first when it is gone', () => {
+test('the cursor stays on its pending event when others are removed, and moves to the first when its own is', () => {
   const ui = { heldEvent: '8' };
   const next = press(['Enter'], { ...stopped, held: held.slice(1) }, ui);
   assert.deepEqual(next.type === 'dispatch' && next.intent, { type: 'run', event: '8' });
@@ -46,7 +46,7 @@ test('the cursor stays on its event when others go, and returns to the first whe
   assert.deepEqual(after.type === 'dispatch' && after.intent, { type: 'run', event: 'n1' });
 });
 
-test('a timer cannot be lost, and a key without the cursor in sight acts on nothing', () => {
+test('Backspace cannot drop a timer, and keys for pending events do nothing when none is selected', () => {
   const lost = press(['Backspace'], { ...stopped, held: held.slice(2) });
   assert.match((lost.type === 'update' && lost.ui.note?.text) || '', /this is a timer/);
   assert.equal(press(['Backspace'], healthy()).type, 'update');

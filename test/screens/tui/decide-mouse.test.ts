@@ -8,7 +8,7 @@ import type { Size } from '../../../src/screens/tui/layout/layout.js';
 import { initialUi, type UiState } from '../../../src/screens/tui/scene.js';
 import type { MouseInput } from '../../../src/screens/tui/terminal/input-parser.js';
 import { healthy } from './fixtures.js';
-import { type Shown, show } from './harness.js';
+import { type RenderedUi, show } from './harness.js';
 import { noteOf, sceneOf, timerOf } from './panel-fixtures.js';
 
 const small = { columns: 80, rows: 24 };
@@ -34,15 +34,15 @@ function uiAfter(
 
 const click = (column: number, row: number): MouseInput => ({ type: 'click', column, row });
 
-/** Clicks the first character of `text`, where it is drawn. */
-function clickOn(shown: Shown, text: string): void {
+/** Clicks the screen position of the first character of `text`. */
+function clickOn(shown: RenderedUi, text: string): void {
   const lines = shown.screen().split('\n');
   const row = lines.findIndex((line) => line.includes(text));
   assert.ok(row >= 0, shown.screen());
   shown.press(`\x1b[<0;${(lines[row]?.indexOf(text) ?? 0) + 1};${row + 1}M`);
 }
 
-test('a click anywhere on a card selects its node, up to the corners', () => {
+test("a click anywhere on a node's card, including its corners, selects the node", () => {
   const clicks = [click(25, 0), click(26, 0), click(52, 4), click(53, 2), click(30, -1)];
   assert.deepEqual(
     clicks.map((one) => uiAfter(one).selected),
@@ -51,7 +51,7 @@ test('a click anywhere on a card selects its node, up to the corners', () => {
   assert.equal(uiAfter(click(70, 2), { view: healthy(1) }).selected, null);
 });
 
-test('a click selects a node in the table, in a second band of cards, and in the links', async () => {
+test('a click selects a node in the node table, in a second row of cards, and in the links panel', async () => {
   for (const size of [small, wide]) {
     const shown = await show(healthy(9), size);
     clickOn(shown, ':5385');
@@ -75,14 +75,14 @@ test('a click in the logs selects the node of its row and the entry of its colum
   shown.close();
 });
 
-test('a click finds panels side by side', () => {
+test('a click focuses the correct one of two side-by-side panels', () => {
   const options = { size: wide, ui: { opened: ['links', 'events'] } } as const;
   assert.equal(uiAfter(click(59, 38), options).focus, 'links');
   assert.equal(uiAfter(click(60, 38), options).focus, 'events');
   assert.equal(uiAfter(click(5, 500), options).focus, 'nodes');
 });
 
-test('a click chooses a held event', () => {
+test('a click in the messages panel selects a pending message or timer', () => {
   const message = noteOf('n1', 'n2', 'PreVote', '');
   const held = [
     { type: 'message', node: nodeId('n2'), number: 7, message } as const,
@@ -95,7 +95,7 @@ test('a click chooses a held event', () => {
   assert.equal(uiAfter(click(5, 4), { view, ui }).heldEvent, null);
 });
 
-test('the wheel scrolls the panel under the pointer, and leaves the selection of nodes alone', () => {
+test('the mouse wheel scrolls the panel under the pointer, and does not change the selected node', () => {
   const up = { type: 'wheelUp', column: 5, row: 21 } as const;
   assert.deepEqual(uiAfter(up).scroll, { events: 3 });
   assert.deepEqual(

@@ -49,7 +49,7 @@ const cutBetween = (one: string, other: string): ClusterView => ({
   ],
 });
 
-test('in a cluster without nodes no key fails or targets a node', () => {
+test('in a cluster without nodes, no key throws or dispatches an action on a specific node', () => {
   for (const key of keyBindings('cluster', 'terminal').flatMap(({ keys }) => keys)) {
     const decision = decide(keyOf(key), initialUi, empty);
     if (decision.type !== 'dispatch') continue;
@@ -96,12 +96,12 @@ for (const [keys, intent] of [
   [[' '], { type: 'speed', factor: 0 }],
   [['T'], { type: 'align' }],
 ] as const) {
-  test(`${keys.join(' ')} asks for ${JSON.stringify(intent)}`, () => {
+  test(`with n2 selected, pressing "${keys.join(' ')}" dispatches ${JSON.stringify(intent)}`, () => {
     assert.deepEqual(intentAfter(keys, { selected: n2 }), intent);
   });
 }
 
-test('only a dead node is restarted, and the refusal names the state of any other', () => {
+test("pressing r restarts only a dead node, and otherwise shows the node's current state", () => {
   for (const state of ['running', 'paused', 'starting'] as const) {
     const ui = uiAfter(['r'], {}, change(healthy(), 'n1', { state }));
     assert.match(ui.note?.text ?? '', new RegExp(`^n1 is ${state}: `));
@@ -110,37 +110,37 @@ test('only a dead node is restarted, and the refusal names the state of any othe
   assert.deepEqual(intentAfter(['r'], {}, dead), { type: 'restart', target: 'n1' });
 });
 
-test('p resumes a paused node', () => {
+test('pressing p on a paused node resumes it', () => {
   const paused = change(healthy(), 'n1', { state: 'paused' });
   assert.deepEqual(intentAfter(['p'], {}, paused), { type: 'resume', target: 'n1' });
 });
 
-test('killing the leader selects it, so that r restarts it', () => {
+test('pressing L to kill the leader also selects it, so that r restarts it', () => {
   const decision = press(['L'], { selected: n3 });
   assert.ok(decision.type === 'dispatch');
   assert.equal(decision.ui.selected, n1);
 });
 
-test('the keys that cut a link also heal it', () => {
+test('pressing c on a link that is already cut heals it', () => {
   const view = cutBetween('n1', 'n3');
   assert.deepEqual(intentAfter(['c', '3'], {}, view), { type: 'heal', between: ['n1', 'n3'] });
   assert.equal(intentAfter(['c', '2'], {}, view).type, 'cut');
 });
 
-test('a direction that is cut is healed by the key that cuts it', () => {
+test('pressing C heals a one-way cut in the chosen direction, and cuts the other direction', () => {
   const [first] = cutBetween('n1', 'n3').links;
   const view = { ...healthy(), links: first ? [first] : [] };
   assert.equal(intentAfter(['C', '3'], {}, view).type, 'heal');
   assert.equal(intentAfter(['C', '1'], { selected: n3 }, view).type, 'cut');
 });
 
-test('R ends a recording', () => {
+test('pressing R while recording stops the recording', () => {
   const recording = { file: '/run.jsonl', startedAtMs: 0 };
   const view = { ...healthy(), faults: { ...healthy().faults, recording } };
   assert.deepEqual(intentAfter(['R'], {}, view), { type: 'record', isOn: false });
 });
 
-test('a line that is no verb goes to the node, and > sends it the word of a verb too', () => {
+test('prompt input that is not a cluster command goes to the selected node, and a > prefix forces this', () => {
   const commandOf = (...keys: readonly string[]) => {
     const decision = press([...keys, 'Enter'], { selected: n2 });
     return decision.type === 'sendCommand' && decision.line.text;
@@ -151,28 +151,28 @@ test('a line that is no verb goes to the node, and > sends it the word of a verb
   assert.deepEqual(commandOf(':', ...':2 x N3> incr a; get a'), '2 x n3> incr a; get a');
 });
 
-test(':help opens the help, and :q asks what q asks', () => {
+test(':help opens the help, and :q quits with the same confirmation as the q key', () => {
   assert.equal(uiAfter([':', ...'help', 'Enter']).isHelpOpen, true);
   assert.equal(press([':', ...'q', 'Enter']).type, 'quit');
   assert.deepEqual(uiAfter([':', 'q', 'Enter'], { quitMode: 'delete' }).prompt, { type: 'quit' });
 });
 
-test('a verb with wrong words says how to write it', () => {
+test('a cluster command with missing arguments shows its usage', () => {
   const { note } = uiAfter([':', ...'kill', 'Enter']);
   assert.match(note?.text ?? '', /write it as: kill <node\|leader\|all>/);
 });
 
-test('Tab completes a verb in the prompt', () => {
+test('Tab completes a command and its argument in the prompt', () => {
   const { prompt } = uiAfter([':', 'k', 'i', 'Tab', 'l', 'e', 'Tab']);
   assert.equal(prompt && 'text' in prompt && prompt.text, 'kill leader ');
 });
 
-test('an isolated node is not isolated again', () => {
+test('pressing i on an isolated node shows a hint instead of isolating it again', () => {
   const view = { ...cutBetween('n1', 'n2'), nodes: healthy().nodes.slice(0, 2) };
   assert.match(uiAfter(['i'], {}, view).note?.text ?? '', /already isolated; h heals all links/);
 });
 
-test('the only node of a cluster has no link to cut', () => {
+test('pressing c in a single-node cluster explains that there is no link to cut', () => {
   assert.match(uiAfter(['c'], {}, healthy(1)).note?.text ?? '', /n1 is the only node/);
 });
 
@@ -182,13 +182,13 @@ test('only y confirms the removal of a node', () => {
   }
 });
 
-test('Esc cancels a choice, and the choice does not wrap', () => {
+test('Esc cancels a menu prompt, and its selection does not wrap around at the ends', () => {
   assert.equal(uiAfter(['c', 'Esc']).prompt, null);
   assert.deepEqual(uiAfter(['D', 'k']).prompt, uiAfter(['D']).prompt);
   assert.deepEqual(uiAfter(['c', 'j', 'j']).prompt, uiAfter(['c', 'j']).prompt);
 });
 
-test('speed changes in steps, within its limits', () => {
+test('[ and ] change the speed in fixed steps between 0.01x and 1x', () => {
   const at = (speed: number) => ({ ...healthy(), speed });
   const speedAfter = (key: string, speed: number) => intentAfter([key], {}, at(speed));
   assert.deepEqual(speedAfter('[', 0.05), { type: 'speed', factor: 0.02 });
@@ -208,7 +208,7 @@ test('time resumes at the speed that it had before it was stopped', () => {
   assert.deepEqual(on.intent, { type: 'speed', factor: 0.2 });
 });
 
-test('a step is possible only while time is stopped', () => {
+test('pressing n steps to the next event only while time is stopped', () => {
   assert.match(uiAfter(['n']).note?.text ?? '', /press space to stop it/);
   assert.deepEqual(intentAfter(['n'], {}, { ...healthy(), speed: 0 }), { type: 'step', count: 1 });
 });
@@ -237,7 +237,7 @@ test('arrows select a node in the nodes panel and scroll in others, within bound
   assert.equal(scrollAfter('g', 'G'), 0);
 });
 
-test('in the log the arrows choose an entry, and beyond the newest one the log follows its end', () => {
+test('in the log panel, arrow keys select an entry, and moving past the newest one clears the selection', () => {
   const last = 1207;
   const entryAfter = (...keys: readonly string[]) => uiAfter(['2', ...keys]).entry;
   assert.equal(entryAfter('←'), last);
@@ -249,7 +249,7 @@ test('in the log the arrows choose an entry, and beyond the newest one the log f
   assert.equal(entryAfter('←', 'Esc'), null);
 });
 
-test('Enter opens the history of the chosen entry, and else that of the last one dropped', () => {
+test('Enter opens the history of the selected log entry, or of the last dropped entry if none is selected', () => {
   const chosen = uiAfter(['2', '←', '←', 'Enter']);
   assert.deepEqual([chosen.entry, chosen.entryHistory], [1206, { result: null, top: 0 }]);
   const dropped = ['SET a 1', 'SET b 2'].map((command, at) =>
@@ -278,7 +278,7 @@ for (const panel of panelNames.filter((name) => name !== 'log')) {
   });
 }
 
-test('+ and _ toggle the zoom, and Esc undoes one step at a time', () => {
+test('+ and _ toggle the zoom, and each Esc resets one of zoom, scroll position and filter', () => {
   assert.ok(uiAfter(['+']).isZoomed && uiAfter(['_']).isZoomed);
   assert.ok(!uiAfter(['+', '+']).isZoomed);
   const deep = { focus: 'events', isZoomed: true, filter: 'x', scroll: { events: 2 } } as const;
@@ -289,7 +289,7 @@ test('+ and _ toggle the zoom, and Esc undoes one step at a time', () => {
   assert.equal(uiAfter(['Esc', 'Esc', 'Esc'], deep).filter, '');
 });
 
-test('a filter applies while it is typed; Enter keeps it, Esc clears it', () => {
+test('the event filter applies as it is typed, and Enter keeps it while Esc clears it', () => {
   const typed = uiAfter(['/', 'w', 'o', 'n', 'x', 'Backspace']);
   assert.equal(typed.filter, 'won');
   assert.equal(typed.focus, 'events');
@@ -300,14 +300,14 @@ test('a filter applies while it is typed; Enter keeps it, Esc clears it', () => 
   assert.equal(uiAfter(['Enter', '/', '!'], typed).filter, 'won!');
 });
 
-test('in the inspector the filter is a key prefix', () => {
+test("in the inspector panel, / filters the node's keys by prefix", () => {
   const typed = uiAfter(['6', '/', 'a', 'p']);
   assert.equal(typed.prefix, 'ap');
   assert.equal(typed.filter, '');
   assert.equal(uiAfter(['Enter', 'Esc'], typed).prefix, '');
 });
 
-test('a command goes to the selected node, and its reply comes into view', () => {
+test('a typed Redis command goes to the selected node and opens the client panel', () => {
   const decision = press([':', ' ', 'g', 'e', 't', ' ', 'x', 'Enter'], { selected: n2 });
   assert.ok(decision.type === 'sendCommand');
   assert.equal(decision.line.text, 'n2> get x');
@@ -321,7 +321,7 @@ test('an empty command, and Backspace in an empty prompt, send nothing', () => {
   }
 });
 
-test('arrows recall earlier commands and the typed draft', () => {
+test('up and down arrows in the prompt move through earlier commands and back to the typed text', () => {
   const history = ['a', 'b', 'b'].reduce((before: readonly string[], line) => {
     const decision = press([':', line, 'Enter'], { history: before });
     return 'ui' in decision ? decision.ui.history : [];
@@ -338,7 +338,7 @@ test('arrows recall earlier commands and the typed draft', () => {
   assert.equal(textAfter('↑', 'c'), 'bc');
 });
 
-test('q asks before it deletes what was written, and only y confirms it', () => {
+test('if quitting would delete data, q asks for confirmation and only y confirms', () => {
   const ui = { quitMode: 'delete' } as const;
   assert.deepEqual(uiAfter(['q'], ui).prompt, { type: 'quit' });
   assert.deepEqual(uiAfter(['?', 'q'], ui).prompt, { type: 'quit' });
@@ -348,7 +348,7 @@ test('q asks before it deletes what was written, and only y confirms it', () => 
   assert.equal(press(['q', 'y'], ui).type, 'quit');
 });
 
-test('q does not ask when nothing would be lost', () => {
+test('q quits without confirmation when no user data would be lost', () => {
   const report = makeReport({ keys: 1 });
   const view = { ...healthy(1), nodes: [makeNode(1, { report })] };
   const writes = { ...noWrites, acknowledged: 9, keys: 1 };
@@ -360,7 +360,7 @@ test('q does not ask when nothing would be lost', () => {
   assert.equal(press(['Ctrl-C'], { quitMode: 'delete' }).type, 'quit');
 });
 
-test('an open prompt takes all keys but Ctrl-C, Ctrl-L and Ctrl-Z', () => {
+test('an open prompt captures all keys except Ctrl-C, Ctrl-L and Ctrl-Z', () => {
   const { prompt } = uiAfter([':', 'x', 'L', 'q', '?', '1', 'Tab']);
   assert.equal(prompt && 'text' in prompt && prompt.text, 'xLq?1');
   assert.equal(press([':', 'Ctrl-C']).type, 'quit');
@@ -368,18 +368,18 @@ test('an open prompt takes all keys but Ctrl-C, Ctrl-L and Ctrl-Z', () => {
   assert.equal(press(['d', 'Ctrl-Z']).type, 'suspend');
 });
 
-test('typed text has a maximum length', () => {
+test('text typed into the prompt is limited to 4096 characters', () => {
   const { prompt } = uiAfter([':', ...'x'.repeat(5000)]);
   assert.equal(prompt && 'text' in prompt && prompt.text.length, 4096);
 });
 
-test('w toggles background writes and keeps their tally', () => {
+test('pressing w toggles background writes without resetting their counts', () => {
   const writes = { ...noWrites, acknowledged: 5 };
   assert.deepEqual(uiAfter(['w'], { writes }), { ...initialUi, writes, isWriting: true });
   assert.deepEqual(uiAfter(['w', 'w'], { writes }), { ...initialUi, writes });
 });
 
-test('while the help is open only its own keys, redraw, suspend and quit work', () => {
+test('while the help is open, only the keys to scroll or close it, redraw, suspend and quit work', () => {
   const open = { ...initialUi, isHelpOpen: true };
   for (const { keys, action } of keyBindings('cluster', 'terminal')) {
     const decision = decide(keyOf(keys[0] ?? ''), open, healthy());

@@ -4,7 +4,8 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { healthy, makeEvent } from './fixtures.js';
 
-// As in the programs. React's development build keeps a record of every render.
+// Use React's production build, as the real programs do. The development build keeps a record of
+// every render.
 process.env.NODE_ENV = 'production';
 const { show } = await import('./harness.js');
 
@@ -12,7 +13,7 @@ setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
 const frameCount = 200;
-/** If ink measured the texts, its cache would keep more than this of each frame. */
+/** If ink measured the text, its cache would grow by more than this with every frame. */
 const bytesPerFrameMax = 2000;
 
 test('the heap does not grow with the number of distinct frames', async () => {

@@ -27,14 +27,14 @@ test('wide characters stay within their panel, and the panel beside it stays in 
     assert.equal(widthOf(line.split(/(?<=[│╮])[│╭]/)[0] ?? ''), wide.columns / 2, line);
 });
 
-test('control characters in any text reach the terminal as blanks', async () => {
+test('control characters in displayed text are replaced with spaces', async () => {
   const shown = await show({ ...healthy(), cluster: 'a\x1b[2J\nb\x07\uE000' }, wide);
   const [title] = shown.screen().split('\n');
   shown.close();
   assert.match(title ?? '', /^ leader n1 .* a \[2J b \uE000$/);
 });
 
-test('a card keeps its height when its border changes in colour or shape', async (t) => {
+test("a node's card keeps its height when its border changes colour or shape", async (t) => {
   const size = { columns: 80, rows: 24 };
   const shown = await show(healthy(), size, paintFor(24, 'dark'));
   t.after(shown.close);

@@ -36,7 +36,7 @@ function screenTexts(view: ClusterView): string {
   ]);
 }
 
-test('without Raft the screen and status use the words of Redis, and claim no majority', () => {
+test('for a Redis Sentinel cluster, the screen and status say master and epoch, and use no Raft terms', () => {
   const ends = ['n2', 'n3'].flatMap((id) => [cutLink('n1', id), cutLink(id, 'n1')]);
   const view = { ...redis, links: ends };
   for (const text of [screenTexts(view), statusTable(toStatus(view, nowMs))]) {
@@ -47,7 +47,7 @@ test('without Raft the screen and status use the words of Redis, and claim no ma
   }
 });
 
-test('without Raft the status keeps its fields, with null for those that mean nothing', () => {
+test('for a Redis Sentinel cluster, the status has the same fields, with null for those specific to Raft', () => {
   const [own, other] = [healthy(), redis].map((view) => toStatus(view, nowMs).nodes[0]);
   const unknown = {
     votedFor: null,
@@ -59,14 +59,14 @@ test('without Raft the status keeps its fields, with null for those that mean no
   assert.deepEqual(other, { ...own, ...unknown, peers: [] });
 });
 
-test('where the screens say master, a verb takes that word', () => {
+test('for a Redis Sentinel cluster, commands accept "master" in place of "leader"', () => {
   assert.deepEqual(verbCompletions('kill m', redis), ['master']);
   const intent = { type: 'kill', target: 'Master' } as const;
   assert.deepEqual(withExactNames(redis, intent), { type: 'kill', target: 'leader' });
   assert.deepEqual(withExactNames(healthy(), intent), intent);
 });
 
-test('panels without content are left out, also in a lesson', () => {
+test('for a Redis Sentinel cluster, the log and messages panels are hidden, also during a lesson', () => {
   for (const size of [
     { columns: 80, rows: 24 },
     { columns: 160, rows: 50 },
@@ -80,7 +80,7 @@ test('panels without content are left out, also in a lesson', () => {
   }
 });
 
-test('an unreachable leader is not called dead, nor its cluster leaderless', () => {
+test('an unreachable remote leader is shown as unreachable, not as dead or as a lost quorum', () => {
   const text = screenTexts(change(remote, 'n1', { state: 'unreachable', error: 'no reply' }));
   assert.match(text, /leader n1 \(unreachable\) in term 2 +✗ 2 of 3 nodes reachable/);
   assert.doesNotMatch(text, /dead|crashed|quorum|writes/);

@@ -14,7 +14,7 @@ function afterFailover(): Scene {
   return sceneOf(world.view);
 }
 
-test('a summary has the action, what followed with the time since then, and the outcome', () => {
+test("a failover summary shows the user's action, the following events with elapsed times, and the outcome", () => {
   const lines = episodeLines(afterFailover(), 100, 20);
   const gap = lines.findLastIndex(({ length }) => length === 0);
   assert.match(
@@ -34,13 +34,13 @@ test('a summary has the action, what followed with the time since then, and the 
   );
 });
 
-test('a summary that is short of rows keeps the action and the outcome', () => {
+test('an event summary with too few rows keeps the action and the outcome', () => {
   const scene = afterFailover();
   assert.match(textOf(episodeLines(scene, 100, 2)), /You killed.*\n.*Writes/);
   for (let rows = 0; rows < 12; rows += 1) checkFits(episodeLines(scene, 56, rows), 56, rows);
 });
 
-test('the summary names the key of the full list, which the focus or a lesson shows instead', () => {
+test('the events panel shows a summary by default, and the full list when focused or requested by a lesson', () => {
   const scene = afterFailover();
   const textWith = (change: Partial<Scene>) =>
     frameText(eventsPanel.draw({ ...scene, ...change }, 76, 30));

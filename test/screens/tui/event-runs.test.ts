@@ -19,7 +19,7 @@ function listOf(events: readonly ClusterEvent[]): string[] {
     .slice(1);
 }
 
-test('repeated events of two nodes are one line each, with their count and latest time', () => {
+test('repeated events are collapsed into one line per node, with their count and latest time', () => {
   const events = [1, 2, 3].flatMap((second) => [asks(second, 'n1'), asks(second, 'n2')]);
   assert.deepEqual(listOf([...events, makeEvent(4, 'n3', 'killed')]), [
     '03:04:01  n1 asks for PreVotes for term 2: it heard no leader for 431 ms ×3, latest 03:04:03',
@@ -28,7 +28,7 @@ test('repeated events of two nodes are one line each, with their count and lates
   ]);
 });
 
-test('an event that repeats after another one of its node is a new run', () => {
+test('a repeated event is not collapsed if a different event of the same node came in between', () => {
   const campaigns = makeEvent(2, 'n1', 'becameCandidate', { term: 3 });
   const runs = eventRuns([asks(1, 'n1'), campaigns, asks(3, 'n1')], '');
   assert.deepEqual(
@@ -37,7 +37,7 @@ test('an event that repeats after another one of its node is a new run', () => {
   );
 });
 
-test('links that change alike are one event until something else happens', () => {
+test('consecutive identical link changes are collapsed into one line', () => {
   const events = [
     cutEvent(1, 'n1', 'n2'),
     cutEvent(1, 'n1', 'n3'),
@@ -57,7 +57,7 @@ const failed = (node: string, granted: string[], term = 3) =>
     reason: { type: 'tooFewVotes', granted, refused: [], silent: [], needed: 3 },
   });
 
-test('candidates that split the votes of a term are one event, which has all their votes', () => {
+test('the candidates of a split vote are collapsed into one line that lists their vote counts', () => {
   const events = [failed('n1', ['n1', 'n4']), asks(2, 'n1'), failed('n2', ['n2'])];
   assert.deepEqual(listOf(events), [
     '03:04:02  term 3 ended without a leader: n1 got 2 votes, n2 got 1 vote',
@@ -65,7 +65,7 @@ test('candidates that split the votes of a term are one event, which has all the
   ]);
 });
 
-test('candidates of a term that another node won stay apart', () => {
+test('failed candidates are listed separately if another node won the term', () => {
   const events = [failed('n1', ['n1'], 2), failed('n2', ['n2'], 2)];
   assert.equal(eventRuns([...events, makeEvent(3, 'n3', 'becameLeader')], '').length, 3);
 });
@@ -80,17 +80,17 @@ test('scrolling reaches the oldest event, even if long ones follow it', () => {
   );
 });
 
-test('only events that match the filter are counted', () => {
+test('with a filter, repeats of a matching event are collapsed across the events that it hides', () => {
   const events = [asks(1, 'n1'), makeEvent(2, 'n1', 'paused'), asks(3, 'n1')];
   assert.equal(eventRuns(events, 'no LEADER')[0]?.count, 2);
 });
 
-test('a filter is not a regular expression, so none is slow', () => {
+test('a filter is matched as plain text, so a pathological regular expression cannot hang the UI', () => {
   const reason = { message: `${'a'.repeat(50)}!` };
   assert.deepEqual(eventRuns([makeEvent(1, 'n1', 'crashed', { reason })], '(a+)+$'), []);
 });
 
-test('commits are one event, which stands at the time of the last and says that others came before', () => {
+test('commits are collapsed into one line, shown at the time of the latest one', () => {
   const [first, second] = [2, 4].map((index) =>
     makeEvent(index, 'n1', 'entryCommitted', { index, term: 1 }),
   );
@@ -106,22 +106,22 @@ const typesIn = (events: readonly ClusterEvent[], filter = '') =>
 const start = [...healthy().events, makeEvent(3, null, 'ready')];
 const stop = makeEvent(1, null, 'speedChanged', { speed: 0 });
 
-test('of a usual start only the winner is listed, and changes of the speed are not', () => {
+test('the event list hides speed changes, and shows only the election winner for a normal startup', () => {
   const events = [...start, stop, makeEvent(9, 'n4', 'started')];
   assert.deepEqual(typesIn(events), ['becameLeader', 'started']);
 });
 
-test('a first election is listed while it lasts, and stays if somebody slowed it', () => {
+test('the first election is listed in full while it is in progress, or if the user stopped time during it', () => {
   const election = ['becamePreCandidate', 'becameCandidate', 'votedFor', 'becameLeader'];
   assert.deepEqual(typesIn(start.slice(0, -1)), [...election, 'becameFollower']);
   assert.deepEqual(typesIn([stop, ...start]), [...election, 'becameFollower']);
 });
 
-test('a filter also finds what is otherwise left out', () => {
+test('a filter also finds events that are hidden by default', () => {
   assert.deepEqual(typesIn([...start, stop], 'stopped'), ['speedChanged']);
 });
 
-test('nodes that adopt the same configuration are one event', () => {
+test('nodes that adopt the same configuration are collapsed into one line', () => {
   const adopts = (node: string, index: number) =>
     makeEvent(1, node, 'configurationChanged', { index, voters: ['n1', 'n2'], learners: [] });
   const [shared, next] = listOf([adopts('n1', 4), adopts('n2', 4), adopts('n1', 5)]);

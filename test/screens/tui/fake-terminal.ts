@@ -1,4 +1,4 @@
-/** Two streams that behave like those of a terminal. */
+/** A stdin and a stdout that behave like those of a terminal. */
 
 import { PassThrough } from 'node:stream';
 import { attributesQuery } from '../../../src/screens/tui/terminal/input-parser.js';
@@ -53,7 +53,7 @@ export class FakeTerminal {
     return Array.from({ length: this.stdout.rows }, (_, row) => this.#lines[row] ?? '').join('\n');
   }
 
-  /** Follows the sequences with which the UI clears the screen and replaces a row. */
+  /** Interprets the escape sequences that the UI uses to clear the screen and replace a row. */
   #draw(text: string): void {
     const [start = '', ...rows] = text
       .replaceAll('\x1b', '␛')

@@ -117,7 +117,7 @@ export function healthy(nodes = 3): ClusterView {
     links: [],
     faults: noArmedFaults,
     lastAct: null,
-    // Summaries are cached by this array, so views must not share it.
+    // Copy the array, because event summaries are cached by its identity.
     events: [...start],
     notes: [],
     rates: [],
@@ -172,7 +172,10 @@ export function withEvents(view: ClusterView, ...events: readonly ClusterEvent[]
   return { ...view, events: [...view.events, ...events] };
 }
 
-/** A cluster whose view the test sets. It records what it was asked for. */
+/**
+ * A cluster whose view is set by the test. It records the actions, commands and questions it
+ * receives.
+ */
 export class FakeCluster implements ClusterHandle {
   readonly intents: Intent[] = [];
   readonly #listeners = new Set<() => void>();
@@ -180,7 +183,7 @@ export class FakeCluster implements ClusterHandle {
   /** The commands that were sent to nodes. */
   readonly commands: (readonly [node: string, words: readonly string[]])[] = [];
   readonly questions: Question[] = [];
-  /** Answers the next intents. */
+  /** Called for each dispatched action. A test can replace it to delay or fail the action. */
   answer: () => Promise<void> = async () => {};
 
   constructor(view: ClusterView) {
@@ -228,7 +231,7 @@ export class FakeCluster implements ClusterHandle {
     return [];
   };
 
-  /** Answers the next commands. */
+  /** Produces the reply to each command. A test can replace it. */
   reply: TuiOptions['sendCommand'] = async () => ({ lines: ['OK'], isFailure: false });
 
   readonly sendCommand: TuiOptions['sendCommand'] = (line) => {

@@ -20,7 +20,7 @@ import {
 } from '../../../src/screens/tui/text/format.js';
 import { makeNode } from './fixtures.js';
 
-test('each role and state has a word and a glyph of its own', () => {
+test('each role has a distinct symbol, and a dead node is marked with ✗', () => {
   const roles = ['leader', 'follower', 'candidate', 'preCandidate', 'learner'] as const;
   const glyphs = roles.map((role) => phaseText(role).replace(` ${role}`, ''));
   assert.equal(new Set(glyphs).size, roles.length);
@@ -43,7 +43,7 @@ test('times are shown in the local time zone', () => {
   assert.equal(timeOfDay('2026-01-02T03:04:05.678Z'), '03:04:05');
 });
 
-test('line ends, tabs and escape sequences become spaces', () => {
+test('oneLine replaces line breaks, tabs and control characters with spaces', () => {
   assert.equal(oneLine(' a\r\n\tb \x1b[2Jc\u2028d\u202e '), 'a b [2Jc d');
 });
 
@@ -54,7 +54,7 @@ test('a text that is too long is cut and ends with …', () => {
   assert.equal(cut('abcde', 0), '');
 });
 
-test('a line is cut in the span that crosses the edge', () => {
+test('cutLine truncates a styled line inside the span that crosses the width limit', () => {
   const line = [{ text: 'abc' }, { text: 'def', tone: 'strong' as const }, { text: 'ghi' }];
   assert.equal(cutLine(line, 9), line);
   assert.deepEqual(cutLine(line, 5), [{ text: 'abc' }, { text: 'd…', tone: 'strong' }]);
@@ -78,12 +78,12 @@ test('text wraps between words, or within a word that is too long', () => {
   assert.deepEqual(wrap('nowhere', 0, 9), []);
 });
 
-test('the last line that fits is cut', () => {
+test('wrap truncates the last allowed line with … when the text needs more lines', () => {
   assert.deepEqual(wrap('one two three', 7, 1), ['one tw…']);
   assert.deepEqual(wrap('one two three four', 7, 2), ['one two', 'three …']);
 });
 
-test('each term in a sentence is tinted, and no text is lost', () => {
+test('tintTerms colours each "term N" in a sentence without changing the text', () => {
   const spans = tintTerms('n2 left term 12 for term 13.');
   assert.deepEqual(
     spans.filter(({ term }) => term),

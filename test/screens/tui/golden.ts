@@ -7,7 +7,7 @@ const isUpdating = process.env.UPDATE_GOLDENS === '1';
 
 const folder = new URL('../../../../test/screens/tui/goldens/', import.meta.url);
 
-/** Asserts that `screen` equals the golden of that name. */
+/** Asserts that `screen` equals the golden file with the given name. */
 export function checkGolden(name: string, screen: string): void {
   const file = new URL(`${name}.txt`, folder);
   const golden = existsSync(file) ? readFileSync(file, 'utf8') : '';

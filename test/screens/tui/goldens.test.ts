@@ -20,14 +20,14 @@ const sizes: readonly Size[] = [
   { columns: 120, rows: 40 },
 ];
 
-/** Time is stopped during an election, with held events. */
+/** Time is stopped during an election, with a pending message and a pending timer. */
 function stoppedElection(): ClusterView {
   const vote = noteOf('n1', 'n2', 'RequestVote', 'last 7 (term 1)');
   const message = { type: 'message', node: nodeId('n2'), number: 7, message: vote } as const;
   return { ...healthy(), speed: 0, notes: [vote], held: [message, timerOf('n3', 120)] };
 }
 
-/** n1 has dropped entry 12, which other entries have replaced long ago. */
+/** n1 has dropped entry 12, and other entries replaced it long ago. */
 function withDrop(): ClusterView {
   const dropped = [droppedHistory(12, 'SET k v', '2026-01-02T03:04:05.000Z')];
   return { ...partitioned(), dropped };
@@ -37,7 +37,7 @@ interface Scenario {
   readonly name: string;
   readonly view: ClusterView;
   readonly keys: string;
-  /** A text that the screen contains after the keys. */
+  /** Text that appears on the screen once the keys have taken effect. */
   readonly seen: string;
 }
 
@@ -58,7 +58,7 @@ const scenarios: readonly Scenario[] = [
   { name: 'client', view: healthy(), keys: ':get a\r', seen: 'OK' },
 ];
 
-/** In a large terminal, these would only repeat what the other goldens show. */
+/** These scenarios skip the largest size, where they would only repeat the other golden files. */
 const onlySmall = ['dead-leader', 'log-zoomed', 'log', 'events', 'client', 'messages'];
 
 async function screenOf(scenario: Scenario, size: Size, paint: Paint): Promise<string> {
@@ -75,13 +75,14 @@ for (const scenario of scenarios) {
   for (const size of onlySmall.includes(scenario.name) ? sizes.slice(0, -1) : sizes) {
     const title = `${scenario.name}-${size.columns}x${size.rows}`;
 
-    test(`the screen ${title} fits and equals its golden`, async () => {
+    test(`the screen ${title} fits the terminal and matches its golden file`, async () => {
       const screen = await screenOf(scenario, size, paintPlain);
       checkScreen(screen, size);
       checkGolden(title, screen);
 
       if (size.columns !== 60) return;
-      // Colours change no text, except that fills replace the brackets of entries and the line of a leader.
+      // Colour must not change the text, except that background fills replace the brackets around
+      // entries and the leader's bar.
       const coloured = await screenOf(scenario, size, paintFor(4, 'dark'));
       assert.notEqual(coloured, screen);
       const unfilled = (text: string) => text.replace(/[[\]━]/g, ' ').replace(/ +$/gm, '');
@@ -90,7 +91,7 @@ for (const scenario of scenarios) {
   }
 }
 
-test('the colours of the screen healthy-80x24 equal its golden', async () => {
+test('the coloured screen healthy-80x24 matches its golden file', async () => {
   const coloured = await show(healthy(), { columns: 80, rows: 24 }, paintFor(8, 'dark'));
   checkGolden('healthy-80x24-colour', coloured.screen().replaceAll('\x1b', '␛'));
   coloured.close();
@@ -100,7 +101,7 @@ test('a terminal without colours gets plain text', () => {
   assert.equal(paintFor(1, 'dark'), paintPlain);
 });
 
-test('in ASCII the whole screen, with its frames, has no other character', async () => {
+test('in ASCII mode the whole screen, including panel borders, contains only ASCII characters', async () => {
   const shown = await show(partitioned(), { columns: 80, rows: 24 }, inAscii(paintPlain));
   await shown.sees('SET k v');
   const screen = shown.screen();

@@ -1,4 +1,6 @@
-/** Tests of the guide below the panels: its lines at different sizes, and its keys. */
+/**
+ * Tests the guide, the lesson text below the panels: its layout at different sizes, and its keys.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,7 +29,7 @@ function shown(columns: number, rows: number, guide = text): string[] {
   return [...[title, ...lines].map(paintPlain), keys.join('  ')];
 }
 
-test('a guide has a heading, its paragraphs and its keys, and keeps its height', () => {
+test('the lesson guide shows its heading, paragraphs and key hints, padded to a fixed height', () => {
   const lines = shown(24, 40);
   assert.deepEqual(lines.slice(0, 4), [
     'A lesson  1/5',
@@ -39,7 +41,7 @@ test('a guide has a heading, its paragraphs and its keys, and keeps its height',
   assert.equal(lines.length, 11);
 });
 
-test('a long text on a small screen leaves room for the panels, and is read in pages', () => {
+test('on a small screen, a long lesson text is split into pages to leave room for the panels', () => {
   const long = { ...text, paragraphs: [{ spans: [{ text: `${'word '.repeat(60)}end` }] }] };
   const lines = shown(60, 15, long);
   assert.equal(lines.length, 6);
@@ -50,7 +52,7 @@ test('a long text on a small screen leaves room for the panels, and is read in p
   ]);
 });
 
-test('the keys of a guide go before those of the panels, except in the log and in a prompt', () => {
+test('the lesson guide gets keys before the panels do, except in the log panel and in a prompt', () => {
   const pressed: string[] = [];
   const guide: Guide = {
     ...noGuide,

@@ -22,7 +22,7 @@ import { until } from './until.js';
 
 process.env.TZ = 'UTC';
 
-export interface Shown {
+export interface RenderedUi {
   readonly cluster: FakeCluster;
   /** Returns what the user sees. */
   readonly screen: () => string;
@@ -39,7 +39,7 @@ export interface Shown {
 }
 
 interface ShowOptions extends Pick<TuiOptions, 'guide' | 'currentStep' | 'isWatcher' | 'greeting'> {
-  /** The names of keys to press before the first frame, which saves drawing one. */
+  /** Keys to press before the first frame, which avoids drawing an extra frame. */
   readonly keys?: readonly string[];
 }
 
@@ -49,7 +49,7 @@ export async function show(
   { columns, rows }: Size,
   paint: Paint = paintPlain,
   { keys = [], ...options }: ShowOptions = {},
-): Promise<Shown> {
+): Promise<RenderedUi> {
   const cluster = new FakeCluster(view);
   let framesWritten = 0;
   const terminal = new FakeTerminal(() => {

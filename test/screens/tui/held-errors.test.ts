@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 import { holdErrors } from '../../../src/screens/tui/terminal/held-errors.js';
 
-test('what is written to a terminal during the UI appears after it, up to a limit', () => {
+test('stderr output is buffered while the UI is running and written afterwards, up to 64 KiB', () => {
   const stderr = Object.assign(new PassThrough(), { isTTY: true });
   const release = holdErrors(stderr);
   new Console(stderr).error('Warning: a leak');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { InputParser, type TerminalInput } from '../../../src/screens/tui/terminal/input-parser.js';
 
-/** Parses reads one after the other. */
+/** Feeds the given chunks of input to one parser, in order. */
 function inputsOf(...reads: readonly string[]): TerminalInput[] {
   const parser = new InputParser();
   return reads.flatMap((read) => parser.push(read));
@@ -17,28 +17,28 @@ test('several keys in one read are separate keys, in order', () => {
   ]);
 });
 
-test('marked text is a paste however it is split, never keys', () => {
+test('a bracketed paste is parsed as one paste, however it is split across reads', () => {
   const pasted = '\x1b[200~kill -9 1\r\nexit\x1b[31m\r\x1b[201~';
   const paste = { type: 'paste', text: 'kill -9 1\r\nexit\x1b[31m\r' };
   assert.deepEqual(inputsOf(`j${pasted}k`), [keys('j'), paste, keys('k')]);
   assert.deepEqual(inputsOf(...pasted), [paste]);
 });
 
-test('a paste is kept up to a limit, also one without an end', () => {
+test('a paste is truncated to 4096 characters', () => {
   const [paste] = inputsOf('\x1b[200~', 'x'.repeat(100_000), 'x'.repeat(100_000), '\x1b[201~');
   assert.equal(paste?.type === 'paste' && paste.text.length, 4096);
 });
 
-test('Ctrl-C ends a paste whose end never comes', () => {
+test('Ctrl-C cancels a bracketed paste that has no end marker', () => {
   assert.deepEqual(inputsOf('\x1b[200~xxx', '\x03', 'q'), [keys('Ctrl-C'), keys('q')]);
 });
 
-test('more text in one read than anybody types is a paste, marked or not', () => {
+test('more than 32 characters in one read are treated as a paste even without paste markers', () => {
   assert.deepEqual(inputsOf('x'.repeat(33)), [{ type: 'paste', text: 'x'.repeat(33) }]);
   assert.deepEqual(inputsOf('x'.repeat(2)), [{ type: 'burst', keys: ['x', 'x'] }]);
 });
 
-test('Esc alone is a key once nothing follows it', () => {
+test('a lone escape byte becomes the Esc key only if no sequence follows it', () => {
   const parser = new InputParser();
   assert.deepEqual(parser.push('\x1b'), []);
   assert.ok(parser.mayBeEsc);
@@ -49,14 +49,14 @@ test('Esc alone is a key once nothing follows it', () => {
   assert.deepEqual(parser.push('\x1bq'), [keys('Esc', 'q')]);
 });
 
-test('a sequence in two reads is not taken for keys', () => {
+test('an escape sequence split across two reads is not parsed as separate keys', () => {
   const parser = new InputParser();
   assert.deepEqual(parser.push('\x1b[<0;1'), []);
   assert.ok(!parser.mayBeEsc);
   assert.deepEqual(parser.push('2;3M'), [{ type: 'click', column: 11, row: 2 }]);
 });
 
-test('a click is where the button went down, and the wheel has two directions', () => {
+test('a left button press is parsed as a click, and wheel events as wheelUp or wheelDown', () => {
   assert.deepEqual(inputsOf('\x1b[<0;1;1M\x1b[<0;1;1m\x1b[<2;1;1M'), [
     { type: 'click', column: 0, row: 0 },
   ]);
@@ -66,7 +66,7 @@ test('a click is where the button went down, and the wheel has two directions', 
   ]);
 });
 
-test('answers of the terminal are not keys', () => {
+test("the terminal's replies to colour and attribute queries are not parsed as keys", () => {
   assert.deepEqual(inputsOf('\x1b]11;rgb:ffff/8080/0000\x1b\\\x1b[?62;4c'), [
     { type: 'background', rgb: [1, 0x8080 / 0xffff, 0] },
     { type: 'attributes' },
@@ -74,6 +74,6 @@ test('answers of the terminal are not keys', () => {
   assert.deepEqual(inputsOf('\x1b]11;rgb:ff/ff/ff\x07'), [{ type: 'background', rgb: [1, 1, 1] }]);
 });
 
-test('unknown sequences do nothing', () => {
+test('unknown escape sequences are ignored', () => {
   assert.deepEqual(inputsOf('\x1b[15~\x1b[?1;2u\x1b[[A\x1b]52;c;eHh4\x07'), []);
 });

@@ -6,7 +6,7 @@ import type { Inspection } from '../../../src/screens/tui/scene.js';
 import { change, crash, healthy, makeReport } from './fixtures.js';
 import {
   checkFits,
-  checkPictures,
+  checkPanelGolden,
   linesOf,
   nowMs,
   partitioned,
@@ -33,17 +33,17 @@ const inspection: Inspection = {
 
 const selected = nodeId('n2');
 
-test('a leader shows its peers, its keys and its log lines', () => {
+test("the inspector shows a leader's peers, stored keys and log output", () => {
   const scene = sceneOf(partitioned(), { selected, inspection, focus: 'inspector' });
-  checkPictures('inspector-leader', inspectorPanel, scene, 22);
+  checkPanelGolden('inspector-leader', inspectorPanel, scene, 22);
 });
 
-test('facts, keys and log lines share scarce rows', () => {
+test('with few rows, the inspector divides them among node details, keys and log output', () => {
   const scene = sceneOf(partitioned(), { selected, inspection });
-  checkPictures('inspector-low', inspectorPanel, scene, 11);
+  checkPanelGolden('inspector-low', inspectorPanel, scene, 11);
 });
 
-test('with very few rows, log lines are shown, or keys while the user searches them', () => {
+test('with very few rows, the inspector shows log output, or stored keys during a key search', () => {
   const textWith = (prefix: string) => {
     const filtered = { ...inspection, prefix };
     return textOf(
@@ -56,12 +56,12 @@ test('with very few rows, log lines are shown, or keys while the user searches t
   assert.doesNotMatch(textWith('user:'), /logs n2/);
 });
 
-test('a dead node shows why it died and its last report', () => {
+test('the inspector shows why a dead node died and its last reported state', () => {
   const scene = sceneOf(crash(), { selected: nodeId('n3') });
-  checkPictures('inspector-dead', inspectorPanel, scene, 16);
+  checkPanelGolden('inspector-dead', inspectorPanel, scene, 16);
 });
 
-test('a follower shows its election timer and its sync latency', () => {
+test("the inspector shows a follower's election timer and disk sync latency", () => {
   const report = makeReport({
     electionTimer: { leftMs: 120.4, timeoutMs: 431.7 },
     syncMsP99: 1.25,
@@ -79,7 +79,7 @@ test('a follower shows its election timer and its sync latency', () => {
   assert.match(text, /^n2 has not answered yet$/m);
 });
 
-test("the answers of another node are not shown as this node's", () => {
+test('keys and log output fetched from one node are not shown when another node is selected', () => {
   const scene = sceneOf(healthy(), { selected: nodeId('n1'), inspection });
   assert.doesNotMatch(
     textOf(linesOf(inspectorPanel, scene, 80, 30)),
@@ -87,7 +87,7 @@ test("the answers of another node are not shown as this node's", () => {
   );
 });
 
-test('no keys differ from unknown keys', () => {
+test('a key search without matches shows "0 keys" and "none"', () => {
   const none = { ...inspection, keys: { count: 0, pairs: [] } };
   const text = textOf(
     linesOf(inspectorPanel, sceneOf(healthy(), { selected, inspection: none }), 80, 30),
@@ -116,12 +116,12 @@ test('control characters in keys, values and log lines do not corrupt the screen
   }
 });
 
-test('a cluster without nodes has nothing to inspect', () => {
+test('in a cluster without nodes, the inspector shows "no node"', () => {
   const text = textOf(linesOf(inspectorPanel, sceneOf({ ...healthy(), nodes: [] }), 60, 5));
   assert.match(text, /^Inspector: no node$/);
 });
 
-test('the four rows of the smallest terminal have a log line below their heading', () => {
+test('with only four rows, the inspector still shows one line of log output below its heading', () => {
   const scene = sceneOf(healthy(), { selected, inspection: { ...inspection, prefix: '' } });
   assert.match(textOf(inspectorPanel.draw(scene, 56, 4).lines), /log lines.*\n2026/);
 });

@@ -41,7 +41,7 @@ function bottomOf(scene: Scene, columns = 80) {
 const suggested = (view: ClusterView, ui: Partial<UiState> = {}) =>
   bottomOf(sceneOf(view, ui)).suggestion;
 
-test('the hints fit any width, end with help and quit, and name no key twice', () => {
+test('the key hints fit any width, end with help and quit, and list no key twice', () => {
   for (const scene of scenes) {
     for (const columns of [60, 80, 200]) {
       const { suggestion, hints, keys } = bottomOf(scene, columns);
@@ -53,19 +53,19 @@ test('the hints fit any width, end with help and quit, and name no key twice', (
   }
 });
 
-test('while time is stopped, the keys that step and resume come first', () => {
+test('while time is stopped, the hints list the step and resume keys first', () => {
   const { suggestion, hints } = bottomOf(sceneOf(stopped), 60);
   assert.match(suggestion, /press n /);
   assert.match(hints, /^space resume/);
 });
 
-test('the hints say that Enter explains why an entry vanished', () => {
+test('after a log entry is dropped, the hints suggest pressing Enter to see why', () => {
   assert.match(suggested(dropped), /press Enter to see why/);
   assert.match(bottomOf({ ...sceneOf(dropped), isReadOnly: true }).hints, /Enter why it vanished/);
   assert.doesNotMatch(bottomOf(sceneOf(healthy()), 200).hints, /Enter/);
 });
 
-test('the suggestions lead from writing to a failover, a partition and a command', () => {
+test('the "Next:" suggestion moves from starting writes to a failover, a partition and typing a command', () => {
   const ui = { isWriting: true };
   const killed = withEvents(healthy(), makeEvent(9, 'n2', 'killed'));
   assert.equal(suggested(healthy()), 'Next: press w to start writing.');
@@ -75,7 +75,7 @@ test('the suggestions lead from writing to a failover, a partition and a command
   assert.match(suggested(withEvents(killed, makeEvent(9, null, 'linkChanged')), ui), /press : /);
 });
 
-test('a repair is suggested before any experiment, and nothing during an election', () => {
+test('the "Next:" suggestion repairs existing faults first, and is empty during an election', () => {
   assert.equal(suggested(deadLeader()), 'Next: press r to restart n1.');
   assert.match(suggested(partitioned()), /restart n4, and watch it catch up/);
   assert.equal(suggested(paused), 'Next: select n2 and press p to resume n2.');
@@ -84,7 +84,7 @@ test('a repair is suggested before any experiment, and nothing during an electio
   assert.equal(suggested(election()), '');
 });
 
-test('no key is offered that the cluster does not support', () => {
+test('the hints omit keys for actions that the cluster does not support', () => {
   const { suggestion, hints } = bottomOf(
     sceneOf({ ...partitioned(), supports: ['raft', 'transfer'] }),
     200,
@@ -93,7 +93,7 @@ test('no key is offered that the cluster does not support', () => {
   assert.doesNotMatch(suggestion + hints, /kill|restart|heal|writ|pause/);
 });
 
-test('a watcher and a replay get no suggestion, and no hint for a key that acts', () => {
+test('watch mode and replay mode show no suggestion and no hints for keys that change the cluster', () => {
   for (const scene of scenes.filter(({ ui }) => !ui.isWriting)) {
     const watching = bottomOf({ ...scene, isReadOnly: true }, 200);
     const replaying = bottomOf({ ...scene, isReadOnly: true, playback: 'REPLAY' }, 200);
@@ -107,13 +107,13 @@ test('a watcher and a replay get no suggestion, and no hint for a key that acts'
 });
 
 for (const name of ['messages', 'client'] as const) {
-  test(`the panel ${name} offers no key that acts in a read-only terminal`, () => {
+  test(`in read-only mode, the ${name} panel shows no hint for keys that change the cluster`, () => {
     const frame = panels[name].draw({ ...sceneOf(stopped), isReadOnly: true }, 76, 9);
     assert.doesNotMatch(frameText(frame), /n runs|: sends/);
   });
 }
 
-test('a suggestion that could achieve nothing gives way to one that can', () => {
+test('the suggestion is to restart a dead node even while time is stopped, but to fix a full disk first', () => {
   assert.match(suggested({ ...deadLeader(), speed: 0 }), /press r /);
   const crashed = change(healthy(), 'n1', { state: 'dead', error: 'no space' });
   const disks = [{ node: nodeId('n1'), type: 'full' as const }];

@@ -16,17 +16,17 @@ for (const [sequences, name] of [
   [['\x1b[3~'], 'Backspace'],
   [['\x1b[15~', '\x1b[I', '\x1b[?1;2u'], null],
 ] as const) {
-  test(`the sequences of ${name ?? 'other keys'} are known from any terminal`, () => {
+  test(`keyOfSequence maps the escape sequences of different terminals to ${name ?? 'null for unsupported keys'}`, () => {
     for (const sequence of sequences) assert.equal(keyOfSequence(sequence), name, sequence);
   });
 }
 
-test('a character is its own name, and control characters have names', () => {
+test('keyNames returns printable characters unchanged, and names such as Enter for control characters', () => {
   assert.deepEqual(keyNames('jX? 😀'), ['j', 'X', '?', ' ', '😀']);
   assert.deepEqual(keyNames('\r\t\x7f\x03\x1a'), ['Enter', 'Tab', 'Backspace', 'Ctrl-C', 'Ctrl-Z']);
 });
 
-test('characters of any alphabet can be typed; arrows and named keys cannot', () => {
+test('isChar is true for characters of any alphabet, and false for arrows and named keys', () => {
   for (const key of ['a', ' ', 'ä', '猫', '😀']) assert.ok(isChar(key), key);
   for (const key of ['↑', 'Enter', 'Ctrl-L', 'Esc', '']) assert.ok(!isChar(key), key);
 });

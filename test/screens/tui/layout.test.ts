@@ -8,13 +8,13 @@ import {
   rowsMin,
 } from '../../../src/screens/tui/layout/layout.js';
 
-test('60x15 is enough, and one column or row less is not', () => {
+test('the minimum terminal size is exactly 60x15', () => {
   assert.equal(isTooSmall({ columns: columnsMin, rows: rowsMin }), false);
   assert.equal(isTooSmall({ columns: columnsMin - 1, rows: 100 }), true);
   assert.equal(isTooSmall({ columns: 200, rows: rowsMin - 1 }), true);
 });
 
-test('requests are granted in order, and a later one grows its part', () => {
+test('allocateRows grants requests in order, and a later request can enlarge the same panel', () => {
   const heightsIn = (rows: number) => [
     ...allocateRows(rows, [
       ['a', 2],
@@ -30,7 +30,7 @@ test('requests are granted in order, and a later one grows its part', () => {
   assert.deepEqual(heightsIn(20), [6, 5]);
 });
 
-test('rows that are too few for one request go to one that needs less', () => {
+test('allocateRows skips a request that does not fit and grants a later, smaller one', () => {
   assert.deepEqual(
     [
       ...allocateRows(5, [
@@ -42,12 +42,12 @@ test('rows that are too few for one request go to one that needs less', () => {
   );
 });
 
-test('a request with a minimum takes the remaining rows, if they reach it', () => {
+test('a request with a minimum gets all remaining rows if there are at least that many', () => {
   assert.equal(allocateRows(5, [['a', 9, 3]]).get('a'), 5);
   assert.equal(allocateRows(2, [['a', 9, 3]]).size, 0);
 });
 
-test('even shares add up, and differ by one at most', () => {
+test('evenShares splits a total into parts that differ by at most one', () => {
   assert.deepEqual(evenShares(80, 3), [26, 27, 27]);
   assert.deepEqual(evenShares(5, 0), []);
 });

@@ -1,4 +1,4 @@
-/** The panels above a lesson. */
+/** Tests the panels shown above a lesson's text. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -28,7 +28,7 @@ const waiting: RequestNote = {
   ...{ state: 'waiting', reply: '' },
 };
 
-/** Five nodes with a key. A write waits at n1. */
+/** Five nodes that each hold one key. A write is pending on n1. */
 function fiveNodes(): ClusterView {
   const view = healthy(5);
   const store = { pairs: [{ key: 'a', value: '1' }], count: 1 };
@@ -43,11 +43,11 @@ async function showLesson(look: GuideLook | null, text = card) {
   const lesson = { guide: { ...noGuide, current: () => text }, currentStep: () => step };
   const shown = await show(fiveNodes(), { columns: 80, rows: 24 }, paintPlain, lesson);
   await shown.sees('A lesson');
-  const goOn = (next: GuideLook) => {
+  const showNextStep = (next: GuideLook) => {
     step = { look: next };
     shown.cluster.become(fiveNodes());
   };
-  return { ...shown, goOn };
+  return { ...shown, showNextStep };
 }
 
 test('at 80x24 a lesson shows the role, term and log of five nodes, and the client', async () => {
@@ -59,7 +59,7 @@ test('at 80x24 a lesson shows the role, term and log of five nodes, and the clie
   shown.close();
 });
 
-test('the messages on their way stand beside the client, grouped by kind', async () => {
+test("messages in flight are shown next to the client's request, grouped by type", async () => {
   const shown = await showLesson('logs');
   const [leader, ...others] = fiveNodes().nodes.map(({ id }) => id);
   assert.ok(leader);
@@ -73,12 +73,12 @@ test('the messages on their way stand beside the client, grouped by kind', async
   shown.close();
 });
 
-test('a step chooses the panel, and the user another one until the next step', async () => {
+test('each lesson step selects a panel, and the user can switch to another until the next step', async () => {
   const shown = await showLesson('keys');
   assert.match(shown.screen(), / n5 ● follower +2 +a = 1 /);
   shown.press('5');
   await shown.sees('▶ All events');
-  shown.goOn('messages');
+  shown.showNextStep('messages');
   await shown.sees('╭ Messages');
   assert.doesNotMatch(shown.screen(), /▶/);
   shown.close();
@@ -92,7 +92,7 @@ test('a typed command leaves the logs in view, and shows its reply', async () =>
   shown.close();
 });
 
-test('at every size the selected node is marked, and stopped time moves nothing', () => {
+test('during a lesson, every size has a panel that lists the nodes, and stopping time does not change the layout', () => {
   for (const nodes of [1, 3, 5, 9]) {
     const running = healthy(nodes);
     const stopped = { ...running, speed: 0, held: [timerOf('n1', 5)] };
@@ -113,7 +113,7 @@ test('at every size the selected node is marked, and stopped time moves nothing'
   }
 });
 
-test('the logs show nextIndex while the text of a lesson speaks of it', async () => {
+test("the log panel shows nextIndex when the lesson's text mentions it", async () => {
   const shown = await showLesson('logs', {
     ...card,
     paragraphs: [{ spans: [{ text: 'Watch nextIndex.' }] }],

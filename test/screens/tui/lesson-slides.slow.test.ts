@@ -34,7 +34,7 @@ function checkFit(still: Still, columns: number, rows: number): void {
 }
 
 for (const lesson of readLessons().filter((one) => !needsRedis(one))) {
-  test(`each step of ${lesson.name} fits one screen, with its labels and verdicts`, async () => {
+  test(`each step of the lesson ${lesson.name} fits one screen, with all labels and comparison results visible`, async () => {
     const stills = await stillsOf(lesson);
     assert.equal(new Set(stills.map(({ card }) => card.number)).size, lesson.steps.length);
     for (const still of stills) {

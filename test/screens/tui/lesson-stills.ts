@@ -1,4 +1,7 @@
-/** Plays a lesson on a simulated cluster, and keeps what the terminal UI shows wherever it waits for the student. */
+/**
+ * Plays a lesson on a simulated cluster, and captures the terminal UI each time it waits for the
+ * student.
+ */
 
 import assert from 'node:assert/strict';
 import { createWorld } from '../../../src/engines/world/index.js';
@@ -23,11 +26,15 @@ export interface Still {
   readonly scene: Scene;
 }
 
-/** The student always picks the wrong choice that takes the most room. `stills` grows as the lesson runs. */
+/**
+ * The simulated student always picks the wrong choice with the longest text. `stills` grows as the
+ * lesson runs.
+ */
 export async function stillsOf(lesson: Lesson, stills: Still[] = []): Promise<Still[]> {
   let world = createWorld({ seed: 1 });
   const commands = new Map<string, string>();
-  // Key presses would have to wait out the guard against stray ones. A pace does not.
+  // Advance through LessonPace, because real key presses would be delayed by the guard against
+  // accidental presses.
   const pace = new LessonPace(0);
   const presses: true[] = [];
   pace.isOver = () => presses.splice(0).length > 0;
@@ -80,7 +87,7 @@ export async function stillsOf(lesson: Lesson, stills: Still[] = []): Promise<St
   return stills;
 }
 
-/** Returns the lines of a screen that has no frames, before they are cut to its width. */
+/** Returns the lines of a screen without panel borders, before they are truncated to its width. */
 export function slideScreen({ scene, text }: Still, size: Size): Line[] {
   const { title, status, keys } = compose(scene, text, size);
   return [...title, ...status, keys];

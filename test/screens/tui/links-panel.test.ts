@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { linksPanel } from '../../../src/screens/tui/panels/links-panel.js';
 import { change, healthy } from './fixtures.js';
 import {
-  checkPictures,
+  checkPanelGolden,
   cutLink,
   linesOf,
   linkOf,
@@ -27,24 +27,24 @@ const faults = [
   cutLink('n3', 'n1'),
 ];
 
-test('a network without faults shows rates and no descriptions', () => {
-  checkPictures('links-whole', linksPanel, sceneOf({ ...healthy(), rates }), 6);
+test('without faults, the links panel shows message rates and no fault descriptions', () => {
+  checkPanelGolden('links-whole', linksPanel, sceneOf({ ...healthy(), rates }), 6);
 });
 
-test('each fault is shown in its cell and in words', () => {
+test('each link fault is shown in its matrix cell and described in a sentence', () => {
   const scene = sceneOf({ ...healthy(), rates, links: faults }, { focus: 'links' });
-  checkPictures('links-faults', linksPanel, scene, 11);
+  checkPanelGolden('links-faults', linksPanel, scene, 11);
 });
 
-test('the matrix of nine nodes has room for faults', () => {
-  checkPictures('links-nine', linksPanel, sceneOf({ ...healthy(9), rates, links: faults }), 13);
+test('the link matrix of nine nodes leaves room to show faults', () => {
+  checkPanelGolden('links-nine', linksPanel, sceneOf({ ...healthy(9), rates, links: faults }), 13);
 });
 
 test('a link cut in both directions counts once', () => {
-  checkPictures('links-partitioned', linksPanel, sceneOf({ ...partitioned(), rates }), 11);
+  checkPanelGolden('links-partitioned', linksPanel, sceneOf({ ...partitioned(), rates }), 11);
 });
 
-test('descriptions that do not fit are indicated by …', () => {
+test('link fault descriptions that do not fit are replaced by an ellipsis', () => {
   const scene = sceneOf({ ...healthy(), rates, links: faults });
   const lines = textOf(linesOf(linksPanel, scene, 80, 7)).split('\n');
   assert.deepEqual(lines.slice(-2), [
@@ -53,17 +53,17 @@ test('descriptions that do not fit are indicated by …', () => {
   ]);
 });
 
-test('a paused node shows no rates, whatever it sent last', () => {
+test('a paused node shows no message rates, even if it had some before the pause', () => {
   const view = change(healthy(), 'n2', { state: 'paused' });
   const [, , , row] = textOf(linesOf(linksPanel, sceneOf({ ...view, rates }), 80, 6)).split('\n');
   assert.match(row ?? '', /^ n2 ‖ +- +╲ +-$/);
 });
 
-test('before the first messages no rate is known', () => {
+test('before any message is sent, the link matrix shows "-" for each rate', () => {
   const [, , row] = textOf(linesOf(linksPanel, sceneOf(healthy()), 80, 6)).split('\n');
   assert.match(row ?? '', /^▸n1 ★ +╲ +- +-$/);
 });
 
-test('the only node of a cluster has no links', () => {
+test('a single-node cluster shows a link matrix without links', () => {
   assert.match(textOf(linesOf(linksPanel, sceneOf(healthy(1)), 80, 6)), /▸n1 ★ +╲$/);
 });

@@ -19,7 +19,10 @@ import { logOf, partitioned } from './panel-fixtures.js';
 const gridOf = (view: ClusterView, columns = 20, focus: number | null = null) =>
   logGrid(view, { narrow: columns, wide: columns }, focus);
 
-/** One character per cell: a digit when committed, else a letter, `a` for term 1. `?` has no single known term. */
+/**
+ * Returns one character per cell: the term as a digit if the entry is committed, otherwise as a
+ * letter (`a` for term 1). `?` means that the cell has no single known term.
+ */
 function rowText({ cells }: LogRow): string {
   const chars = cells.map((cell) => {
     if (cell.type !== 'held') return cell.type === 'missing' ? '.' : '_';
@@ -37,7 +40,7 @@ const marked = ({ columns, rows }: LogGrid, row: number, mark: string) =>
     .filter((_, at) => rows[row]?.marks[at]?.some((one) => one === mark))
     .map(({ from }) => from);
 
-test('each entry has its term, and is committed if its own node has committed it', () => {
+test("each cell shows its entry's term, and is marked committed according to that node's commitIndex", () => {
   assert.deepEqual(rowsOf(partitioned()), [
     '11111112222bbb...',
     '111111122223333c.',
@@ -47,24 +50,24 @@ test('each entry has its term, and is committed if its own node has committed it
   ]);
 });
 
-test('with little room the middle is folded, and the divergence and the ends stay', () => {
+test('with few columns, middle entries are collapsed while the point of divergence and the newest entries stay visible', () => {
   assert.equal(headOf(gridOf(partitioned(), 10)), '1-6 7 8-10 11 12 13 14 15 16 17');
   assert.equal(headOf(gridOf(partitioned(), 6)), '1-10 11 12 13-15 16 17');
 });
 
-test('cells are narrow only as far as a short log or a divergence needs it', () => {
+test('the grid uses narrow cells only as far as needed to show a short log or a divergence', () => {
   const count = (view: ClusterView) => logGrid(view, { narrow: 30, wide: 4 }, null).columns.length;
   const upTo = (last: number) =>
     change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], last, last)) });
   assert.deepEqual([count(upTo(12)), count(upTo(500)), count(partitioned())], [13, 10, 11]);
 });
 
-test('scrolling shows the neighbours of an index, beside the divergence and the end', () => {
+test('scrolling to an index shows the entries around it, and keeps the divergence and the newest entries visible', () => {
   assert.equal(headOf(gridOf(partitioned(), 10, 4)), '1 2 3 4 5 6-11 12 13-15 16 17');
   assert.equal(headOf(gridOf(partitioned(), 10, 15)), headOf(gridOf(partitioned(), 10)));
 });
 
-test('a drop is a mark beside what the node holds now, until the next leader is elected', () => {
+test("truncated indexes are marked on the node's row until the next leader is elected", () => {
   const healed = withEvents(
     partitioned(),
     makeEvent(8, 'n3', 'truncated', { from: 15, to: 16 }),
@@ -78,30 +81,30 @@ test('a drop is a mark beside what the node holds now, until the next leader is 
   assert.deepEqual(gridOf(later).drops, []);
 });
 
-test('a term that the node did not report is unknown', () => {
+test('an entry whose term the node did not report is shown as unknown', () => {
   const report = makeReport({ ...logOf([[10, 3]], 12, 11), firstLogIndex: 4 as never });
   assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['___??????33c.']);
 });
 
-test('entries that have left the memory are not in a snapshot before one covers them', () => {
+test('entries evicted from memory are shown as unknown, not as compacted, unless a snapshot covers them', () => {
   const report = makeReport({ ...logOf([[10, 3]], 12, 11), snapshotIndex: 4 as never });
   assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['____?????33c.']);
 });
 
-test('a node without a report and an empty log have no entries', () => {
+test('a node that has not reported yet has an empty row, and a cluster without nodes has no rows', () => {
   const view = change(healthy(1), 'n1', { report: null });
   assert.deepEqual(rowsOf(view), ['.']);
   assert.deepEqual(rowsOf({ ...view, nodes: [] }), []);
 });
 
-test('progress comes from the leader of the highest term', () => {
+test('the matchIndex and nextIndex marks come from the leader with the highest term', () => {
   const grid = gridOf(partitioned());
   const marks = (name: string) => grid.rows.map((_, row) => marked(grid, row, name));
   assert.deepEqual(marks('matchIndex'), [[], [], [15], [7], [16]]);
   assert.deepEqual(marks('nextIndex'), [[12], [], [17], [8], [17]]);
 });
 
-test('the cost of the grid depends on the visible entries, not on the log', () => {
+test('a log of 10^12 entries can be drawn, because only the visible entries are processed', () => {
   const report = makeReport(logOf([[1, 1]], 1e12, 1e12 - 1));
   assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['111111111111111111a.']);
 });
@@ -112,7 +115,7 @@ function started(nodes: number): { readonly world: World; readonly leader: strin
   return { world, leader: leaderOf(world.view)?.id ?? '' };
 }
 
-test('the divergence stays in view under many writes, and the place of the drop after them', () => {
+test('the point of divergence stays visible during many writes, and so does the truncated index after healing', () => {
   const { world, leader } = started(3);
   world.act({ type: 'isolate', target: leader });
   world.request(leader, 'SET doomed 1');
@@ -131,7 +134,7 @@ test('the divergence stays in view under many writes, and the place of the drop 
   assert.match(headOf(gridOf(world.view, 10)), /^1 2 3-/);
 });
 
-test('a snapshot shows in the cells that it covers, also while the log keeps them', () => {
+test('entries covered by a snapshot are marked as such, even while they are still in the log', () => {
   const { world } = started(3);
   world.act({ type: 'snapshot', target: 'n2' });
   world.advance(500);
@@ -141,7 +144,7 @@ test('a snapshot shows in the cells that it covers, also while the log keeps the
   assert.deepEqual(firsts, [false, true, false]);
 });
 
-/** Resolves with the texts of a node's cells, once the commands are learned. */
+/** Returns the labels of a node's cells, after fetching the entries' commands. */
 async function textsOf(world: World, id: string, charsSpare: number): Promise<readonly string[]> {
   const { view } = world;
   const grid = gridOf(view);
@@ -152,14 +155,15 @@ async function textsOf(world: World, id: string, charsSpare: number): Promise<re
     () => {},
   );
   commands.follow(grid);
-  // A world answers at once, so all its answers come before the next turn of the event loop.
+  // A simulated cluster answers immediately, so all answers arrive before the next turn of the
+  // event loop.
   await new Promise(setImmediate);
   commands.follow(null);
   const row = view.nodes.findIndex((node) => node.id === id);
   return logLabels(grid, commandsIn(view, known), charsSpare).texts[row] ?? [];
 }
 
-test('commands are whole, short or left out by the room, and changes of members come first', async () => {
+test('cell labels are shortened or omitted as space runs out, and membership changes are kept longest', async () => {
   const { world, leader } = started(3);
   world.act({ type: 'add', learner: false });
   world.advance(2000);
@@ -173,7 +177,7 @@ test('commands are whole, short or left out by the room, and changes of members 
   assert.equal(await row(12), '|+n4|+n4|-n4||');
 });
 
-test('a node that joined does not take the first members for newcomers', () => {
+test('a newly joined node labels only real membership changes, not the initial members', () => {
   const { world, leader } = started(3);
   world.act({ type: 'add', learner: false });
   world.advance(2000);
@@ -185,7 +189,7 @@ test('a node that joined does not take the first members for newcomers', () => {
   assert.deepEqual(changesAt('n4'), ['+n4 learner', '+n4 voter']);
 });
 
-test('the command of an entry that only a dead node holds is learned too', async () => {
+test('the command of an entry held only by a dead node is still fetched and shown', async () => {
   const { world, leader } = started(3);
   world.act({ type: 'isolate', target: leader });
   world.request(leader, 'SET x 1');
@@ -194,14 +198,14 @@ test('the command of an entry that only a dead node holds is learned too', async
   assert.deepEqual(await textsOf(world, leader, 100), ['no-op', 'SET x 1', '']);
 });
 
-test('an entry whose command is not known yet gets the width of its neighbour, if there is room for both', () => {
+test('a cell whose command is not fetched yet is as wide as its neighbour, if there is room for both', () => {
   const grid = gridOf(change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], 2, 1)) }));
   const commandOf = (index: number) => (index === 1 ? 'SET x 1' : null);
   assert.deepEqual(logLabels(grid, commandOf, 8).chars, [4, 4, 0]);
   assert.deepEqual(logLabels(grid, commandOf, 4).chars, [4, 0, 0]);
 });
 
-test("a late answer from a lesson's former cluster is not shown for the new one", async (t) => {
+test("a late log response from a lesson's previous cluster is not shown for the new cluster", async (t) => {
   const [former, next] = ['1', '2'].map((at) => {
     const { world, leader } = started(3);
     world.request(leader, `SET x ${at}`);

@@ -5,7 +5,7 @@ import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js
 import { change, healthy, makeEvent, makeReport, withEvents } from './fixtures.js';
 import {
   checkFits,
-  checkPictures,
+  checkPanelGolden,
   frameText,
   linesOf,
   logOf,
@@ -15,15 +15,20 @@ import {
 
 const rowsForAll = 12;
 
-test('logs are aligned, with what the leader knows beside each', () => {
-  checkPictures('log-partitioned', logPanel, sceneOf(partitioned(), { focus: 'log' }), rowsForAll);
+test("the nodes' logs are aligned by index, with the leader's matchIndex and nextIndex beside each", () => {
+  checkPanelGolden(
+    'log-partitioned',
+    logPanel,
+    sceneOf(partitioned(), { focus: 'log' }),
+    rowsForAll,
+  );
 });
 
-test('where there is room, cells show their commands', () => {
+test('log cells show the command of their entry when there is room', () => {
   const report = makeReport(logOf([[1, 1]], 4, 3));
   const texts = ['no-op', 'session cart #1: INCR visits', '+n4 learner', 'SET course raft'];
   const commands = new Map(texts.map((text, at) => [`${at + 1} 1`, text]));
-  checkPictures(
+  checkPanelGolden(
     'log-commands',
     logPanel,
     sceneOf(change(healthy(1), 'n1', { report }), { commands }),
@@ -31,12 +36,12 @@ test('where there is room, cells show their commands', () => {
   );
 });
 
-test('a drop is marked beside the cells', () => {
+test("truncated entries are marked beside the node's cells", () => {
   const healed = withEvents(partitioned(), makeEvent(9, 'n3', 'truncated', { from: 12, to: 14 }));
-  checkPictures('log-dropped', logPanel, sceneOf(healed), rowsForAll);
+  checkPanelGolden('log-dropped', logPanel, sceneOf(healed), rowsForAll);
 });
 
-test('long indexes stay apart, and terms are whole', () => {
+test('seven-digit indexes do not run together, and three-digit terms are not cut off', () => {
   const report = makeReport({
     ...logOf(
       [
@@ -48,10 +53,10 @@ test('long indexes stay apart, and terms are whole', () => {
     ),
   });
   const view = change(healthy(), 'n1', { report: makeReport({ ...report, term: 107 as never }) });
-  checkPictures('log-long', logPanel, sceneOf(view, { entry: 1_234_590 }), 6);
+  checkPanelGolden('log-long', logPanel, sceneOf(view, { entry: 1_234_590 }), 6);
 });
 
-test('committed entries are filled in colour and bracketed without', () => {
+test('committed entries have a filled background on colour terminals, and square brackets otherwise', () => {
   const [, n1 = []] = logPanel.draw(sceneOf(partitioned()), 300, rowsForAll).lines;
   assert.equal(paintPlain(n1).match(/\[\d *\]/g)?.length, 11);
   assert.equal(paintPlain(n1).match(/\(\d *\)/g)?.length, 3);
@@ -60,7 +65,7 @@ test('committed entries are filled in colour and bracketed without', () => {
   assert.doesNotMatch(paintFor(4, 'dark')(n1), /\]/);
 });
 
-test('nextIndex and matchIndex appear only with the focus, or when a lesson asks', () => {
+test('nextIndex and matchIndex are shown only when the log panel has the focus or a lesson requests them', () => {
   const scene = sceneOf(partitioned());
   assert.doesNotMatch(frameText(logPanel.draw(scene, 80, 6)), /match|next|•|.▸/);
   for (const asked of [
@@ -71,13 +76,13 @@ test('nextIndex and matchIndex appear only with the focus, or when a lesson asks
   }
 });
 
-test('a cluster without nodes shows a heading and a legend, and zero rows show nothing', () => {
+test('the log panel shows only its heading and legend for an empty cluster, and nothing at height zero', () => {
   const scene = sceneOf({ ...healthy(), nodes: [] });
   assert.match(frameText(logPanel.draw(scene, 80, 5)), /^Logs\nindex\n\[ \] committed/);
   assert.deepEqual(logPanel.draw(scene, 80, 0).lines, []);
 });
 
-test('terms with more digits than the current one stay within their columns', () => {
+test('an entry whose term has more digits than the current term does not overflow the log panel', () => {
   const report = makeReport({ ...logOf([[0, 10]], 8, 0), role: 'leader', term: 0 as never });
   checkFits(linesOf(logPanel, sceneOf(change(healthy(1), 'n1', { report })), 40, 2), 40, 2);
 });

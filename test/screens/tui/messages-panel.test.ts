@@ -4,7 +4,7 @@ import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.js
 import { noteRuns } from '../../../src/screens/tui/panels/note-runs.js';
 import { healthy } from './fixtures.js';
 import {
-  checkPictures,
+  checkPanelGolden,
   linesOf,
   noteOf,
   rateOf,
@@ -31,25 +31,25 @@ const rounds = Array.from({ length: 40 }, () => round).flat();
 
 test('messages are shown one by one, the newest at the bottom', () => {
   const scene = sceneOf({ ...healthy(), notes, rates: [rateOf('n1', 'n2', 3)] });
-  checkPictures('messages-few', messagesPanel, scene, 9);
+  checkPanelGolden('messages-few', messagesPanel, scene, 9);
 });
 
-test('when there are many, heartbeats are counted and new messages listed', () => {
+test('under heavy traffic, repeated heartbeats are counted and other messages are listed individually', () => {
   const view = { ...healthy(), notes: [...rounds, ...notes], rates: [rateOf('n1', 'n2', 840)] };
-  checkPictures('messages-many', messagesPanel, sceneOf(view), 14);
+  checkPanelGolden('messages-many', messagesPanel, sceneOf(view), 14);
 });
 
-test('while time is stopped, held events are on top', () => {
+test('while time is stopped, pending messages and timers are listed at the top', () => {
   const held = [
     { type: 'message' as const, node: append.to, number: 7, message: append },
     timerOf('n1', 120),
     timerOf('n3', 1300),
   ];
   const scene = sceneOf({ ...healthy(), speed: 0, notes, held }, { focus: 'messages' });
-  checkPictures('messages-held', messagesPanel, scene, 12);
+  checkPanelGolden('messages-held', messagesPanel, scene, 12);
 });
 
-test('held events that do not fit are counted', () => {
+test('pending events that do not fit are summarized as "and N more"', () => {
   const held = Array.from({ length: 20 }, (_, at) => timerOf('n2', at));
   const lines = textOf(
     linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0, held }), 80, 6),
@@ -63,7 +63,7 @@ test('held events that do not fit are counted', () => {
   ]);
 });
 
-test('the next held event is shown also where there is room for nothing else', () => {
+test('the next pending event is shown even when there is room for only one line', () => {
   const held = Array.from({ length: 9 }, (_, at) => timerOf('n2', at));
   const lines = textOf(
     linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0, held }), 80, 3),
@@ -74,7 +74,7 @@ test('the next held event is shown also where there is room for nothing else', (
   ]);
 });
 
-test('without held events the panel says so', () => {
+test('when time is stopped and no event is pending, the panel says that nothing is held', () => {
   const lines = textOf(linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0 }), 80, 9));
   assert.match(lines, /time is stopped: nothing is held/);
 });
@@ -87,13 +87,13 @@ test('scrolling back shows older messages, and the heading says how far', () => 
   assert.match(lines[2] ?? '', /✂ lost/);
 });
 
-test('control characters in details do not corrupt the screen', () => {
+test('control characters in message details do not corrupt the screen', () => {
   const evil = noteOf('n1', 'n2', 'AppendEntries', 'a\n\x1b[2Jb');
   const lines = textOf(linesOf(messagesPanel, sceneOf({ ...healthy(), notes: [evil] }), 80, 3));
   assert.match(lines, /term 4 {2}a \[2Jb$/);
 });
 
-test('repeated messages of a link are one run, at its first message', () => {
+test('repeated messages on a link are collapsed into one line, at the position of the first', () => {
   const runs = noteRuns([beat('n3'), beat('n2'), ...round, append, beat('n2'), ...round]);
   const summary = runs.map(({ note, count }) => [
     note.from,
@@ -111,7 +111,7 @@ test('repeated messages of a link are one run, at its first message', () => {
   ]);
 });
 
-test('the order of runs does not depend on where the sample begins', () => {
+test('the order of collapsed messages does not depend on where in a heartbeat round the sample starts', () => {
   const kept = [0, 1, 2, 3].map((at) => noteRuns(rounds.slice(at, at + 80)));
   for (const runs of kept) assert.deepEqual(runs, kept[0]);
 });

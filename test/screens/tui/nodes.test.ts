@@ -17,7 +17,7 @@ import { cutLink, frameText, linkOf, partitioned, sceneOf } from './panel-fixtur
 const small = { columns: 80, rows: 24 };
 const sizes = [small, { columns: 120, rows: 35 }, { columns: 200, rows: 50 }];
 
-/** Returns the cards, or the table, with their lines cut as on the screen. */
+/** Returns the node cards, or the node table, with lines truncated as on the screen. */
 function framesOf(given: Scene, size: Size = small): Frame[] {
   const { scene, bands } = compose(given, null, size);
   return bands
@@ -67,7 +67,7 @@ for (let count = 1; count <= 9; count += 1) {
   });
 }
 
-test('a node with a long name keeps its port', async (t) => {
+test('the port of a node with a long name is still visible', async (t) => {
   const nodes = [1, 2, 3, 4, 5].map((number) => makeNode(number, { id: nodeId(`leto-${number}`) }));
   const shown = await show({ ...healthy(), nodes }, small);
   t.after(shown.close);
@@ -75,19 +75,19 @@ test('a node with a long name keeps its port', async (t) => {
     assert.ok(shown.screen().includes(`:${respPort}`), shown.screen());
 });
 
-test('a table takes the place of cards only where they do not fit', () => {
+test('nodes are shown in a table only when their cards do not fit', () => {
   const countsOf = (nodes: number) =>
     sizes.map((size) => framesOf(sceneOf(healthy(nodes)), size).length);
   assert.deepEqual(countsOf(5), [5, 5, 5]);
   assert.deepEqual(countsOf(9), [1, 1, 9]);
 });
 
-test('a low table keeps the selected node in view, and counts the others', () => {
+test('a node table with few rows keeps the selected node visible, and counts the hidden ones', () => {
   const scene = sceneOf(healthy(9), { selected: nodeId('n8') });
   assert.match(frameText(nodeTable.draw(scene, 76, 4)), /\n▸n8 .*\n and 6 more nodes/);
 });
 
-test('only the leader of the latest term has a heavy frame, and a dead node a dashed one', () => {
+test('only the leader of the latest term has a heavy border, and a dead node has a dashed one', () => {
   const scene = sceneOf(partitioned());
   assert.deepEqual(
     framesOf(scene).map(({ border }) => border?.shape),
@@ -96,7 +96,7 @@ test('only the leader of the latest term has a heavy frame, and a dead node a da
   assert.match(textsOf(scene)[0] ?? '', /old leader/);
 });
 
-test('a running follower shows its timer, and a candidate its votes', () => {
+test("a running follower's card shows its election timer, and a candidate's card shows its votes", () => {
   for (const count of [3, 5, 9]) {
     const texts = textsOf(sceneOf(change(healthy(count), 'n3', { state: 'dead' })));
     assert.deepEqual(
@@ -117,7 +117,7 @@ test('selecting a node changes only the title of its card', () => {
   assert.deepEqual(cardOf('n2'), cardOf('n1'));
 });
 
-test('a dead or paused node names the key that brings it back, and whether to select it first', () => {
+test("a dead or paused node's card shows the key that restarts or resumes it, and whether to select it first", () => {
   const view = change(crash(), 'n5', { state: 'dead' });
   const hintsOf = (scene: Scene) =>
     textsOf(scene).flatMap((text) => /select, .|. res\w+/.exec(text) ?? []);
@@ -130,7 +130,7 @@ test('a dead or paused node names the key that brings it back, and whether to se
   assert.deepEqual(hintsOf(sceneOf({ ...view, supports: ['raft'] })), []);
 });
 
-test('a node without a fault says that it is catching up, but only if it lacks committed entries', () => {
+test('a lagging node is labelled "catching up" only if it lacks committed entries', () => {
   const lineWith = (missing: number) => {
     const view = healthy();
     const nodes = view.nodes.map((node) => {
@@ -144,7 +144,7 @@ test('a node without a fault says that it is catching up, but only if it lacks c
   assert.deepEqual(lineWith(1), ['', 'catching up', 'catching up']);
 });
 
-test('a node that is unhealthy because of its disk says so', () => {
+test('a node that reports itself unhealthy because of its disk is labelled "slow disk"', () => {
   const view = healthy();
   const nodes = view.nodes.map((node) =>
     node.report ? { ...node, report: { ...node.report, unhealthy: 'slowDisk' as const } } : node,
@@ -155,7 +155,7 @@ test('a node that is unhealthy because of its disk says so', () => {
   );
 });
 
-test('the faults of a node are those of its disk and of its own links', () => {
+test("a node's card lists the faults of its own disk and its own links", () => {
   const links = [cutLink('n1', 'n2'), linkOf('n2', 'n3', { drop: 0.1, delayMs: 5 })];
   const disks = [{ node: nodeId('n1'), type: 'lying' as const }];
   const view = { ...healthy(4), links, faults: { ...healthy().faults, disks } };
@@ -170,7 +170,7 @@ test('the faults of a node are those of its disk and of its own links', () => {
   }
 });
 
-test('in a partition, only a side with a running majority is spared the red', () => {
+test('in a partition, the cut is shown in red except on a side that has a running majority', () => {
   const links = ['n2', 'n3'].flatMap((id) => [cutLink('n1', id), cutLink(id, 'n1')]);
   const parted = { ...healthy(), links };
   const faultsOf = (view: ClusterView) => view.nodes.flatMap((node) => faultLine(view, node, 80));
@@ -181,7 +181,7 @@ test('in a partition, only a side with a running majority is spared the red', ()
   assert.equal(faultsOf(change(parted, 'n3', { state: 'dead' }))[1]?.tone, 'alert');
 });
 
-test('a follower shows its vote while the election is open', () => {
+test("a follower's card shows its vote while the election is undecided", () => {
   const term = election().nodes[1]?.report?.term;
   assert.ok(term);
   const report = makeReport({ role: 'follower', term, leader: null, votedFor: nodeId('n2') });

@@ -5,17 +5,17 @@ import { createElement } from 'react';
 import { type Line, paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { Lines, PaintContext } from '../../../src/screens/tui/text/lines.js';
 
-test('plain text stays plain on any terminal', () => {
+test('unstyled text gets no escape sequences at any colour depth', () => {
   for (const depth of [1, 4, 8, 24]) assert.equal(paintFor(depth, 'dark')([{ text: 'a' }]), 'a');
 });
 
-test('without colours there is no escape sequence', () => {
+test('a terminal without colours gets no escape sequences for styled text', () => {
   const line = [{ text: 'a', tone: 'alert', term: 3, fill: 'solid' }, { text: 'b' }] as const;
   assert.equal(paintPlain(line), 'ab');
   assert.equal(paintFor(1, 'dark')(line), 'ab');
 });
 
-test('neighbouring terms differ, with 16 colours and with 256', () => {
+test('consecutive terms get different colours on 16-colour and 256-colour terminals', () => {
   for (const depth of [4, 8]) {
     const painted = [1, 2, 3, 4].map((term) => paintFor(depth, 'dark')([{ text: 'term', term }]));
     assert.equal(new Set(painted).size, painted.length);
@@ -29,7 +29,7 @@ test('term 0 has no colour', () => {
 
 const paint = paintFor(8, 'dark');
 
-test('strong text keeps the colour of its term, and other tones replace it', () => {
+test("bold text keeps its term's colour, while the alert and quiet tones override it", () => {
   assert.equal(
     paint([{ text: 'a', tone: 'strong', term: 1 }, { text: 'b' }]),
     '\x1b[1;38;5;75ma\x1b[22;39mb',
@@ -38,7 +38,7 @@ test('strong text keeps the colour of its term, and other tones replace it', () 
   assert.equal(paint([{ text: 'a', tone: 'quiet', term: 1 }]), '\x1b[38;5;246ma\x1b[39m');
 });
 
-test('a style is not written again after a space', () => {
+test('a style is not emitted again for two words separated by an unstyled space', () => {
   const word = { text: 'a', term: 1 };
   assert.equal(paint([word, { text: ' ' }, word]), '\x1b[38;5;75ma a\x1b[39m');
 });
@@ -50,21 +50,21 @@ const cell: Line = [
   { text: ']', term: 1, fill: 'solid', standsForFill: true },
 ];
 
-test('a solid fill is a colour of its own, or else inverse video, or else the text that stands for it', () => {
+test('a solid fill is drawn as a background colour, falling back to inverse video and then to brackets', () => {
   assert.equal(paint(cell), '\x1b[48;5;75m \x1b[1;38;5;233m1\x1b[22mx \x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(cell), '\x1b[94;7m \x1b[1m1\x1b[22mx \x1b[39;27m');
   assert.equal(paintFor(24, 'mono')(cell), '\x1b[7m \x1b[1m1\x1b[22mx \x1b[27m');
   assert.equal(paintPlain(cell), '[1x]');
 });
 
-test('a quiet solid fill is dimmer', () => {
+test('a solid fill with the quiet tone gets a dimmer background', () => {
   assert.equal(
     paint([{ text: 'a', term: 1, fill: 'solid', tone: 'quiet' }]),
     '\x1b[38;5;233;48;5;67ma\x1b[39;49m',
   );
 });
 
-test('a tint has a background only in the light theme, and a faint one has none', () => {
+test('a tinted span has a background only in the light theme, and never with the faint tone', () => {
   const span = { text: 'a', term: 1, fill: 'tint' } as const;
   const light = paintFor(8, 'light');
   assert.equal(paint([span]), '\x1b[38;5;75ma\x1b[39m');
@@ -77,7 +77,7 @@ const badge: Line = [
   { text: 'a', fill: 'soft' },
 ];
 
-test('a soft fill needs 256 colours', () => {
+test('a soft fill is drawn as a background with 256 colours, and as its fallback character with 16', () => {
   assert.equal(paint(badge), '\x1b[48;5;238m \x1b[38;5;254ma\x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(badge), '│a');
 });
@@ -95,7 +95,7 @@ function styledCharacters(painted: string): string[] {
   });
 }
 
-test('ink keeps every style at every depth, also a fill at the end of a line', () => {
+test('rendering through ink preserves every style at every colour depth, including a fill at the end of a line', () => {
   const line: Line = [...badge, { text: '─', tone: 'faint' }, ...cell, { text: ' ' }, ...cell];
   const lines = createElement(Lines, { lines: [line], columns: 40, rows: 1 });
   for (const depth of [4, 8, 24]) {

@@ -58,8 +58,8 @@ export function frameText({
 export const textOf = (lines: readonly Line[]) =>
   lines.map((line) => paintPlain(line).trimEnd()).join('\n');
 
-/** Compares the panel with its golden at three widths. `rows` includes its top edge. */
-export function checkPictures(name: string, panel: Panel, scene: Scene, rows: number): void {
+/** Compares the panel with its golden file at three widths. `rows` includes the top border. */
+export function checkPanelGolden(name: string, panel: Panel, scene: Scene, rows: number): void {
   const pictures = [60, 80, 120].map((columns) => {
     const frame = panel.draw(scene, columns, rows - 1);
     checkFits(frame.lines, columns, rows - 1);
@@ -78,7 +78,10 @@ export function checkFits(lines: readonly Line[], columns: number, rows: number)
 
 const index = (value: number) => value as LogIndex;
 
-/** A log as runs of terms: `[[1, 1], [5, 2]]` has term 1 from index 1 and term 2 from index 5. */
+/**
+ * Builds a log from runs of terms: `[[1, 1], [5, 2]]` has term 1 from index 1 and term 2 from index
+ * 5.
+ */
 export function logOf(
   runs: readonly (readonly [from: number, term: number])[],
   last: number,

@@ -143,12 +143,12 @@ const someScene: fc.Arbitrary<Scene> = fc
   .map(([view, ui]) => sceneOf(view, ui));
 
 for (const name of panelNames.filter((one) => one !== 'nodes')) {
-  test(`the panel ${name} stays within its size for any scene`, () => {
+  test(`the ${name} panel stays within its size for any randomly generated cluster state`, () => {
     const columns = fc.integer({ min: 40, max: 140 });
     fc.assert(
       fc.property(someScene, columns, fc.nat(50), (scene, width, rows) => {
         const { lines } = panels[name].draw(scene, width, rows);
-        // The logs leave it to their frame to cut a very long matchIndex or nextIndex.
+        // The log panel relies on its frame to truncate a very long matchIndex or nextIndex.
         checkFits(
           lines,
           name === 'log' && scene.ui.focus === name ? Number.POSITIVE_INFINITY : width,
@@ -179,7 +179,8 @@ const focusedTitles = {
 };
 
 const someScreen = fc.record({
-  // widthOf overestimates rare characters, so it could not tell in which column ink has put a border.
+  // Replace non-ASCII characters with a known wide one. widthOf overestimates rare characters, so
+  // the test could not otherwise locate the borders that ink draws.
   view: someView.map(
     (view): ClusterView => JSON.parse(JSON.stringify(view).replace(/\P{ASCII}/gu, '猫')),
   ),
@@ -198,7 +199,7 @@ const someScreen = fc.record({
   isGuided: fc.boolean(),
 });
 
-test('any screen from 60x15 up has its exact size, closed frames and the focused panel', async () => {
+test('at any size from 60x15 up, the screen fills the terminal, has intact borders and shows the focused panel', async () => {
   const property = fc.asyncProperty(
     someScreen,
     async ({ view, size, earlierKeys, focus, isGuided }) => {
@@ -207,13 +208,13 @@ test('any screen from 60x15 up has its exact size, closed frames and the focused
       const shown = await show(view, size, paintPlain, { keys, ...(isGuided && { guide }) });
       try {
         checkScreen(shown.screen(), size);
-        // A lesson chooses what is shown while the nodes have the focus.
+        // While the nodes panel has the focus, a lesson decides which panel is shown.
         if (!isGuided || focus !== 'nodes') assert.match(shown.screen(), focusedTitles[focus]);
       } finally {
         shown.close();
       }
     },
   );
-  // Shrinking would draw thousands of screens.
+  // Do not shrink a failure, because that would draw thousands of screens.
   await fc.assert(property, { numRuns: 30, endOnFailure: true });
 });

@@ -22,7 +22,7 @@ test('the newest events are shown, with the oldest of them on top', () => {
   assert.deepEqual(lines, ['03:04:03  n3 resumed', '03:04:04  n4 resumed', '03:04:05  n5 resumed']);
 });
 
-test('an event is shown in full or not at all, except the newest', () => {
+test('an event that does not fit is omitted, except the newest one, which is truncated', () => {
   const long = makeEvent(1, 'n3', 'paused');
   const short = makeEvent(2, 'n1', 'resumed');
   assert.deepEqual(textOf(linesOf(eventsPanel, sceneWith(long, short), 51, 3)).slice(1), [
@@ -34,7 +34,7 @@ test('an event is shown in full or not at all, except the newest', () => {
   ]);
 });
 
-test('one row shows only the newest event, and nothing before the first', () => {
+test('an events panel with one row shows only the newest event, and is empty if there are none', () => {
   const events = [makeEvent(1, 'n1', 'resumed'), makeEvent(2, 'n2', 'resumed')];
   assert.deepEqual(textOf(linesOf(eventsPanel, sceneWith(...events), 40, 2)).slice(1), [
     '03:04:02  n2 resumed',
@@ -63,7 +63,7 @@ test('a long cluster name is cut or left out, and the rest of the title stays', 
   assert.match(titleAt(58), /^leader n1 in term 2 +✓ accepts writes, 3 of 3 nodes *$/);
 });
 
-test('the title shows the primary port, and leaves out other details to make room for it', () => {
+test('the title shows the primary port, and drops other details when the terminal is narrow', () => {
   const titleAt = (columns: number) =>
     textOf(titleLines(sceneOf({ ...healthy(), primaryPort: 6379 }), columns)).join('\n');
   assert.match(titleAt(140), /3 of 3 nodes +primary :6379$/);
@@ -89,7 +89,7 @@ test('a filter matches events with all its words, in any order and case', () => 
   assert.deepEqual(found('nobody'), []);
 });
 
-test('the heading of the events shows the filter and how far they are scrolled back', () => {
+test("the events panel's heading shows the filter and the scroll offset", () => {
   const events = [1, 2, 3, 4].map((second) => makeEvent(second, `n1${second}`, 'started'));
   const ui = { filter: 'n1', scroll: { events: 1 }, focus: 'events' } as const;
   const lines = textOf(linesOf(eventsPanel, sceneOf({ ...healthy(), events }, ui), 60, 3));
@@ -100,7 +100,7 @@ test('the heading of the events shows the filter and how far they are scrolled b
   assert.deepEqual(top.slice(1), ['03:04:01  n11 started', '03:04:02  n12 started']);
 });
 
-test('the title shows a speed other than 1, and whether the background writes succeed', () => {
+test('the title bar shows the speed unless it is 1x, and whether background writes succeed', () => {
   const titleAt = (speed: number, ui: Partial<UiState> = {}) =>
     paintPlain(titleLines(sceneOf({ ...healthy(), speed }, ui), 120)[0] ?? []);
   assert.doesNotMatch(titleAt(1), /x|time|succeed/);
@@ -111,7 +111,7 @@ test('the title shows a speed other than 1, and whether the background writes su
   assert.match(titleAt(1, { isWriting: true, writes }), /✗ writes wait or fail/);
 });
 
-test('a prompt shows its options, the chosen one in brackets', () => {
+test('a menu prompt shows its options, with the selected one in brackets', () => {
   const options = ['n1', 'n3'];
   const cut = { type: 'cut', node: 'n2', options, at: 1 } as never;
   const text = (prompt: UiState['prompt']) =>
@@ -137,7 +137,7 @@ test('the end of a long command stays visible', () => {
 });
 
 for (const focus of panelNames) {
-  test(`the help of the panel ${focus} lists all keys, its own first, and scrolls to the end`, () => {
+  test(`the help for the ${focus} panel lists all keys with that panel's first, and scrolls to the end`, () => {
     const whole = textOf(linesOf(helpPanel, sceneOf(healthy(), { focus }), 60, 99));
     const inAnyPanel = whole.findIndex((line) => line.startsWith('in any panel:'));
     assert.match(whole[1] ?? '', new RegExp(`^${focus}: `));
@@ -156,14 +156,14 @@ for (const focus of panelNames) {
   });
 }
 
-test('the title keeps to one line in a paused replay, and names lost writes', () => {
+test('the title stays on one line when it shows a paused replay or lost writes', () => {
   const replay = { ...sceneOf(healthy()), isReadOnly: true, playback: 'REPLAY 0:05 / 0:06 paused' };
   assert.match(textOf(titleLines(replay, 78)).join('\n'), /^leader n1 .* paused$/);
   const lost = sceneOf(healthy(), { writes: { ...initialUi.writes, lost: 9 } });
   assert.match(textOf(titleLines(lost, 58)).join('\n'), /^leader n1 .*9 writes LOST/);
 });
 
-test('stopped time does not hide a lost quorum', () => {
+test('the title still shows "no quorum" while time is stopped', () => {
   const view = change(change(healthy(), 'n2', { state: 'dead' }), 'n3', { state: 'dead' });
   assert.match(textOf(titleLines(sceneOf({ ...view, speed: 0 }), 78)).join(), /no quorum/);
 });

@@ -45,19 +45,19 @@ const keys: readonly (readonly [key: string, does: string])[] = [
 ];
 
 for (const [key, does] of keys) {
-  test(`in a recording ${JSON.stringify(key)} does ${does}`, () => {
+  test(`during replay, the key ${JSON.stringify(key)} triggers ${does}`, () => {
     assert.deepEqual(press(key).calls, [does]);
   });
 }
 
-test('these tests cover all playback keys', () => {
+test('the key table in this file covers every replay key binding', () => {
   const named = keyBindings('replay')
     .flatMap((one) => one.keys)
     .map((key) => key.replace('space', ' '));
   assert.deepEqual(named.sort(), keys.map(([key]) => key).sort());
 });
 
-test('every key that would act on a cluster says that this is a recording', () => {
+test('during replay, keys that would change the cluster show "this is a recording" instead', () => {
   const taken = new Set(keys.map(([key]) => key));
   const acting = keyBindings('cluster', 'terminal')
     .filter(({ action }) => !isViewOnly(action))
@@ -74,7 +74,7 @@ test('every key that would act on a cluster says that this is a recording', () =
   }
 });
 
-test('keys that only change the display work as in a live cluster', () => {
+test('during replay, keys that only change the display work as they do on a live cluster', () => {
   const { decision } = press('j');
   assert.equal(decision.type === 'update' && decision.ui.selected, 'n2');
   assert.deepEqual(press('q').decision, { type: 'quit' });

@@ -1,6 +1,6 @@
 /**
- * A program that shows the UI on its stdout and then ends abruptly, in the way that its argument
- * names.
+ * A program that shows the UI on stdout and then exits abruptly. With the argument `exit` it calls
+ * process.exit, and otherwise it throws.
  */
 
 import { writeSync } from 'node:fs';

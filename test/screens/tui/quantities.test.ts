@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { pluralize } from '../../../src/screens/picture/index.js';
 import { bytesText, durationText, shortNumber } from '../../../src/screens/tui/text/quantities.js';
 
-test('a number is never longer than four chars', () => {
+test('shortNumber abbreviates a number to at most four characters', () => {
   const numbers = [0, 999, 1000, 1249, 9949, 9950, 34_500, 999_499, 999_500, 1_234_567, 99_000_000];
   assert.deepEqual(numbers.map(shortNumber), [
     '0',
@@ -20,7 +20,7 @@ test('a number is never longer than four chars', () => {
   ]);
 });
 
-test('bytes are shown in the largest unit that they fill', () => {
+test('bytesText uses the largest unit in which the value is at least 1', () => {
   const sizes = [0, 1023, 1024, 1536, 1024 ** 2, 5.5 * 1024 ** 3, 2 ** 60];
   assert.deepEqual(sizes.map(bytesText), [
     '0 B',
@@ -47,7 +47,7 @@ test('a duration is shown in its two largest units', () => {
   ]);
 });
 
-test('only a count of one is singular', () => {
+test('pluralize uses the singular only for a count of one', () => {
   assert.deepEqual(
     [0, 1, 2].map((count) => pluralize(count, 'key')),
     ['0 keys', '1 key', '2 keys'],

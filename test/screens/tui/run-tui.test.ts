@@ -9,9 +9,14 @@ import { FakeTerminal } from './fake-terminal.js';
 import { FakeCluster, healthy, makeEvent, withEvents } from './fixtures.js';
 import { until } from './until.js';
 
-const taken = '\x1b[?1049h';
-const plainly = { hasMouse: false, colour: false, version: '1.2.3', quitMode: 'stop' } as const;
-const restored = '\x1b[?1049l';
+const enterAltScreen = '\x1b[?1049h';
+const plainOptions = {
+  hasMouse: false,
+  colour: false,
+  version: '1.2.3',
+  quitMode: 'stop',
+} as const;
+const leaveAltScreen = '\x1b[?1049l';
 
 interface Running {
   readonly cluster: FakeCluster;
@@ -25,7 +30,7 @@ async function start(change: Partial<TuiOptions> = {}): Promise<Running> {
   const cluster = new FakeCluster(healthy());
   const { sendCommand } = cluster;
   const { stdin, stdout } = terminal;
-  const options = { cluster, sendCommand, stdin, stdout, ...plainly };
+  const options = { cluster, sendCommand, stdin, stdout, ...plainOptions };
   const ended = runTui({ ...options, ...change });
   const sees = (text: string) =>
     until(
@@ -41,15 +46,15 @@ async function start(change: Partial<TuiOptions> = {}): Promise<Running> {
 }
 
 function assertRestored({ terminal, cluster }: Running): void {
-  assert.equal(terminal.written.split(taken).length, 2);
-  assert.equal(terminal.written.split(restored).length, 2);
-  assert.ok(terminal.written.endsWith(restored));
+  assert.equal(terminal.written.split(enterAltScreen).length, 2);
+  assert.equal(terminal.written.split(leaveAltScreen).length, 2);
+  assert.ok(terminal.written.endsWith(leaveAltScreen));
   assert.equal(terminal.isRaw, false);
   assert.equal(cluster.listeners, 0);
 }
 
 for (const key of ['q', '\x03']) {
-  test(`${JSON.stringify(key)} ends the UI and restores the terminal`, async () => {
+  test(`the key ${JSON.stringify(key)} quits the UI and restores the terminal`, async () => {
     const running = await start();
     running.terminal.press(key);
     await running.ended;
@@ -58,7 +63,7 @@ for (const key of ['q', '\x03']) {
 }
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const) {
-  test(`${signal} ends the UI as q does, and its listener is removed`, async () => {
+  test(`${signal} quits the UI and restores the terminal, and the signal listener is removed`, async () => {
     const listeners = process.listenerCount(signal);
     const running = await start();
     process.emit(signal, signal);
@@ -68,7 +73,7 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const) {
   });
 }
 
-test('the caller can end the UI, even before it is shown', async () => {
+test('an AbortSignal quits the UI, even if it was aborted before the UI started', async () => {
   const controller = new AbortController();
   const { signal } = controller;
   const running = await start({ signal });
@@ -83,12 +88,12 @@ test('the caller can end the UI, even before it is shown', async () => {
     sendCommand,
     stdin,
     stdout,
-    ...plainly,
+    ...plainOptions,
   };
   await runTui({ ...options, signal });
 });
 
-test('a closed terminal ends the UI, and its later errors are ignored', async () => {
+test('the UI quits when stdin closes or fails, and ignores later errors from it', async () => {
   for (const breakIt of [
     ({ stdin }: FakeTerminal) => stdin.emit('end'),
     ({ stdin }: FakeTerminal) => stdin.emit('error', new Error('EIO')),
@@ -101,7 +106,7 @@ test('a closed terminal ends the UI, and its later errors are ignored', async ()
   }
 });
 
-test('an error while drawing rejects and restores the terminal', async () => {
+test("an error while drawing rejects runTui's promise and restores the terminal", async () => {
   const running = await start();
   const broken = { ...healthy(), events: [makeEvent(99, 'n1', 'killed')] };
   running.cluster.become({ ...broken, nodes: null as unknown as (typeof broken)['nodes'] });
@@ -109,7 +114,7 @@ test('an error while drawing rejects and restores the terminal', async () => {
   assertRestored(running);
 });
 
-test('only changes of the screen are written', async () => {
+test('only changed lines are written to the terminal, until Ctrl-L redraws everything', async () => {
   const running = await start();
   running.terminal.take();
   running.cluster.become(withEvents(healthy(), makeEvent(20, 'n2', 'killed')));
@@ -149,7 +154,7 @@ test('the UI rejects a stdin or stdout that is not a terminal', async () => {
     const { stdin, stdout } = terminal;
     const cluster = new FakeCluster(healthy());
     const { sendCommand } = cluster;
-    const options = { cluster, sendCommand, stdin, stdout, ...plainly };
+    const options = { cluster, sendCommand, stdin, stdout, ...plainOptions };
     await assert.rejects(runTui(options), { code: 'LETO_ASSERTION' });
     assert.equal(terminal.written, '');
   }
@@ -168,7 +173,7 @@ for (const [ending, code] of [
     child.stderr.on('data', (data: Buffer) => errors.push(data.toString()));
     const [exitCode] = await once(child, 'close');
     assert.equal(exitCode, code, errors.join(''));
-    assert.ok(written.join('').includes(`${taken}`));
-    assert.ok(written.join('').endsWith(restored));
+    assert.ok(written.join('').includes(`${enterAltScreen}`));
+    assert.ok(written.join('').endsWith(leaveAltScreen));
   });
 }

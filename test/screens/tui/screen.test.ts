@@ -25,7 +25,7 @@ test('the first frame clears the screen and skips empty lines', () => {
   assert.equal(changesBetween(null, ['a', '', 'b']), '\x1b[2J\x1b[1;1H\x1b[2Ka\x1b[3;1H\x1b[2Kb');
 });
 
-test('acquiring the screen sets raw mode and has pastes marked, and restoring undoes it', () => {
+test('acquireScreen enables raw mode and bracketed paste, and restoreScreen undoes both', () => {
   const terminal = new FakeTerminal();
   acquire(terminal);
   assert.equal(terminal.take(), '\x1b[?1049h\x1b[?7l\x1b[?25l\x1b[?2004h');
@@ -38,14 +38,14 @@ test('acquiring the screen sets raw mode and has pastes marked, and restoring un
   assert.equal(terminal.isRaw, false);
 });
 
-test('the mouse is asked for only when the user wants it', () => {
+test('mouse reporting is enabled when hasMouse is set', () => {
   const terminal = new FakeTerminal();
   acquire(terminal, true);
   assert.ok(terminal.take().endsWith('\x1b[?1000h\x1b[?1006h'));
   restoreScreen(terminal.stdout);
 });
 
-test('a screen is restored once, and only if it was acquired', () => {
+test('restoreScreen does nothing if the screen was never acquired or is already restored', () => {
   const terminal = new FakeTerminal();
   restoreScreen(terminal.stdout);
   assert.equal(terminal.take(), '');
@@ -56,7 +56,7 @@ test('a screen is restored once, and only if it was acquired', () => {
   assert.equal(terminal.take(), '');
 });
 
-test('a frame is drawn at once, and not again while it stays the same', () => {
+test('a frame is drawn immediately, and an identical frame is not drawn again', () => {
   const terminal = new FakeTerminal();
   const frames = new FrameStream(terminal.stdout);
   acquire(terminal);
@@ -83,7 +83,7 @@ test('everything is redrawn after a resize and on request', () => {
   restoreScreen(terminal.stdout);
 });
 
-test('nothing is drawn on a restored screen', () => {
+test('nothing is drawn after restoreScreen', () => {
   const terminal = new FakeTerminal();
   const frames = new FrameStream(terminal.stdout);
   acquire(terminal);

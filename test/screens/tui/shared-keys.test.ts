@@ -14,7 +14,7 @@ import { partitioned } from './panel-fixtures.js';
 
 const modes: readonly KeyMode[] = ['cluster', 'replay', 'held', 'lesson'];
 
-test('no key has two actions in one mode on one screen', () => {
+test('no key is bound to two actions in the same mode, in the terminal or on the web page', () => {
   for (const mode of modes) {
     for (const screen of ['terminal', 'page'] as const) {
       const keys = keyBindings(mode, screen).flatMap((binding) => binding.keys);
@@ -23,14 +23,14 @@ test('no key has two actions in one mode on one screen', () => {
   }
 });
 
-test("every key of a cluster has a topic, and every text fits the terminal's help", () => {
+test('every cluster key binding has a help topic, and every help text fits in 25 columns', () => {
   for (const { action, topic } of keyBindings('cluster')) assert.ok(topic, action);
   for (const { help } of modes.flatMap((mode) => keyBindings(mode))) {
     assert.ok(help.length <= 25, help);
   }
 });
 
-test('keys are case-sensitive, and are known by the names of terminals and browsers', () => {
+test('actionOf is case-sensitive, and accepts both terminal and browser key names', () => {
   for (const key of ['z', 'X', 'Ctrl-X', '8', 'constructor']) {
     assert.equal(actionOf(key, 'cluster', 'terminal'), null, key);
   }
@@ -40,14 +40,17 @@ test('keys are case-sensitive, and are known by the names of terminals and brows
   assert.equal(actionOf('Delete', 'held', 'page'), 'lose');
 });
 
-test('N continues a lesson in the terminal, and shows the notes on the page', () => {
+test("the N key advances a lesson in the terminal, but shows the presenter's notes on the web page", () => {
   assert.equal(actionOf('N', 'lesson', 'terminal'), 'go');
   assert.equal(actionOf('N', 'lesson', 'page'), 'notes');
 });
 
 type Node = ClusterView['nodes'][number];
 
-/** What a user sees of a key: the intent, the selected node, the refusal, the writes and the help. */
+/**
+ * Returns the visible effects of a key: the dispatched action, the selected node, the error
+ * message, and whether background writes and the help are on.
+ */
 function inTerminal(key: string, view: ClusterView, { id }: Node) {
   const decision = decide(key, { ...initialUi, selected: id }, view);
   assert.ok('ui' in decision);
@@ -68,13 +71,13 @@ function onPage(key: string, view: ClusterView, node: Node) {
   };
 }
 
-/** Time ran slowly, and a verb has stopped it. */
+/** Time ran at 0.1x and was then stopped by a command, not by the space key. */
 function stoppedByVerb(): ClusterView {
   const changes = [0.1, 0].map((speed) => makeEvent(20, 'n1', 'speedChanged', { speed }));
   return { ...withEvents(healthy(), ...changes), speed: 0 };
 }
 
-test('both screens do the same for the same key, whatever the state and the selected node', () => {
+test('each shared key has the same effect in the terminal and on the web page, in every cluster state', () => {
   const slowest = { ...healthy(), speed: 0.01 };
   const keys = keyBindings('cluster').flatMap((binding) => (binding.only ? [] : binding.keys));
   const intents = new Set<string>();
@@ -100,14 +103,14 @@ test('both screens do the same for the same key, whatever the state and the sele
   );
 });
 
-test('space resumes at the last speed, also when a verb has stopped time', () => {
+test('space resumes at the previous speed even if time was stopped by a command', () => {
   const view = stoppedByVerb();
   for (const node of view.nodes) {
     assert.deepEqual(inTerminal(' ', view, node).intent, { type: 'speed', factor: 0.1 });
   }
 });
 
-test('a page that may only watch takes no key that changes the cluster', () => {
+test('a read-only web page ignores every key that would change the cluster', () => {
   const view = healthy();
   const context = { view, node: view.nodes[1] ?? null, speedBefore: 1 };
   const keys = keyBindings('cluster', 'page').flatMap((binding) => binding.keys);

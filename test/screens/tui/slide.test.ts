@@ -1,4 +1,4 @@
-/** The slides of a directed lesson, and the text below them. */
+/** Tests a lesson's slides in the terminal, and the text below them. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -80,21 +80,21 @@ async function stillOf(title: string, phase = 'answered'): Promise<Still> {
   return still;
 }
 
-/** Leaves out the line of keys, which changes with time. */
+/** Omits the line of key hints, which changes over time. */
 function linesOf(still: Still, size = usual, paint = paintPlain): string[] {
   return slideScreen(still, size)
     .slice(0, -1)
     .map((line) => paint(line).trimEnd());
 }
 
-test('a bare slide has only names, and none while the cluster is prepared', async () => {
+test('a slide with nothing revealed shows only node names, and is empty while the cluster is being prepared', async () => {
   const still = await stillOf('Bare', 'asking');
   const pictureOf = (one: Still) => linesOf(one).slice(0, 12).join('');
   assert.equal(pictureOf(still), '│n1││n2││n3││n4││n5│');
   assert.equal(pictureOf({ ...still, text: { ...still.text, direction: null } }), '');
 });
 
-test('a waiting write, a vote and a repair match their goldens', async () => {
+test('the slides of a pending write, a vote and a log repair match their golden files', async () => {
   const stills = await Promise.all(['Write', 'Vote', 'Repair'].map((title) => stillOf(title)));
   for (const size of [{ columns: 60, rows: 15 }, usual, { columns: 120, rows: 35 }]) {
     const screens = stills.map((still) => linesOf(still, size).join('\n'));
@@ -104,13 +104,13 @@ test('a waiting write, a vote and a repair match their goldens', async () => {
     assert.match(linesOf(still, usual, inAscii(paintPlain)).join(''), /^[ -~]+$/);
 });
 
-/** Returns the still with other pointers and layers. */
+/** Returns a copy of the captured screen with different pointers or layers. */
 function directed(still: Still, change: Partial<Direction>): Still {
   assert.ok(still.text.direction);
   return { ...still, text: { ...still.text, direction: { ...still.text.direction, ...change } } };
 }
 
-test('only a committed entry is filled, and pointing at one that is not draws a ring', async () => {
+test('only committed entries are filled, and a highlighted uncommitted entry gets an outline instead', async () => {
   const still = await stillOf('Write');
   assert.match(linesOf(still).join('\n'), /\[1 no-op\]┃\(1 a=1\)┃.*\n.*┗━+┛/);
   for (const one of [still, directed(still, { pointers: [] })]) {
@@ -121,7 +121,7 @@ test('only a committed entry is filled, and pointing at one that is not draws a 
   }
 });
 
-test('revealing commits adds the legend, and changes no cell', async () => {
+test('"reveal: commits" adds a legend to the slide without changing any log cell', async () => {
   const still = await stillOf('Write');
   const [heading = '', ...rows] = linesOf(directed(still, { layers: ['commits'] }));
   const [bareHeading = '', ...bareRows] = linesOf(directed(still, { layers: [] }));
@@ -135,7 +135,7 @@ test('a deleted entry is struck out', async () => {
   assert.ok(screen.includes('\x1b[9m1\x1b[29m'));
 });
 
-test('a long answer fits below five nodes, and moves none of them', async () => {
+test('a long answer fits below five nodes without moving them', async () => {
   const [asked, answered] = [await stillOf('Vote', 'asking'), await stillOf('Vote')];
   const placesOf = (still: Still) =>
     linesOf(still)
@@ -146,14 +146,14 @@ test('a long answer fits below five nodes, and moves none of them', async () => 
   assert.ok(linesOf(answered).join(' ').endsWith(prose(230)));
 });
 
-test('nine nodes fit 80x24, and a smaller slide says that some are missing', async () => {
+test('a slide with nine nodes fits 80x24, and at 60x15 it asks for a larger terminal', async () => {
   const bare = await stillOf('Bare', 'asking');
   const still = { ...bare, scene: { ...bare.scene, view: healthy(9) } };
   assert.match(linesOf(still).join('\n'), /n9/);
   assert.match(linesOf(still, { columns: 60, rows: 15 }).join('\n'), /larger terminal[\s\S]*n6/);
 });
 
-test('the dashboard, a panel and the help each replace the slide, and give it back', async (t) => {
+test('the dashboard, a panel and the help each replace the slide until they are closed', async (t) => {
   const { scene, text } = await stillOf('Write');
   const shown = await show(scene.view, usual, paintPlain, {
     guide: { ...noGuide, current: () => text },

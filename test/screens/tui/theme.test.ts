@@ -4,7 +4,7 @@ import { palettes, termFills } from '../../../src/screens/picture/index.js';
 import { coloursFor, type Theme, themeFor } from '../../../src/screens/tui/terminal/theme.js';
 import { assertDistinct, contrast, type Rgb, rgbOf } from '../picture/colour-vision.js';
 
-/** The first 16 colours as xterm defines them; nothing else is standard. */
+/** The first 16 colours as xterm defines them. No standard specifies their values. */
 const xterm16 = [
   ...['000000', 'cd0000', '00cd00', 'cdcd00', '0000ee', 'cd00cd', '00cdcd', 'e5e5e5'],
   ...['7f7f7f', 'ff0000', '00ff00', 'ffff00', '5c5cff', 'ff00ff', '00ffff', 'ffffff'],
@@ -37,7 +37,7 @@ for (const [theme, ground, xtermGround] of [
   for (const depth of [8, 24]) {
     const { terms, alert, neutral, tones } = coloursFor(theme, depth);
 
-    test(`text of the ${theme} theme is legible in ${depth} bits, also on fills`, () => {
+    test(`the ${theme} theme's text has enough contrast in ${depth}-bit colour, also on filled backgrounds`, () => {
       for (const { text } of [...terms, alert]) assertLegible(text, ground);
       for (const text of [tones.quiet, tones.good, tones.accent]) assertLegible(text, ground);
       const fills = [
@@ -51,14 +51,14 @@ for (const [theme, ground, xtermGround] of [
       }
     });
 
-    test(`the fills of ${theme} terms are bright, and differ for colour-blind users in ${depth} bits`, () => {
+    test(`the ${theme} theme's term fills are bright, and distinguishable with colour blindness, in ${depth}-bit colour`, () => {
       const fills = terms.map(({ solid }) => colourOf(solid?.[0]));
-      // A dark amber is brown or olive.
+      // Fills must be bright, because a dark amber looks brown or olive.
       for (const fill of fills) assert.ok(contrast(fill, [0, 0, 0]) >= 7, String(fill));
       assertDistinct(fills, colourOf(alert.text), 15);
     });
 
-    test(`neighbouring ${theme} terms and the red differ for colour-blind users in ${depth} bits`, () => {
+    test(`in the ${theme} theme, consecutive term colours and the alert red are distinguishable with colour blindness, in ${depth}-bit colour`, () => {
       assert.equal(terms.length, palettes[theme].terms.length);
       assertDistinct(
         terms.map(({ text }) => colourOf(text)),
@@ -68,7 +68,7 @@ for (const [theme, ground, xtermGround] of [
     });
   }
 
-  test(`in true colour, the ${theme} theme has the colours of the page`, () => {
+  test(`in true colour, the ${theme} theme uses the same colours as the web page`, () => {
     const { terms, alert } = coloursFor(theme, 24);
     assert.deepEqual(
       terms.map(({ text }) => colourOf(text)),
@@ -81,15 +81,16 @@ for (const [theme, ground, xtermGround] of [
     assert.deepEqual(colourOf(alert.text), rgbOf(palettes[theme].alert));
   });
 
-  test(`with 16 colours, ${theme} terms are legible and differ from their neighbours`, () => {
+  test(`with 16 colours, the ${theme} theme's term colours are legible and differ between consecutive terms`, () => {
     const { terms, alert } = coloursFor(theme, 4);
-    // The brighter of xterm's two blues falls just short of 4.5 on black.
+    // The threshold is 4.4 because the brighter of xterm's two blues falls just short of 4.5 on
+    // black.
     for (const { text } of [...terms, alert]) assertLegible(text, xtermGround, 4.4);
     for (const [at, term] of terms.entries()) assert.notDeepEqual(term, terms.at(at - 1));
   });
 }
 
-test('the theme follows the background, and COLORFGBG where the terminal does not answer', () => {
+test("the theme follows the terminal's reported background colour, and falls back to COLORFGBG", () => {
   const cases: readonly (readonly [Theme, ...Parameters<typeof themeFor>])[] = [
     ['light', [1, 1, 1], undefined],
     ['light', [0.99, 0.96, 0.89], '15;0'],

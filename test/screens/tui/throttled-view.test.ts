@@ -42,7 +42,7 @@ function follow(context: TestContext) {
 
 const changed = withEvents(healthy(), makeEvent(20, 'n2', 'killed'));
 
-test('a thousand changes within a frame become one, with the last view', (context) => {
+test('a thousand changes within one frame cause one notification, with the latest view', (context) => {
   const { timer, cluster, view, listener } = follow(context);
   for (let speed = 0; speed < 1000; speed += 1) cluster.become({ ...changed, speed });
   assert.equal(listener.mock.callCount(), 0);
@@ -52,7 +52,7 @@ test('a thousand changes within a frame become one, with the last view', (contex
   assert.equal(view.current().speed, 999);
 });
 
-test('each frame has its own interval', (context) => {
+test('a change in each of three successive frames causes one notification per frame', (context) => {
   const { timer, cluster, listener } = follow(context);
   for (let frame = 1; frame <= 3; frame += 1) {
     cluster.become({ ...changed, speed: frame });
@@ -62,7 +62,7 @@ test('each frame has its own interval', (context) => {
   }
 });
 
-test('frames continue at the resting rate while nothing is reported', (context) => {
+test('while the cluster is idle, frames continue at the slow idle rate', (context) => {
   const { timer, view, listener } = follow(context);
   for (let frame = 1; frame <= 3; frame += 1) {
     const before = view.current();
@@ -73,7 +73,7 @@ test('frames continue at the resting rate while nothing is reported', (context) 
   }
 });
 
-test('a change between the first look and the subscription is not missed', (context) => {
+test('a change between construction and subscribe() is not missed', (context) => {
   const timer = new FakeTimer(context);
   const cluster = new FakeCluster(healthy());
   const view = new ThrottledView(cluster);
@@ -83,7 +83,7 @@ test('a change between the first look and the subscription is not missed', (cont
   assert.equal(view.current(), changed);
 });
 
-test('an unsubscribed listener is not called, and the source is released', (context) => {
+test('after unsubscribing, the listener is not called and the cluster is no longer watched', (context) => {
   const { timer, cluster, listener, stop } = follow(context);
   cluster.become(changed);
   stop();
@@ -92,7 +92,7 @@ test('an unsubscribed listener is not called, and the source is released', (cont
   assert.equal(listener.mock.callCount(), 0);
 });
 
-test('at rest a frame follows a second later, and at once when something happens', (context) => {
+test('the frame rate rises when an event occurs, and returns to the idle rate afterwards', (context) => {
   let nowMs = 0;
   mock.method(performance, 'now', () => nowMs);
   const { timer, cluster } = follow(context);
@@ -110,14 +110,14 @@ test('at rest a frame follows a second later, and at once when something happens
   assert.equal(timer.ms, restFrameMs);
 });
 
-test('an election timer that runs down is shown as it does', (context) => {
+test('an election timer that is running out switches to the fast frame rate', (context) => {
   const { timer, cluster } = follow(context);
   const report = makeReport({ electionTimer: { leftMs: 100, timeoutMs: 400 } });
   cluster.become(change(healthy(), 'n2', { report }));
   assert.equal(timer.ms, frameMs);
 });
 
-test('a long timer is followed from its start, and one that heartbeats refill is not', (context) => {
+test('a long election timer uses the fast frame rate once it starts to run down, but not while heartbeats reset it', (context) => {
   const withTimer = (leftMs: number, timeoutMs: number) =>
     change(cluster.view(), 'n2', { report: makeReport({ electionTimer: { leftMs, timeoutMs } }) });
   let nowMs = 0;

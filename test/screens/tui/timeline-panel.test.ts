@@ -21,7 +21,7 @@ function draw(timeline: Partial<LeaderTimeline>, rows: number, writes = noWrites
   return timelinePanel.draw({ ...scene, timeline: { ...scene.timeline, ...timeline } }, 76, rows);
 }
 
-test('a failover is a gap between two leaders, above a gap in the writes', () => {
+test('a failover is drawn as a gap between two leaders, above a gap in the write rate', () => {
   const runs = [led('n1', 1, 14), { columns: 2, leader: null }, led('n2', 2, 5)];
   const rates = [null, ...Array<number>(13).fill(8), 0, 0, 1, 4, 4, 4, 4];
   const frame = draw({ runs, rates, perSecond: 4 }, 2, { ...noWrites, acknowledged: 42 });
@@ -34,7 +34,7 @@ test('a failover is a gap between two leaders, above a gap in the writes', () =>
   assert.deepEqual([...new Set(frame.lines[0]?.flatMap(({ term }) => term ?? []))], [1, 2]);
 });
 
-test('a run is as wide as its time, whatever its label, and one row shows only the leaders', () => {
+test("a leader's bar keeps its width regardless of its label, and a one-row timeline shows only leaders", () => {
   for (let columns = 1; columns < 20; columns += 1) {
     const { lines } = draw({ runs: [led('n1', 107, columns), { columns, leader: null }] }, 1);
     assert.deepEqual(
@@ -44,7 +44,7 @@ test('a run is as wide as its time, whatever its label, and one row shows only t
   }
 });
 
-test('the tally counts unread, uncertain and lost writes apart, and only a loss is an alert', () => {
+test('unread, uncertain and lost writes are counted separately, and only lost writes are shown as an alert', () => {
   const lineOf = (writes: Partial<WriteTally>) =>
     tallyLine(sceneOf(healthy(), { writes: { ...noWrites, ...writes } }));
   assert.equal(paintPlain(lineOf({})), '');

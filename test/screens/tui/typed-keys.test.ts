@@ -1,4 +1,4 @@
-/** Characters that arrive in one read, from a terminal that does not mark pastes. */
+/** Tests characters that arrive in one read, from a terminal without bracketed paste. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,7 @@ import { keyNames } from '../../../src/screens/tui/terminal/keys.js';
 import { fc } from '../../helpers/fast-check.js';
 import { FakeCluster, healthy } from './fixtures.js';
 
-/** Returns what the reads have done, and what is left in the prompt. */
+/** Returns the actions that the input caused, and the text left in the prompt. */
 function outcomeOf(reads: readonly string[], isGuided = false) {
   const cluster = new FakeCluster(healthy());
   const { sendCommand } = cluster;
@@ -35,14 +35,14 @@ function outcomeOf(reads: readonly string[], isGuided = false) {
   };
 }
 
-test('pasted words do nothing', () => {
+test('words pasted without paste markers do not trigger key bindings', () => {
   for (const text of ['exit', 'box', 'xx', 'ax', '2x', 'jq', 'dy', 'Linux', 'x\r', 'kill n1\r']) {
     assert.deepEqual(outcomeOf([text]).done, [], text);
   }
   assert.deepEqual(outcomeOf(['a\r'], true).done, []);
 });
 
-test('no pasted text kills a node or quits, unless it is a selection and the key itself', () => {
+test('random pasted text never kills a node or quits, unless it is exactly a key sequence for doing so', () => {
   const piece = fc.constantFrom(...'xLqdy:jk2/ \rac', 'kill n1', 'remove n2', 'quit');
   const text = fc.array(piece, { minLength: 2, maxLength: 5 }).map((all) => all.join(''));
   fc.assert(
@@ -55,12 +55,12 @@ test('no pasted text kills a node or quits, unless it is a selection and the key
   );
 });
 
-test('a pasted verb that kills waits in the prompt for Enter', () => {
+test('a pasted ":kill n2" stays in the prompt until Enter is pressed separately', () => {
   assert.deepEqual(outcomeOf([':kill n2\r']), { done: [], line: 'kill n2' });
   assert.deepEqual(outcomeOf([':kill n2\r', '\r']).done, ['kill n2']);
 });
 
-test('fast typing and repeated keys work', () => {
+test('fast typing and repeated keys that arrive in one read still work as keys', () => {
   assert.deepEqual(outcomeOf(['1kjjx']).done, ['kill n3']);
   assert.deepEqual(outcomeOf(['c2']).done, ['cut']);
   assert.deepEqual(outcomeOf(['ssss']).done, Array(4).fill('snapshot n1'));
@@ -68,6 +68,6 @@ test('fast typing and repeated keys work', () => {
   assert.deepEqual(outcomeOf([':', 'kill n', '2\r']).done, ['kill n2']);
 });
 
-test('after a command, the arrows select and x kills the selected node', () => {
+test('after sending a command, j still selects the next node and x kills it', () => {
   assert.deepEqual(outcomeOf([':set a 1\r', 'j', 'x']).done, ['kill n2', 'n1> set a 1']);
 });

@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 const roundsMax = 12_000;
 const roundMs = 5;
 
-/** Waits until the condition holds. After a timeout fails with what `describe` returns. */
+/** Waits until the condition holds. On timeout, fails with the text that `describe` returns. */
 export async function until(condition: () => boolean, describe: () => string): Promise<void> {
   for (let round = 0; round < roundsMax; round += 1) {
     if (condition()) return;

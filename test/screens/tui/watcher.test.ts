@@ -8,7 +8,7 @@ import { healthy } from './fixtures.js';
 const changing =
   /kill|restart|pause|leadership|snapshot|add a|promote|remove|cut|partition|\blose|isolate|heal|undo|disk|time|timer|recording|writes|verb|command|event/;
 
-test('a watcher can look at everything and change nothing', () => {
+test('in watch mode, display keys work and every key that would change the cluster is rejected', () => {
   for (const { keys, help } of keyBindings('cluster', 'terminal')) {
     for (const key of keys) {
       const decision = decideAsWatcher(key === 'space' ? ' ' : key, initialUi, healthy());
@@ -20,7 +20,7 @@ test('a watcher can look at everything and change nothing', () => {
   }
 });
 
-test('a watcher may filter, and his prompts for verbs do not open', () => {
+test('in watch mode, the filter prompt opens but the command prompt does not', () => {
   const filter = decideAsWatcher('/', initialUi, healthy());
   assert.equal(filter.type === 'update' && filter.ui.prompt?.type, 'filter');
   const command = decideAsWatcher(':', initialUi, healthy());

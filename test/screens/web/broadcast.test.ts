@@ -1,4 +1,7 @@
-/** What pages are sent. The sockets are false ones, so that a slow page needs no slow network. */
+/**
+ * Tests the messages sent to web pages. The sockets are fakes, so a slow page needs no slow
+ * network.
+ */
 
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
@@ -24,7 +27,7 @@ function join(broadcast: Broadcast): FakeSocket {
   return socket;
 }
 
-test('a page that reads too slowly misses changes, and then gets a full view', async () => {
+test('a page with a full send buffer is sent no updates, and gets a full view once it catches up', async () => {
   const source = new FakeSource();
   const broadcast = new Broadcast(source);
   const [slow, fast] = [join(broadcast), join(broadcast)];
@@ -39,7 +42,7 @@ test('a page that reads too slowly misses changes, and then gets a full view', a
   assert.deepEqual(slow.sent, ['view', 'view']);
 });
 
-test('a cluster is watched only while there is a page', async () => {
+test('Broadcast subscribes to the cluster only while a page is connected', async () => {
   const source = new FakeSource();
   const broadcast = new Broadcast(source);
   assert.equal(source.isWatched, false);

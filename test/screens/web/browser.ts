@@ -7,7 +7,7 @@ import { type Ending, endWithTest } from '../../helpers/resources.js';
 
 export type { Locator, Page } from 'playwright-core';
 
-/** Nothing that a browser does on its own account belongs into a test. */
+/** Disable the browser's background activity, which does not belong in a test. */
 const quietFlags = [
   '--disable-background-networking',
   '--disable-component-update',
@@ -17,8 +17,11 @@ const quietFlags = [
   '--no-first-run',
 ];
 
-/** How long a browser may take for anything: on a busy machine it can stand still for long. */
-const patienceMs = 120_000;
+/**
+ * The timeout for any browser operation. It is generous because a browser can stall for a long time
+ * on a busy machine.
+ */
+const browserTimeoutMs = 120_000;
 
 export function openBrowser(t: Ending): Promise<Browser> {
   const folders = (process.env.PATH ?? '').split(delimiter);
@@ -28,14 +31,14 @@ export function openBrowser(t: Ending): Promise<Browser> {
     chromium.launch({
       executablePath: executablePath ?? '',
       args: quietFlags,
-      timeout: patienceMs,
+      timeout: browserTimeoutMs,
     }),
   );
 }
 
-/** Opens a page that shares nothing with the others of its browser. */
+/** Opens a page in a new browser context, so that it shares no state with other pages. */
 export async function newPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext();
-  context.setDefaultTimeout(patienceMs);
+  context.setDefaultTimeout(browserTimeoutMs);
   return context.newPage();
 }

@@ -1,4 +1,7 @@
-/** The pages that need no cluster: a report that plays its run, and a simulated world. */
+/**
+ * Tests the pages that need no running cluster: the report that replays a recording, and the
+ * in-browser simulation.
+ */
 
 import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
@@ -23,7 +26,7 @@ import { quizText } from './quiz-lesson.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
-/** The size of the page when it is compressed. */
+/** The size limit for the page after gzip. */
 const pageBytesMax = 420_000;
 
 const end = fileEnding();
@@ -47,76 +50,91 @@ async function openPage(
   return page;
 }
 
-/** Goes past the welcome, which layout.slow.test.ts covers, to the dashboard with all its details. */
+/**
+ * Opens the dashboard with all details, skipping the welcome screen that layout.slow.test.ts
+ * covers.
+ */
 async function openDetails(...served: Parameters<typeof openPage>): Promise<Page> {
   const page = await openPage(...served);
   await page.getByRole('button', { name: 'More' }).click();
   return page;
 }
 
-test('the page loads fast, also with all lessons', () => {
+test('the page stays within its gzipped size limit with all lessons included', () => {
   const { html } = pageDocument(readWorldLessonTexts());
   assert.ok(gzipSync(html).length < pageBytesMax);
 });
 
-test('a report can be read, and plays its run', options, async () => {
-  const lines = [{ t: 0, view: healthy() }, eventLine(60_000, 'n2', 'killed')];
-  const text = textOf(lines);
-  const report = reportPage(summarize(new Recording(linesOfText('run', text))));
-  const page = await openPage(liveReport(report, text), '');
-  await page.getByRole('heading', { name: 'Timeline' }).waitFor();
-  await page.getByRole('button', { name: 'Play this run' }).click();
-  await page.getByRole('button', { name: /^n1 .* leader$/ }).waitFor();
-  await page.getByLabel('Go to a time').press('End');
-  await page.getByRole('region', { name: 'Story' }).getByText('n2 was killed').waitFor();
-  await page.getByRole('button', { name: 'Report' }).click();
-  await page.getByRole('heading', { name: 'Timeline' }).waitFor();
-});
+test(
+  'an HTML report can switch between its summary and a replay of the recording',
+  options,
+  async () => {
+    const lines = [{ t: 0, view: healthy() }, eventLine(60_000, 'n2', 'killed')];
+    const text = textOf(lines);
+    const report = reportPage(summarize(new Recording(linesOfText('run', text))));
+    const page = await openPage(liveReport(report, text), '');
+    await page.getByRole('heading', { name: 'Timeline' }).waitFor();
+    await page.getByRole('button', { name: 'Play this run' }).click();
+    await page.getByRole('button', { name: /^n1 .* leader$/ }).waitFor();
+    await page.getByLabel('Go to a time').press('End');
+    await page.getByRole('region', { name: 'Story' }).getByText('n2 was killed').waitFor();
+    await page.getByRole('button', { name: 'Report' }).click();
+    await page.getByRole('heading', { name: 'Timeline' }).waitFor();
+  },
+);
 
-test('a recording that is dropped onto a simulated world plays in its place', options, async () => {
-  const page = await openDetails(pageDocument(), '#world');
-  // What answers a click takes files too.
-  await page.getByRole('button', { name: 'Stop time' }).click();
-  await page.getByRole('button', { name: 'Resume time' }).waitFor();
-  const text = textOf([{ t: 0, view: healthy() }, eventLine(60_000, 'n2', 'killed')]);
-  const utf16 = Buffer.from(`\ufeff${text}\r\n`, 'utf16le');
-  await page.evaluate(`{
+test(
+  'dropping a recording file onto the simulation page replays it instead of the simulation',
+  options,
+  async () => {
+    const page = await openDetails(pageDocument(), '#world');
+    // Once the page responds to a click, it is also ready to accept dropped files.
+    await page.getByRole('button', { name: 'Stop time' }).click();
+    await page.getByRole('button', { name: 'Resume time' }).waitFor();
+    const text = textOf([{ t: 0, view: healthy() }, eventLine(60_000, 'n2', 'killed')]);
+    const utf16 = Buffer.from(`\ufeff${text}\r\n`, 'utf16le');
+    await page.evaluate(`{
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([new Uint8Array([${utf16.join()}])], 'run.jsonl'));
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }`);
-  await page.getByLabel('Go to a time').press('End');
-  await page.getByRole('region', { name: 'Story' }).getByText('n2 was killed').waitFor();
-  await page.getByRole('button', { name: 'Back to the simulation' }).click();
-  await page.getByText('simulated', { exact: true }).waitFor();
-});
-
-test('a simulated moment can be changed, and a link takes it to another tab', options, async () => {
-  const page = await openDetails(pageDocument(), '#world');
-  assert.equal(await page.getByLabel('Speed', { exact: true }).inputValue(), '0.1');
-  await page.getByRole('button', { name: 'Kill', exact: true }).click();
-  await page.getByRole('button', { name: / dead$/ }).waitFor();
-  await page.getByLabel('Go to a time').press('Home');
-  const goOn = page.getByRole('button', { name: 'Continue from here' });
-  await goOn.waitFor();
-  await page.keyboard.press('u');
-  await page.getByText('there is no fault left to undo').waitFor();
-  assert.equal(await page.getByLabel('Branch').count(), 0);
-  await goOn.click();
-  await page.getByLabel('Branch').waitFor();
-  assert.equal(await page.getByRole('button', { name: / dead$/ }).count(), 0);
-  await page.getByLabel('Branch').selectOption('0');
-  await page.getByRole('button', { name: / dead$/ }).waitFor();
-  const dead = await page.getByRole('button', { name: / dead$/ }).getAttribute('data-node');
-  await page.getByRole('button', { name: 'Copy link' }).click();
-  const link = await page.getByRole('dialog').getByLabel('Address').inputValue();
-  const other = await page.context().newPage();
-  await other.goto(link);
-  await other.getByText(`You killed ${dead}`).waitFor();
-});
+    await page.getByLabel('Go to a time').press('End');
+    await page.getByRole('region', { name: 'Story' }).getByText('n2 was killed').waitFor();
+    await page.getByRole('button', { name: 'Back to the simulation' }).click();
+    await page.getByText('simulated', { exact: true }).waitFor();
+  },
+);
 
 test(
-  'a link works in a tab that shows another world, and a broken one says so',
+  'the user can rewind the simulation and continue on a new branch, and a copied link opens the run in another tab',
+  options,
+  async () => {
+    const page = await openDetails(pageDocument(), '#world');
+    assert.equal(await page.getByLabel('Speed', { exact: true }).inputValue(), '0.1');
+    await page.getByRole('button', { name: 'Kill', exact: true }).click();
+    await page.getByRole('button', { name: / dead$/ }).waitFor();
+    await page.getByLabel('Go to a time').press('Home');
+    const goOn = page.getByRole('button', { name: 'Continue from here' });
+    await goOn.waitFor();
+    await page.keyboard.press('u');
+    await page.getByText('there is no fault left to undo').waitFor();
+    assert.equal(await page.getByLabel('Branch').count(), 0);
+    await goOn.click();
+    await page.getByLabel('Branch').waitFor();
+    assert.equal(await page.getByRole('button', { name: / dead$/ }).count(), 0);
+    await page.getByLabel('Branch').selectOption('0');
+    await page.getByRole('button', { name: / dead$/ }).waitFor();
+    const dead = await page.getByRole('button', { name: / dead$/ }).getAttribute('data-node');
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    const link = await page.getByRole('dialog').getByLabel('Address').inputValue();
+    const other = await page.context().newPage();
+    await other.goto(link);
+    await other.getByText(`You killed ${dead}`).waitFor();
+  },
+);
+
+test(
+  'a simulation link replaces the simulation in an open tab, and a broken link shows an error',
   options,
   async () => {
     const world = createWorld();
@@ -142,7 +160,7 @@ test(
 );
 
 test(
-  'an entry that vanished is still named, and the moment before can be seen',
+  'a truncated log entry is still listed, and clicking its event rewinds to just before the truncation',
   options,
   async () => {
     const world = createWorld({ seed: 3 });
@@ -167,32 +185,36 @@ test(
   },
 );
 
-test('nine long logs are in view with their divergence, and can be scrolled', options, async () => {
-  const world = createWorld({ nodes: 9 });
-  world.advance(2000);
-  const leader = leaderOf(world.view)?.id ?? '';
-  world.act({ type: 'isolate', target: leader });
-  world.request(leader, 'SET doomed 1');
-  world.advance(2000);
-  for (let count = 0; count < 60; count += 1) world.request('leader', `SET beat ${count}`);
-  world.advance(500);
-  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
-  await page.getByTitle('entry 2, term 1, not known to be committed: SET doomed 1').waitFor();
-  const lastRow = await page.getByRole('rowheader', { name: 'n9' }).boundingBox();
-  assert.ok(lastRow && lastRow.y + lastRow.height < (page.viewportSize()?.height ?? 0));
-  const heading = (index: number) =>
-    page.getByRole('columnheader', { name: `${index}`, exact: true });
-  await heading(62).hover();
-  await page.mouse.wheel(-600, 0);
-  await page.getByRole('button', { name: 'Back to the newest' }).waitFor();
-  await heading(61).waitFor({ state: 'detached' });
-  await heading(2).waitFor();
-  await page.getByRole('button', { name: 'Back to the newest' }).click();
-  await heading(61).waitFor();
-});
+test(
+  'the long logs of nine nodes fit on screen with their point of divergence, and can be scrolled',
+  options,
+  async () => {
+    const world = createWorld({ nodes: 9 });
+    world.advance(2000);
+    const leader = leaderOf(world.view)?.id ?? '';
+    world.act({ type: 'isolate', target: leader });
+    world.request(leader, 'SET doomed 1');
+    world.advance(2000);
+    for (let count = 0; count < 60; count += 1) world.request('leader', `SET beat ${count}`);
+    world.advance(500);
+    const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+    await page.getByTitle('entry 2, term 1, not known to be committed: SET doomed 1').waitFor();
+    const lastRow = await page.getByRole('rowheader', { name: 'n9' }).boundingBox();
+    assert.ok(lastRow && lastRow.y + lastRow.height < (page.viewportSize()?.height ?? 0));
+    const heading = (index: number) =>
+      page.getByRole('columnheader', { name: `${index}`, exact: true });
+    await heading(62).hover();
+    await page.mouse.wheel(-600, 0);
+    await page.getByRole('button', { name: 'Back to the newest' }).waitFor();
+    await heading(61).waitFor({ state: 'detached' });
+    await heading(2).waitFor();
+    await page.getByRole('button', { name: 'Back to the newest' }).click();
+    await heading(61).waitFor();
+  },
+);
 
 test(
-  'a lesson is done beside a simulated cluster, and its notes wait for the presenter',
+  "a lesson runs beside a simulated cluster, and pressing N shows the presenter's notes",
   options,
   async () => {
     const page = await openPage(pageDocument({ quiz: quizText, other: quizText }), '#lesson=quiz');
@@ -213,30 +235,34 @@ test(
   },
 );
 
-test('each press of "What next?" goes on to the next turning point', options, async () => {
-  const page = await openDetails(pageDocument(), '#world');
-  const forecast = page.locator('.prediction');
-  const next = async () => {
-    await page.getByRole('button', { name: 'What next?' }).click();
-    await forecast.first().waitFor();
-    return (await forecast.allTextContents()).join(' ');
-  };
-  assert.match(await next(), /^Nothing changes by itself/);
-  await page.keyboard.press('L');
-  // Who campaigns, and how often, depends on the moment of the kill.
-  let victory: RegExpExecArray | null = null;
-  while (!victory) {
-    const prediction = await next();
-    assert.match(prediction, /^Next: n\d will [^:]+: ./);
-    victory = /(n\d) will win (the election of term \d+)/.exec(prediction);
-  }
-  const [, winner, election] = victory;
-  await next();
-  await page.getByText(`${winner} won ${election}`).waitFor();
-});
+test(
+  'each click on "What next?" predicts and advances to the next significant event',
+  options,
+  async () => {
+    const page = await openDetails(pageDocument(), '#world');
+    const forecast = page.locator('.prediction');
+    const next = async () => {
+      await page.getByRole('button', { name: 'What next?' }).click();
+      await forecast.first().waitFor();
+      return (await forecast.allTextContents()).join(' ');
+    };
+    assert.match(await next(), /^Nothing changes by itself/);
+    await page.keyboard.press('L');
+    // Which node campaigns, and how often, depends on when the leader was killed.
+    let victory: RegExpExecArray | null = null;
+    while (!victory) {
+      const prediction = await next();
+      assert.match(prediction, /^Next: n\d will [^:]+: ./);
+      victory = /(n\d) will win (the election of term \d+)/.exec(prediction);
+    }
+    const [, winner, election] = victory;
+    await next();
+    await page.getByText(`${winner} won ${election}`).waitFor();
+  },
+);
 
 test(
-  'what was predicted is not claimed of another moment, nor after something was done',
+  'a "What next?" prediction disappears when the user rewinds or acts on the cluster',
   options,
   async () => {
     const page = await openDetails(pageDocument(), '#world');
@@ -255,7 +281,7 @@ test(
   },
 );
 
-test('an earlier moment shows no reply, event or mark of a later one', options, async () => {
+test('rewinding hides the replies, events and fault marks of later times', options, async () => {
   const world = createWorld();
   world.advance(2000);
   const page = await openDetails(pageDocument(), toWorldLink(world.recipe));
@@ -270,41 +296,53 @@ test('an earlier moment shows no reply, event or mark of a later one', options, 
   assert.equal(await page.locator('.track .is-fault').count(), 0);
 });
 
-test('a link of several days shows its progress, and can be abandoned', options, async () => {
-  const link = toWorldLink({ ...createWorld().recipe, nowMs: 5 * 24 * 3_600_000 });
-  const page = await openPage(pageDocument(), link);
-  await page.getByRole('progressbar', { name: 'Replayed' }).waitFor();
-  await page.getByRole('button', { name: 'Start a new world instead' }).click();
-  assert.equal(await page.getByLabel('Speed', { exact: true }).inputValue(), '0.1');
-});
+test(
+  'a link to several days of simulated time shows a progress bar while loading, and can be cancelled',
+  options,
+  async () => {
+    const link = toWorldLink({ ...createWorld().recipe, nowMs: 5 * 24 * 3_600_000 });
+    const page = await openPage(pageDocument(), link);
+    await page.getByRole('progressbar', { name: 'Replayed' }).waitFor();
+    await page.getByRole('button', { name: 'Start a new world instead' }).click();
+    assert.equal(await page.getByLabel('Speed', { exact: true }).inputValue(), '0.1');
+  },
+);
 
-test('a long link opens, and an earlier moment of it can be shown', options, async () => {
-  const world = createWorld();
-  world.advance(300_000);
-  world.act({ type: 'kill', target: 'n3' });
-  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
-  await page.getByRole('button', { name: /^n3 .* dead$/ }).waitFor();
-  await page.getByLabel('Go to a time').fill('290000');
-  await page.getByRole('button', { name: /^n3 .* (?:follower|leader)$/ }).waitFor();
-});
+test(
+  'a link to five minutes of simulated time opens, and the user can rewind it',
+  options,
+  async () => {
+    const world = createWorld();
+    world.advance(300_000);
+    world.act({ type: 'kill', target: 'n3' });
+    const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+    await page.getByRole('button', { name: /^n3 .* dead$/ }).waitFor();
+    await page.getByLabel('Go to a time').fill('290000');
+    await page.getByRole('button', { name: /^n3 .* (?:follower|leader)$/ }).waitFor();
+  },
+);
 
 async function assertShownAsText(page: Page): Promise<void> {
   await page.getByText('\\x1b]0;MARK').filter({ visible: true }).first().waitFor();
   const html = await page.locator('#page').innerHTML();
-  // These attributes only select styles.
+  // Ignore these attributes, because they only select styles.
   assertNoControls(html.replace(/ (?:class|data-\w+)="[^"]*"/g, ''));
   assert.equal(await page.locator('img, a[href^="javascript"]').count(), 0);
 }
 
-test('the text of a lesson, a recording and a link stays text on the page', options, async () => {
-  await assertShownAsText(await openPage(pageDocument({ l: hostileLesson() }), '#lesson=l'));
-  const acts = [{ atMs: 0, intent: { type: 'kill', target: hostile } } as const];
-  const link = toWorldLink({ options: {}, acts, nowMs: 0 });
-  await assertShownAsText(await openPage(pageDocument(), link));
-  const text = hostileRecording();
-  const report = reportPage(summarize(new Recording(linesOfText('run', text))));
-  const page = await openPage(liveReport(report, text), '#play');
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByLabel('Go to a time').press('End');
-  await assertShownAsText(page);
-});
+test(
+  'HTML and control characters from a lesson, a recording or a link are escaped on the page',
+  options,
+  async () => {
+    await assertShownAsText(await openPage(pageDocument({ l: hostileLesson() }), '#lesson=l'));
+    const acts = [{ atMs: 0, intent: { type: 'kill', target: hostile } } as const];
+    const link = toWorldLink({ options: {}, acts, nowMs: 0 });
+    await assertShownAsText(await openPage(pageDocument(), link));
+    const text = hostileRecording();
+    const report = reportPage(summarize(new Recording(linesOfText('run', text))));
+    const page = await openPage(liveReport(report, text), '#play');
+    await page.getByRole('button', { name: 'More' }).click();
+    await page.getByLabel('Go to a time').press('End');
+    await assertShownAsText(page);
+  },
+);

@@ -1,4 +1,4 @@
-/** A cluster that changes only when a test says so, and notes what it is asked to do. */
+/** A fake cluster that changes only when a test changes it, and records the actions it receives. */
 
 import { LetoError } from '../../../src/core/base/index.js';
 import type { Intent, Telemetry } from '../../../src/core/control/index.js';

@@ -1,6 +1,6 @@
 /**
- * The page as a whole, at the sizes of a projector, a screen and a phone: nothing overlaps, and nothing is cut
- * off. Pictures are not compared, since each machine has its own fonts.
+ * Checks that nothing on the page overlaps or is cut off at the sizes of a projector, a monitor and
+ * a phone. Screenshots are not compared, because fonts differ between machines.
  */
 
 import assert from 'node:assert/strict';
@@ -43,12 +43,12 @@ const screens = [
   ...projectors,
   { width: 1280, height: 720, theme: 'light' },
   { width: 1920, height: 1080, theme: 'dark' },
-  // A laptop whose page is enlarged, so that a class can read it.
+  // This is a laptop with the page zoomed in so that a class can read it.
   { width: 853, height: 480, theme: 'light' },
   ...phones,
 ] as const;
 
-/** The size of a button that a finger can hit, in pixels. */
+/** The minimum size of a touch target, in pixels. */
 const touchSizeMin = 44;
 
 const longAnswer =
@@ -91,7 +91,8 @@ async function openWorld(t: TestContext, fragment: string): Promise<Page> {
 
 async function showOn(page: Page, { theme, ...size }: Screen): Promise<void> {
   await page.setViewportSize(size);
-  // The menu of themes is among the details, which would change the layout.
+  // Set the theme directly, because opening the details to reach the theme menu would change the
+  // layout.
   await page.evaluate(`document.documentElement.dataset.theme = '${theme}'`);
   await page.evaluate('document.activeElement.blur(); scrollTo(0, 0)');
   await untilFitted(page);
@@ -109,72 +110,84 @@ function button(page: Page, name: string) {
   return page.getByRole('button', { name, exact: true });
 }
 
-test('a new world welcomes its visitor, until the leader is killed', options, async (t) => {
-  const page = await openWorld(t, '#world');
-  const welcome = page.getByRole('region', { name: 'Welcome' });
-  await welcome.getByRole('heading', { name: 'Raft' }).waitFor();
-  assert.equal(await page.title(), 'Raft');
-  await checkAccessible(page);
-  await checkScreens(page);
-  assert.deepEqual(await outOfSight(page, '.welcome button'), []);
-  await button(page, 'Kill the leader').click();
-  await page.getByRole('button', { name: / dead$/ }).waitFor();
-  assert.equal(await welcome.count(), 0);
-});
-
-test('what the mouse breaks it repairs, and a disabled button says why', options, async (t) => {
-  const page = await openWorld(t, '#world');
-  await button(page, 'More').click();
-  await button(page, 'Restart all').click({ force: true });
-  await page.getByRole('status').getByText('no node is dead').waitFor();
-  const untilDisabled = (name: string) =>
-    page.getByRole('button', { name, exact: true, disabled: true }).waitFor();
-  const pairs = [
-    ['Split vote', 'Undo'],
-    ['Isolate', 'Heal'],
-    ['Partition', 'Heal the network'],
-    ['Kill leader', 'Restart all'],
-  ] as const;
-  for (const [fault, repair] of pairs) {
-    await button(page, fault).click();
-    await button(page, repair).click();
-    await untilDisabled('Undo');
-  }
-  await button(page, 'Add node').click();
-  await page.getByText('accepts writes, 4 of 4 nodes').waitFor();
-});
-
-test('nine nodes with faults fit on each screen, with all their logs', options, async (t) => {
-  const world = createWorld({ nodes: 9, seed: 7 });
-  world.advance(2000);
-  world.act({ type: 'partition', groups: [['n1', 'n2', 'n3', 'n4']] });
-  world.act({ type: 'disk', target: 'n9', fault: { type: 'lying' } });
-  world.advance(1000);
-  world.act({ type: 'speed', factor: 0 });
-  const page = await openWorld(t, toWorldLink(world.recipe));
-  assert.equal(await page.getByRole('region', { name: 'Welcome' }).count(), 0);
-  await checkScreens(page);
-  for (const screen of projectors) {
-    await showOn(page, screen);
-    assert.equal(await page.locator('.logs tbody th').count(), 9);
-    assert.deepEqual(await outOfSight(page, '.logs tbody th'), []);
-  }
-  await button(page, 'More').click();
-  await checkScreens(page);
-  await button(page, 'Legend').click();
-  await checkAccessible(page);
-  await checkScreens(page);
-});
+test(
+  'a new simulation shows a welcome panel until the user kills the leader',
+  options,
+  async (t) => {
+    const page = await openWorld(t, '#world');
+    const welcome = page.getByRole('region', { name: 'Welcome' });
+    await welcome.getByRole('heading', { name: 'Raft' }).waitFor();
+    assert.equal(await page.title(), 'Raft');
+    await checkAccessible(page);
+    await checkScreens(page);
+    assert.deepEqual(await outOfSight(page, '.welcome button'), []);
+    await button(page, 'Kill the leader').click();
+    await page.getByRole('button', { name: / dead$/ }).waitFor();
+    assert.equal(await welcome.count(), 0);
+  },
+);
 
 test(
-  'a remote leads through a lesson, whose answer a projector shows whole',
+  'each fault button has a button that repairs it, and clicking a disabled button shows the reason',
+  options,
+  async (t) => {
+    const page = await openWorld(t, '#world');
+    await button(page, 'More').click();
+    await button(page, 'Restart all').click({ force: true });
+    await page.getByRole('status').getByText('no node is dead').waitFor();
+    const untilDisabled = (name: string) =>
+      page.getByRole('button', { name, exact: true, disabled: true }).waitFor();
+    const pairs = [
+      ['Split vote', 'Undo'],
+      ['Isolate', 'Heal'],
+      ['Partition', 'Heal the network'],
+      ['Kill leader', 'Restart all'],
+    ] as const;
+    for (const [fault, repair] of pairs) {
+      await button(page, fault).click();
+      await button(page, repair).click();
+      await untilDisabled('Undo');
+    }
+    await button(page, 'Add node').click();
+    await page.getByText('accepts writes, 4 of 4 nodes').waitFor();
+  },
+);
+
+test(
+  'nine nodes with faults fit every screen size, and a projector shows all nine logs',
+  options,
+  async (t) => {
+    const world = createWorld({ nodes: 9, seed: 7 });
+    world.advance(2000);
+    world.act({ type: 'partition', groups: [['n1', 'n2', 'n3', 'n4']] });
+    world.act({ type: 'disk', target: 'n9', fault: { type: 'lying' } });
+    world.advance(1000);
+    world.act({ type: 'speed', factor: 0 });
+    const page = await openWorld(t, toWorldLink(world.recipe));
+    assert.equal(await page.getByRole('region', { name: 'Welcome' }).count(), 0);
+    await checkScreens(page);
+    for (const screen of projectors) {
+      await showOn(page, screen);
+      assert.equal(await page.locator('.logs tbody th').count(), 9);
+      assert.deepEqual(await outOfSight(page, '.logs tbody th'), []);
+    }
+    await button(page, 'More').click();
+    await checkScreens(page);
+    await button(page, 'Legend').click();
+    await checkAccessible(page);
+    await checkScreens(page);
+  },
+);
+
+test(
+  "a presentation clicker's keys step through a lesson, and a long answer fits on a projector",
   options,
   async (t) => {
     const page = await openWorld(t, '#world');
     await button(page, 'Start the first lesson').click();
     const step = (title: string) => page.getByRole('heading', { name: title }).waitFor();
     await step('Kill the leader');
-    // What was clicked does not keep the remote's keys.
+    // The clicker's keys must keep working after a mouse click moves the focus.
     await page.locator('.lesson-card').click();
     const next = page.locator('.lesson .go:not([aria-disabled="true"])');
     await next.waitFor();
@@ -189,7 +202,7 @@ test(
       }
       await button(page, 'More').click();
     }
-    // The history of an entry covers the lesson, and the remote's first key brings it back.
+    // An entry's history covers the lesson. The first key press only brings the lesson back.
     await page.locator('.logs td button').first().click();
     await page.locator('.lesson').waitFor({ state: 'hidden' });
     await page.keyboard.press('ArrowRight');
@@ -202,52 +215,64 @@ test(
   },
 );
 
-test('a projector shows a reply and the history of an entry whole', options, async (t) => {
-  const page = await openWorld(t, '#world');
-  await page.getByRole('button', { name: /^n\d .* leader$/ }).click();
-  await page.keyboard.type(':isolate leader\n:set lost yes\n:speed 1\n');
-  await page.getByRole('log').getByText('UNCERTAIN').waitFor();
-  for (const screen of projectors) {
-    await showOn(page, screen);
-    assert.equal(await clippedHeight(page, '.exchanges'), 0, `${screen.width}`);
-  }
-  await page.getByRole('heading', { name: /^n\d leads term [2-9]/ }).waitFor();
-  await button(page, 'Heal').click();
-  await page.getByRole('button', { name: /dropped entry 2/ }).click();
-  await page.locator('.entry-history .dropped').waitFor();
-  for (const screen of projectors) {
-    await showOn(page, screen);
-    assert.equal(await clippedHeight(page, '.entry-history .panel-body'), 0, `${screen.width}`);
-  }
-});
-
-test('on a phone a lesson goes on while the stage is in view', options, async (t) => {
-  const page = await openWorld(t, '#lesson=short');
-  await page.locator('.lesson .go').waitFor();
-  for (const screen of phones) {
-    await showOn(page, screen);
-    assert.deepEqual(await outOfSight(page, '.lesson .go, .choice, .stage .node-id'), []);
-    const parts = await boxesOf(page, '.cluster');
-    assert.ok(parts.every(({ bottom }) => bottom <= 2 * screen.height));
-    const targets = await boxesOf(page, ':is(header, .lesson, .timeline) :is(button, select)');
-    const small = targets.filter(({ top, bottom }) => bottom - top < touchSizeMin);
-    assert.deepEqual(small, []);
-  }
-});
-
-test('on a low phone a long answer covers neither the nodes nor the logs', options, async (t) => {
-  const page = await openWorld(t, '#lesson=short');
-  await page.locator('.choice').first().waitFor();
-  await showOn(page, phones[1]);
-  await page.locator('.choice').first().click();
-  await page.locator('.lesson .go').click();
-  await page.locator('.lesson[data-phase="answered"]').waitFor();
-  await showOn(page, phones[1]);
-  assert.deepEqual(await outOfSight(page, '.logs tbody th, .stage .node-id, .lesson .go'), []);
-});
+test(
+  "at projector sizes, a command's reply and an entry's history are visible without scrolling",
+  options,
+  async (t) => {
+    const page = await openWorld(t, '#world');
+    await page.getByRole('button', { name: /^n\d .* leader$/ }).click();
+    await page.keyboard.type(':isolate leader\n:set lost yes\n:speed 1\n');
+    await page.getByRole('log').getByText('UNCERTAIN').waitFor();
+    for (const screen of projectors) {
+      await showOn(page, screen);
+      assert.equal(await clippedHeight(page, '.exchanges'), 0, `${screen.width}`);
+    }
+    await page.getByRole('heading', { name: /^n\d leads term [2-9]/ }).waitFor();
+    await button(page, 'Heal').click();
+    await page.getByRole('button', { name: /dropped entry 2/ }).click();
+    await page.locator('.entry-history .dropped').waitFor();
+    for (const screen of projectors) {
+      await showOn(page, screen);
+      assert.equal(await clippedHeight(page, '.entry-history .panel-body'), 0, `${screen.width}`);
+    }
+  },
+);
 
 test(
-  'the dashboard begins with eight controls or fewer, besides the picture',
+  "on a phone, a lesson's buttons and the nodes are visible together, and buttons are large enough to tap",
+  options,
+  async (t) => {
+    const page = await openWorld(t, '#lesson=short');
+    await page.locator('.lesson .go').waitFor();
+    for (const screen of phones) {
+      await showOn(page, screen);
+      assert.deepEqual(await outOfSight(page, '.lesson .go, .choice, .stage .node-id'), []);
+      const parts = await boxesOf(page, '.cluster');
+      assert.ok(parts.every(({ bottom }) => bottom <= 2 * screen.height));
+      const targets = await boxesOf(page, ':is(header, .lesson, .timeline) :is(button, select)');
+      const small = targets.filter(({ top, bottom }) => bottom - top < touchSizeMin);
+      assert.deepEqual(small, []);
+    }
+  },
+);
+
+test(
+  'on a short phone screen, a long answer covers neither the nodes nor the logs',
+  options,
+  async (t) => {
+    const page = await openWorld(t, '#lesson=short');
+    await page.locator('.choice').first().waitFor();
+    await showOn(page, phones[1]);
+    await page.locator('.choice').first().click();
+    await page.locator('.lesson .go').click();
+    await page.locator('.lesson[data-phase="answered"]').waitFor();
+    await showOn(page, phones[1]);
+    assert.deepEqual(await outOfSight(page, '.logs tbody th, .stage .node-id, .lesson .go'), []);
+  },
+);
+
+test(
+  'the dashboard starts with at most eight controls, and More reveals the advanced details',
   options,
   async (t) => {
     const page = await openWorld(t, '#world');

@@ -1,4 +1,7 @@
-/** Every step of every lesson, and every dialog, can be read on a projector, an older projector and a small phone. */
+/**
+ * Checks that every lesson step and every dialog is legible on two projector sizes and a small
+ * phone.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -48,7 +51,9 @@ async function faultsOnAllScreens(page: Page, place: string): Promise<string[]> 
   return faults;
 }
 
-/** Finishes what plays, and resolves with the step and its phase once they differ from `before`. */
+/**
+ * Skips any running animation, and returns the step and its phase once they differ from `before`.
+ */
 async function nextRest(page: Page, before: string): Promise<string> {
   for (;;) {
     const place = await page.evaluate<string>(`{
@@ -65,66 +70,86 @@ function press(page: Page, name: string): Promise<void> {
   return page.getByRole('button', { name, exact: true }).click();
 }
 
-test('the check finds text that is small, cut off or covered', options, async (t) => {
-  const page = await open(t, 'about:blank');
-  await page.setContent(`<p style="font-size: 11px">small</p>
+test(
+  'the illegibleTexts helper detects text that is too small, cut off or overlapped',
+  options,
+  async (t) => {
+    const page = await open(t, 'about:blank');
+    await page.setContent(`<p style="font-size: 11px">small</p>
     <p style="width: 20px; overflow: hidden">unbreakable</p>
     <p>below</p><p style="margin-top: -32px">above</p>`);
-  assert.deepEqual(await illegibleTexts(page), [
-    '"small" has 11.0 px',
-    '"unbreakable" is cut off',
-    '"below" overlaps "above"',
-  ]);
-});
+    assert.deepEqual(await illegibleTexts(page), [
+      '"small" has 11.0 px',
+      '"unbreakable" is cut off',
+      '"below" overlaps "above"',
+    ]);
+  },
+);
 
 for (const name of Object.keys(lessons)) {
-  test(`each step of ${name} can be read`, options, async (t) => {
-    const page = await openDocument(t, `#lesson=${name}`);
-    const faults = [];
-    for (let place = await nextRest(page, ''); ; place = await nextRest(page, place)) {
-      faults.push(...(await faultsOnAllScreens(page, place)));
-      if (place.endsWith('ended')) break;
-      if (await page.locator('.choice:enabled').count()) await page.keyboard.press('1');
-      await page.locator('.lesson .go').click();
-    }
-    assert.deepEqual(faults, []);
-  });
+  test(
+    `each step of the lesson ${name} is legible on a phone and on projectors`,
+    options,
+    async (t) => {
+      const page = await openDocument(t, `#lesson=${name}`);
+      const faults = [];
+      for (let place = await nextRest(page, ''); ; place = await nextRest(page, place)) {
+        faults.push(...(await faultsOnAllScreens(page, place)));
+        if (place.endsWith('ended')) break;
+        if (await page.locator('.choice:enabled').count()) await page.keyboard.press('1');
+        await page.locator('.lesson .go').click();
+      }
+      assert.deepEqual(faults, []);
+    },
+  );
 }
 
-test('the dashboard and its dialogs can be read', options, async (t) => {
-  const page = await openDocument(t, '#world');
-  await press(page, 'Stop time');
-  const faults = await faultsOnAllScreens(page, 'dashboard');
-  await press(page, 'Write once');
-  await press(page, 'More');
-  faults.push(...(await faultsOnAllScreens(page, 'details')));
-  const openers = ['Keys', 'Copy link', 'Legend', /^AppendEntries from/];
-  for (const name of openers) {
-    await page.getByRole('button', { name, exact: true }).first().click();
-    await page.locator('dialog[open], .legend, .message-card').waitFor();
-    faults.push(...(await faultsOnAllScreens(page, String(name))));
-    await page.keyboard.press('Escape');
-  }
-  assert.deepEqual(faults, []);
-});
+test(
+  'the dashboard and its dialogs are legible on a phone and on projectors',
+  options,
+  async (t) => {
+    const page = await openDocument(t, '#world');
+    await press(page, 'Stop time');
+    const faults = await faultsOnAllScreens(page, 'dashboard');
+    await press(page, 'Write once');
+    await press(page, 'More');
+    faults.push(...(await faultsOnAllScreens(page, 'details')));
+    const openers = ['Keys', 'Copy link', 'Legend', /^AppendEntries from/];
+    for (const name of openers) {
+      await page.getByRole('button', { name, exact: true }).first().click();
+      await page.locator('dialog[open], .legend, .message-card').waitFor();
+      faults.push(...(await faultsOnAllScreens(page, String(name))));
+      await page.keyboard.press('Escape');
+    }
+    assert.deepEqual(faults, []);
+  },
+);
 
-test('the invitation can be read, with its link and its remedy', options, async (t) => {
-  const cluster = Object.assign(new FakeCluster(), { untilChange: () => pause(20) });
-  const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster, pace: null }));
-  const backend = Object.assign(new FakeSource(), { lessons: desk });
-  const server = await endWithTest(t, WebServer.start({ backend, host: '127.0.0.1', port: 0 }));
-  desk.take({ type: 'begin', name: 'quiz' });
-  const page = await open(t, server.address.presenter);
-  await press(page, 'Invite');
-  await page.getByRole('dialog').getByText('--web-host').waitFor();
-  assert.deepEqual(await faultsOnAllScreens(page, 'invitation'), []);
-});
+test(
+  'the Invite dialog, including its --web-host hint, is legible on a phone and on projectors',
+  options,
+  async (t) => {
+    const cluster = Object.assign(new FakeCluster(), { untilChange: () => pause(20) });
+    const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster, pace: null }));
+    const backend = Object.assign(new FakeSource(), { lessons: desk });
+    const server = await endWithTest(t, WebServer.start({ backend, host: '127.0.0.1', port: 0 }));
+    desk.take({ type: 'begin', name: 'quiz' });
+    const page = await open(t, server.address.presenter);
+    await press(page, 'Invite');
+    await page.getByRole('dialog').getByText('--web-host').waitFor();
+    assert.deepEqual(await faultsOnAllScreens(page, 'invitation'), []);
+  },
+);
 
-test('a challenge can be read, and a phone shows the moves of all nodes', options, async (t) => {
-  const page = await openDocument(t, '#challenge=vote-restriction', challengesDocument());
-  await page.getByRole('button', { name: 'Write', disabled: false }).click();
-  assert.deepEqual(await faultsOnAllScreens(page, 'challenge'), []);
-  await page.setViewportSize(phone);
-  await untilFitted(page);
-  assert.deepEqual(await outOfSight(page, '.node-moves button, .stage .node-id'), []);
-});
+test(
+  'a challenge is legible on every screen size, and a phone shows the move buttons of all nodes',
+  options,
+  async (t) => {
+    const page = await openDocument(t, '#challenge=vote-restriction', challengesDocument());
+    await page.getByRole('button', { name: 'Write', disabled: false }).click();
+    assert.deepEqual(await faultsOnAllScreens(page, 'challenge'), []);
+    await page.setViewportSize(phone);
+    await untilFitted(page);
+    assert.deepEqual(await outOfSight(page, '.node-moves button, .stage .node-id'), []);
+  },
+);

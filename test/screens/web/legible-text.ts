@@ -2,14 +2,17 @@
 
 import type { Page } from 'playwright-core';
 
-/** No text of the page is smaller than this, in CSS pixels. */
+/** The minimum font size allowed on the page, in CSS pixels. */
 const fontPixelsMin = 12;
 
-/** Lists that are meant to be scrolled. Whatever else hides a part of its text has cut it off. */
+/** Elements that are meant to scroll. Text hidden by any other element counts as cut off. */
 const scrolling =
   '.panel-body, .details, .help, .taken, .message-moves, .lab-steps ol, .waiting-list ol';
 
-/** Runs in the browser, whose types the tests do not have. A dialog or a card hides what is behind it. */
+/**
+ * This is a string because it runs in the browser, and the tests have no DOM types. If a dialog or
+ * a message card is open, only its text is checked, because it covers the rest.
+ */
 const findFaults = `(pixelsMin, scrolling) => {
   const root = document.querySelector('dialog[open], .message-card') ?? document.body;
   const faults = [];
@@ -30,7 +33,7 @@ const findFaults = `(pixelsMin, scrolling) => {
     const range = document.createRange();
     range.selectNodeContents(node);
     for (const { left, right, top, bottom, height } of range.getClientRects()) {
-      // A line's box has room above and below its letters.
+      // Shrink the line's box, because it includes empty space above and below the letters.
       const line = { text, node, left, right, top: top + height / 5, bottom: bottom - height / 5 };
       const leaves = (box) =>
         line.left < box.left - 1 || line.right > box.right + 1 || line.top < box.top - 1 || line.bottom > box.bottom + 1;

@@ -1,4 +1,7 @@
-/** The address of a simulated page follows its visitor, also on a static site. */
+/**
+ * Tests that the simulation page keeps its state in the URL, so that reloads and links work on a
+ * static site.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -20,36 +23,44 @@ async function openSite(t: Ending, fragment: string, baseUrl: string | null): Pr
   return page;
 }
 
-test('a reload keeps the run and the shown moment of a new world', options, async (t) => {
-  const page = await openSite(t, '', null);
-  await page.getByRole('button', { name: /^n\d .* leader$/ }).waitFor();
-  assert.equal(new URL(page.url()).hash, '');
-  await page.keyboard.press('L');
-  await page.waitForURL(/#world=2\./);
-  await page.getByLabel('Go to a time').press('Home');
-  await page.waitForURL(/&at=0$/);
-  await page.reload();
-  await page.getByRole('button', { name: 'Back to the end' }).click();
-  await page.getByRole('button', { name: / dead$/ }).waitFor();
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('button', { name: 'Copy link' }).click();
-  await page.getByRole('dialog').getByText('It works only on this device.').waitFor();
-});
+test(
+  'reloading the page restores the simulated run and the time being shown',
+  options,
+  async (t) => {
+    const page = await openSite(t, '', null);
+    await page.getByRole('button', { name: /^n\d .* leader$/ }).waitFor();
+    assert.equal(new URL(page.url()).hash, '');
+    await page.keyboard.press('L');
+    await page.waitForURL(/#world=2\./);
+    await page.getByLabel('Go to a time').press('Home');
+    await page.waitForURL(/&at=0$/);
+    await page.reload();
+    await page.getByRole('button', { name: 'Back to the end' }).click();
+    await page.getByRole('button', { name: / dead$/ }).waitFor();
+    await page.getByRole('button', { name: 'More' }).click();
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    await page.getByRole('dialog').getByText('It works only on this device.').waitFor();
+  },
+);
 
-test('a reload and a copied link keep the step and the predictions', options, async (t) => {
-  const base = 'https://example.org/raft/';
-  const page = await openSite(t, '#lesson=quiz&step=2&predictions=1b).', base);
-  const lesson = page.getByRole('region', { name: 'Lesson' });
-  await lesson.getByRole('heading', { name: /Write b/ }).waitFor();
-  await lesson.getByText('It accepts').click();
-  const fragment = '#lesson=quiz&step=3&predictions=1b-2a&v=3';
-  await page.keyboard.press('Enter');
-  await lesson.getByRole('button', { name: /^Next: Write c/ }).click();
-  await page.waitForURL(({ hash }) => hash === fragment);
-  await page.reload();
-  await lesson.getByRole('heading', { name: /Write c/ }).waitFor();
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('button', { name: 'Copy link' }).click();
-  await page.getByRole('button', { name: 'Copied' }).waitFor();
-  assert.equal(await page.evaluate('navigator.clipboard.readText()'), base + fragment);
-});
+test(
+  "a reload and a copied link both keep the lesson step and the student's predictions",
+  options,
+  async (t) => {
+    const base = 'https://example.org/raft/';
+    const page = await openSite(t, '#lesson=quiz&step=2&predictions=1b).', base);
+    const lesson = page.getByRole('region', { name: 'Lesson' });
+    await lesson.getByRole('heading', { name: /Write b/ }).waitFor();
+    await lesson.getByText('It accepts').click();
+    const fragment = '#lesson=quiz&step=3&predictions=1b-2a&v=3';
+    await page.keyboard.press('Enter');
+    await lesson.getByRole('button', { name: /^Next: Write c/ }).click();
+    await page.waitForURL(({ hash }) => hash === fragment);
+    await page.reload();
+    await lesson.getByRole('heading', { name: /Write c/ }).waitFor();
+    await page.getByRole('button', { name: 'More' }).click();
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    await page.getByRole('button', { name: 'Copied' }).waitFor();
+    assert.equal(await page.evaluate('navigator.clipboard.readText()'), base + fragment);
+  },
+);

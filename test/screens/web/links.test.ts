@@ -1,4 +1,6 @@
-/** Links are short, survive a mail, and say what is wrong with them. */
+/**
+ * Tests that shared links are short, survive email, and give a clear error when they are damaged.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -38,7 +40,7 @@ const mailings: readonly ((link: string) => string)[] = [
   (link) => link.replace(/.{30}/g, '$&%0D%0A%3E%20'),
 ];
 
-test('a link of each form survives what mail programs do to it', async () => {
+test('simulation and lesson links still open after email clients wrap, re-encode or append to them', async () => {
   const recipe = recipeOf(3);
   const packed = await linkToShare(recipe, 2010.5);
   const bookmark = { name: 'wähle-2', step: 3, predictions: { 1: 1, 2: 0 } };
@@ -54,12 +56,12 @@ test('a link of each form survives what mail programs do to it', async () => {
   }
 });
 
-test('a link to a hundred writes can be mailed', async () => {
+test('a link to a simulation with 100 writes is short enough for email', async () => {
   assert.ok((await linkToShare(recipeOf(10))).length < 450);
   assert.ok((await linkToShare(recipeOf(100))).length < linkLimits.mailedLengthMax);
 });
 
-test('a world link that was cut or changed anywhere is called damaged', async () => {
+test('a simulation link that was truncated or altered is rejected as damaged', async () => {
   const [link = ''] = (await linkToShare(recipeOf(1))).split('&');
   const damaged = /a part of it is missing/;
   for (let at = '#world='.length; at < link.length; at += 1) {
@@ -69,12 +71,12 @@ test('a world link that was cut or changed anywhere is called damaged', async ()
   await assert.rejects(fromWorldLink(link.slice(0, 60) + other + link.slice(61)), damaged);
 });
 
-test('a short link cannot unpack to more than the limit', async () => {
+test('a compressed link that would expand beyond the size limit is rejected', async () => {
   const packed = deflateSync(Buffer.alloc(linkLimits.openedLengthMax + 1, ' '));
   await assert.rejects(fromWorldLink(`#world=2.${packed.toString('base64url')}`), /the limit is/);
 });
 
-test('a lesson link opens as much as the lesson has, and names the rest', () => {
+test('a lesson link with an invalid step or prediction opens anyway, and reports what was ignored', () => {
   assert.throws(() => fromLessonLink('#lesson=quit', lessons), /no lesson "quit", so choose one/);
   for (const step of ['0', '4', '-1', 'x', '']) {
     const opened = fromLessonLink(`#lesson=Quiz&step=${step}`, lessons);
@@ -86,7 +88,7 @@ test('a lesson link opens as much as the lesson has, and names the rest', () => 
   assert.match(opened?.problem ?? '', /were left out/);
 });
 
-test('links point to the base URL only from a page that others cannot reach', () => {
+test('shared links use the configured base URL only when the page is on localhost or a local file', () => {
   const base = 'https://example.org/raft/';
   const locals = ['http://127.0.0.1:1/a', 'http://localhost/', 'http://[::1]/', 'file:///a.html'];
   for (const own of locals) {

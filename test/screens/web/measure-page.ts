@@ -1,34 +1,37 @@
-/** Measures the page in a browser: what overlaps, leaves its place or cannot be seen. */
+/**
+ * Measures a page in the browser, to find elements that overlap, overflow their section or are not
+ * visible.
+ */
 
 import assert from 'node:assert/strict';
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
-/** A part has less than this height only when something else has taken its room, in pixels. */
+/** Minimum heights in pixels. A section is smaller only if something else has taken its space. */
 const heightsMin = { '.stage': 160, '.narration': 110, '.logs': 100 } as const;
 
 const parts = 'header, .welcome, .lesson, .story, .next-steps, .stage, .logs, aside, .timeline';
 
-/** What is read of an element in the browser. */
-interface Shown {
+/** The DOM properties that these helpers read. The tests have no DOM types. */
+interface DomElement {
   readonly textContent: string;
   readonly clientWidth: number;
   readonly clientHeight: number;
   readonly scrollWidth: number;
   readonly scrollHeight: number;
-  readonly ownerDocument: { elementFromPoint(x: number, y: number): Shown | null };
-  contains(other: Shown | null): boolean;
+  readonly ownerDocument: { elementFromPoint(x: number, y: number): DomElement | null };
+  contains(other: DomElement | null): boolean;
   getAttribute(name: string): string | null;
   getBoundingClientRect(): Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>;
-  closest(selector: string): Shown | null;
-  querySelector(selector: string): Shown | null;
+  closest(selector: string): DomElement | null;
+  querySelector(selector: string): DomElement | null;
 }
 
 interface Box {
   readonly name: string;
-  /** The name of the part that it belongs to. */
+  /** The name of the page section that contains the element. */
   readonly part: string;
-  /** True for what may leave its part, since that scrolls there. */
+  /** True if the element is in a scrolling container, and so may extend beyond its section. */
   readonly isScrolled: boolean;
   readonly left: number;
   readonly right: number;
@@ -41,9 +44,9 @@ export function boxesOf(page: Page, selector: string): Promise<Box[]> {
     .locator(selector)
     .filter({ visible: true })
     .evaluateAll((elements: readonly unknown[], within) => {
-      const nameOf = (element: Shown | null) =>
+      const nameOf = (element: DomElement | null) =>
         element?.getAttribute('aria-label') ?? element?.textContent ?? '';
-      return (elements as readonly Shown[]).map((element) => {
+      return (elements as readonly DomElement[]).map((element) => {
         const { left, right, top, bottom } = element.getBoundingClientRect();
         const part = nameOf(element.closest(within));
         const isScrolled =
@@ -63,8 +66,8 @@ function overlaps(boxes: readonly Box[]): string[] {
   );
 }
 
-/** Returns what leaves its part of the page. */
-function strays(boxes: readonly Box[], all: readonly Box[]): string[] {
+/** Returns a message for each box that extends beyond its section of the page. */
+function overflows(boxes: readonly Box[], all: readonly Box[]): string[] {
   return boxes.flatMap(({ name, part, isScrolled, ...box }) => {
     const around = all.find((one) => one.name === part);
     const isInside =
@@ -79,7 +82,7 @@ function strays(boxes: readonly Box[], all: readonly Box[]): string[] {
 
 export async function faultsOf(page: Page, mayScroll: boolean): Promise<string[]> {
   const [isWide, isHigh] = await page.locator('html').evaluate((root: unknown) => {
-    const { scrollWidth, clientWidth, scrollHeight, clientHeight } = root as Shown;
+    const { scrollWidth, clientWidth, scrollHeight, clientHeight } = root as DomElement;
     return [scrollWidth > clientWidth, scrollHeight > clientHeight] as const;
   });
   const all = await boxesOf(page, parts);
@@ -87,7 +90,7 @@ export async function faultsOf(page: Page, mayScroll: boolean): Promise<string[]
   const inside = await boxesOf(page, 'button, select, input, .node-role, .node-id');
   const low = Object.entries(heightsMin).map(async ([selector, height]) => {
     const [box] = await boxesOf(page, selector);
-    // What is folded away has no box.
+    // A collapsed section has no box.
     return !box || box.bottom - box.top >= height ? [] : [`${selector} is too low`];
   });
   return [
@@ -95,38 +98,38 @@ export async function faultsOf(page: Page, mayScroll: boolean): Promise<string[]
     ...(isHigh && !mayScroll ? ['the page scrolls down'] : []),
     ...overlaps(all),
     ...overlaps(words),
-    ...strays(inside, all),
+    ...overflows(inside, all),
     ...(await Promise.all(low)).flat(),
   ];
 }
 
-/** The stage follows its new size a frame later. */
+/** Waits for the cluster drawing to adopt its new size, which happens one frame after a resize. */
 async function untilDrawn(page: Page): Promise<void> {
   const stage = page.locator('.panes');
   if ((await stage.count()) === 0) return;
   const isDrawn = () =>
     stage.evaluate((element: unknown) => {
-      const { clientWidth, clientHeight } = element as Shown;
+      const { clientWidth, clientHeight } = element as DomElement;
       const { width = 0, height = 0 } =
-        (element as Shown).querySelector('.stage')?.getBoundingClientRect() ?? {};
+        (element as DomElement).querySelector('.stage')?.getBoundingClientRect() ?? {};
       const isWithin = width <= clientWidth + 1 && height <= clientHeight + 1;
       return isWithin && (width >= clientWidth - 1 || height >= clientHeight - 1);
     });
   while (!(await isDrawn()));
 }
 
-/** Returns the pixels of an element's content that one must scroll down to see. */
+/** Returns how many pixels of an element's content are visible only by scrolling down. */
 export function clippedHeight(page: Page, selector: string): Promise<number> {
   return page.locator(selector).evaluate((element: unknown) => {
-    const { scrollHeight, clientHeight } = element as Shown;
+    const { scrollHeight, clientHeight } = element as DomElement;
     return scrollHeight - clientHeight;
   });
 }
 
-/** Returns the names of the elements whose middle is beyond the screen, scrolled away or covered. */
+/** Returns the text of each element whose centre is off screen, scrolled out of view or covered. */
 export function outOfSight(page: Page, selector: string): Promise<string[]> {
   return page.locator(selector).evaluateAll((elements: readonly unknown[]) =>
-    (elements as readonly Shown[]).flatMap((element) => {
+    (elements as readonly DomElement[]).flatMap((element) => {
       const { left, top, width, height } = element.getBoundingClientRect();
       const seen = element.ownerDocument.elementFromPoint(left + width / 2, top + height / 2);
       return element.contains(seen) ? [] : [element.textContent];
@@ -134,7 +137,7 @@ export function outOfSight(page: Page, selector: string): Promise<string[]> {
   );
 }
 
-/** A text is fitted to its box a frame after the box has changed. */
+/** Waits for text to be fitted to its box, which happens one frame after the box changes. */
 export async function untilFitted(page: Page): Promise<void> {
   await untilDrawn(page);
   await page.evaluate(
@@ -146,7 +149,7 @@ export async function checkAccessible(page: Page): Promise<void> {
   await page.evaluate(axe.source);
   const broken = await page.evaluate(async () => {
     const page = globalThis as unknown as { axe: typeof axe };
-    // This rule is experimental, and so off by default.
+    // This rule is experimental, so axe disables it by default.
     const rules = { 'label-content-name-mismatch': { enabled: true } };
     const { violations } = await page.axe.run('html', { rules });
     return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);

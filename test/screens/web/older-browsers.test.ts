@@ -1,4 +1,7 @@
-/** The style sheets keep to what the browsers in docs/guides/install.md know. */
+/**
+ * Checks that the style sheets use only features supported by the browsers in
+ * docs/guides/install.md.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +16,7 @@ const styles = {
 };
 
 for (const [name, style] of Object.entries(styles)) {
-  test(`the style of the ${name} needs nothing newer than Safari 16.4`, () => {
+  test(`the ${name} style sheet uses no CSS feature newer than Safari 16.4`, () => {
     assert.equal(/light-dark\(|&|@scope|@starting-style|\(from /.exec(style)?.[0], undefined);
     const count = (text: string) => style.split(text).length - 1;
     assert.equal(count('user-select:'), 2 * count('-webkit-user-select:'));

@@ -1,4 +1,7 @@
-/** The picture follows the cluster in the real order of events, and never shows what has not happened. */
+/**
+ * Tests that the page animates events in their real order, and never shows something that has not
+ * happened yet.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,8 +20,8 @@ import type { Transition } from '../../../src/screens/web/page/motion/transition
 const frameMs = 40;
 const everything = { client: true, messages: true, logs: true };
 
-/** A simulated cluster that n1 leads, and the picture of it. */
-class Watched {
+/** A simulated cluster led by n1, together with the view that the page would draw for it. */
+class AnimatedCluster {
   readonly world: World;
   readonly #pacer: Pacer;
   #nowMs = 0;
@@ -33,7 +36,7 @@ class Watched {
     this.#pacer = new Pacer(this.shown);
   }
 
-  /** Lets real time pass, and returns what moved meanwhile, each with the logs that were drawn during it. */
+  /** Advances real time, and returns each animation that played, with the logs drawn during it. */
   watch(ms: number, onFrame = () => {}): string[] {
     const movements = [];
     for (const endMs = this.#nowMs + ms; this.#nowMs < endMs; this.#nowMs += frameMs) {
@@ -56,7 +59,10 @@ function movingIn({ request, entry, messages = [] }: Transition): string {
   ].join(', ');
 }
 
-/** Writes each log as its terms, with those in brackets that the node does not know to be committed. */
+/**
+ * Formats each log as a list of terms. Entries that the node does not know to be committed are in
+ * parentheses.
+ */
 function logsOf({ nodes }: ClusterView): string {
   const logs = nodes.map(({ report }) =>
     Array.from({ length: report?.lastLogIndex ?? 0 }, (_, at) => {
@@ -68,8 +74,8 @@ function logsOf({ nodes }: ClusterView): string {
 }
 
 for (const factor of [1, 0.1]) {
-  test(`at speed ${factor}, a write goes to the leader, to the followers, and back once committed`, () => {
-    const watched = new Watched();
+  test(`at speed ${factor}, a write is animated to the leader, then to the followers, then back to the client`, () => {
+    const watched = new AnimatedCluster();
     watched.world.act({ type: 'speed', factor });
     watched.world.request('n1', 'SET x 8');
     assert.deepEqual(watched.watch(5000), [
@@ -83,8 +89,8 @@ for (const factor of [1, 0.1]) {
   });
 }
 
-test('a kill is shown immediately, and the new leader only after its votes', () => {
-  const watched = new Watched();
+test('a killed leader is shown as dead immediately, and the new leader appears only after the votes are animated', () => {
+  const watched = new AnimatedCluster();
   watched.world.act({ type: 'kill', target: 'n1' });
   watched.watch(frameMs);
   assert.equal(watched.shown.nodes[0]?.state, 'dead');
@@ -97,14 +103,14 @@ test('a kill is shown immediately, and the new leader only after its votes', () 
   assert.equal(watched.shown, watched.world.view);
 });
 
-test('an entry that a follower loses leaves before the entries of the leader land', () => {
-  const watched = new Watched();
+test("a follower's conflicting entry is shown being removed before the leader's entries are added", () => {
+  const watched = new AnimatedCluster();
   watched.world.act({ type: 'isolate', target: 'n1' });
   watched.world.request('n1', 'SET lost yes');
   watched.watch(8000);
   assert.equal(logsOf(watched.shown), '1(1) 12 12');
   watched.world.act({ type: 'heal' });
-  // The message arrives, the old entry leaves, and the new one lands.
+  // The message arrives first, then the old entry is removed, and then the new one is added.
   assert.deepEqual(watched.watch(4000).slice(0, 2), [
     'AppendEntries #2: 1(1) 12 12',
     'AppendEntries #2: 1 12 12',
@@ -112,8 +118,8 @@ test('an entry that a follower loses leaves before the entries of the leader lan
   assert.equal(logsOf(watched.shown), '12 12 12');
 });
 
-test('of a stream of writes, one at a time is followed to its end', () => {
-  const watched = new Watched();
+test('during a stream of writes, the animation follows one write at a time from request to reply', () => {
+  const watched = new AnimatedCluster();
   let count = 0;
   const movements = watched.watch(14_000, () => watched.world.request('n1', `SET n ${++count}`));
   const steps = movements.map((one) => one.replace(/:.*/, '').replace(/ #?\d+$/, ''));
@@ -121,8 +127,8 @@ test('of a stream of writes, one at a time is followed to its end', () => {
   assert.deepEqual(steps.slice(5, 15), [...round, ...round]);
 });
 
-test('stopping time shows the cluster as it is, and a delivered message lands before its entry does', () => {
-  const watched = new Watched();
+test('stopping time skips to the current state, and a delivered message is shown arriving before its entry is appended', () => {
+  const watched = new AnimatedCluster();
   watched.world.request('n1', 'SET x 8');
   watched.watch(5 * frameMs);
   watched.world.act({ type: 'speed', factor: 0 });
@@ -140,8 +146,8 @@ test('stopping time shows the cluster as it is, and a delivered message lands be
   assert.equal(logsOf(watched.shown), '11(1) 11(1) 11');
 });
 
-test('of several commands, the last write is followed first, and a later read after it', () => {
-  const watched = new Watched();
+test('of several simultaneous commands, the last write is animated first, and then a read that followed it', () => {
+  const watched = new AnimatedCluster();
   for (const command of ['SET a 1', 'SET b 2', 'GET b']) watched.world.request('n1', command);
   watched.world.advance(200);
   assert.deepEqual(watched.watch(8000), [
@@ -155,8 +161,8 @@ test('of several commands, the last write is followed first, and a later read af
   ]);
 });
 
-test('a fault ends the replay of an earlier write, which would seem to happen after it', () => {
-  const watched = new Watched();
+test('a fault cancels the animation of an earlier write, so the write does not appear to come after it', () => {
+  const watched = new AnimatedCluster();
   watched.world.request('n1', 'SET x 8');
   watched.watch(8 * frameMs);
   watched.world.act({ type: 'isolate', target: 'n1' });
@@ -164,8 +170,8 @@ test('a fault ends the replay of an earlier write, which would seem to happen af
   assert.equal(logsOf(watched.shown), '11 11 11');
 });
 
-test('a follower whose replies are lost is not seen to confirm an entry', () => {
-  const watched = new Watched();
+test('a follower whose replies are dropped is never shown acknowledging an entry', () => {
+  const watched = new AnimatedCluster();
   watched.world.act(parseVerbLine('link n3 n1 --one-way --drop 100%'));
   watched.watch(frameMs);
   watched.world.request('n1', 'SET x 8');
@@ -175,8 +181,8 @@ test('a follower whose replies are lost is not seen to confirm an entry', () => 
   });
 });
 
-test('the picture catches up with a cluster that has gained a node', () => {
-  const watched = new Watched();
+test('the animation catches up with the cluster after a node is added', () => {
+  const watched = new AnimatedCluster();
   watched.world.act({ type: 'add', learner: false });
   assert.ok(watched.watch(12_000).length < 12);
   assert.equal(watched.shown, watched.world.view);
@@ -200,7 +206,7 @@ function attempt(work: () => unknown): void {
   try {
     work();
   } catch {
-    // A fault that needs a leader is refused while there is none.
+    // A fault that targets the leader is rejected while there is no leader.
   }
 }
 
@@ -222,9 +228,9 @@ function assertCommitted(committed: Map<number, number | null>, shown: ClusterVi
   }
 }
 
-test('under random faults, nothing is drawn as committed before it is, and the picture catches up', () => {
+test('under random faults, no entry is drawn as committed too early, and the animation eventually catches up', () => {
   for (let seed = 1; seed <= 3; seed++) {
-    const [watched, prng] = [new Watched(5, seed), new Prng(seed)];
+    const [watched, prng] = [new AnimatedCluster(5, seed), new Prng(seed)];
     const { world } = watched;
     const committed = new Map<number, number | null>();
     watched.watch(12_000, () => {
@@ -241,8 +247,8 @@ test('under random faults, nothing is drawn as committed before it is, and the p
   }
 });
 
-test('while time is stopped, a leader is seen to commit its own removal before it leaves', () => {
-  const watched = new Watched();
+test('while time is stopped, a leader is shown committing its own removal before it disappears', () => {
+  const watched = new AnimatedCluster();
   const { world } = watched;
   world.act({ type: 'speed', factor: 0 });
   world.act({ type: 'remove', target: 'n1' });

@@ -1,4 +1,7 @@
-/** The page in a real browser, on a real cluster: what a click does is what the cluster says. */
+/**
+ * Tests the page in a real browser against a real cluster, checking each click against the
+ * cluster's status.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,53 +19,57 @@ import { checkAccessible } from './measure-page.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
-/** How long the cluster may take for what a click asked for. */
-const patienceMs = 60_000;
+/** How long to wait for the cluster to carry out a clicked action. */
+const clusterTimeoutMs = 60_000;
 
-interface Shown {
+interface OpenPage {
   readonly cluster: LocalCluster;
   readonly page: Page;
-  /** What the browser complained about, such as a broken Content-Security-Policy. */
-  readonly complaints: string[];
+  /** Console messages and errors from the browser, such as Content-Security-Policy violations. */
+  readonly consoleMessages: string[];
 }
 
 const end = fileEnding();
-let shown: Promise<Shown> | null = null;
+let shown: Promise<OpenPage> | null = null;
 
 /** One cluster and one page serve all tests of this file. */
-function show(): Promise<Shown> {
+function show(): Promise<OpenPage> {
   shown ??= open();
   return shown;
 }
 
-async function open(): Promise<Shown> {
+async function open(): Promise<OpenPage> {
   const cluster = await endWithTest(end, LocalCluster.start({ ...steadyTiming, port: 0 }));
   const source = withClient(cluster, {});
   const started = WebServer.start({ backend: source, host: '127.0.0.1', port: 0 });
   const server = await endWithTest(end, started);
   const page = await newPage(await openBrowser(end));
-  const complaints: string[] = [];
-  page.on('console', (message) => complaints.push(message.text()));
-  page.on('pageerror', (error) => complaints.push(error.message));
+  const consoleMessages: string[] = [];
+  page.on('console', (message) => consoleMessages.push(message.text()));
+  page.on('pageerror', (error) => consoleMessages.push(error.message));
   await page.goto(server.address.presenter);
   await press(page, 'More');
-  return { cluster, page, complaints };
+  return { cluster, page, consoleMessages };
 }
 
-/** Resolves when the cluster's status says so. */
-async function statusSays(
+/** Resolves when the cluster's status satisfies `holds`. */
+async function waitForStatus(
   cluster: LocalCluster,
   holds: (status: Status) => boolean,
 ): Promise<void> {
   await cluster.waitUntil(
     () => holds(cluster.status()),
-    patienceMs,
+    clusterTimeoutMs,
     'the status that a click asked for',
   );
 }
 
-function stateIs(cluster: LocalCluster, id: string, state: NodeStatus['state']): Promise<void> {
-  return statusSays(cluster, ({ nodes }) =>
+function waitForState(
+  cluster: LocalCluster,
+  id: string,
+  state: NodeStatus['state'],
+): Promise<void> {
+  return waitForStatus(cluster, ({ nodes }) =>
     nodes.some((node) => node.id === id && node.state === state),
   );
 }
@@ -76,47 +83,53 @@ function press(page: Page, name: string): Promise<void> {
   return page.getByRole('button', { name, exact: true }).click();
 }
 
-test('a click kills the leader, and another one restarts it', options, async () => {
+test('the Kill button kills the leader, and the Restart button restarts it', options, async () => {
   const { cluster, page } = await show();
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(clusterTimeoutMs);
   const { leader } = cluster.status();
   assert.ok(leader);
   await select(page, leader);
   await press(page, 'Kill');
   await page.getByRole('button', { name: new RegExp(`^${leader} .* dead$`) }).waitFor();
-  await stateIs(cluster, leader, 'dead');
+  await waitForState(cluster, leader, 'dead');
   await page.getByText(`${leader} was killed`).waitFor();
   await page.getByRole('region', { name: 'Story' }).getByText(`You killed ${leader}`).waitFor();
   await press(page, 'Restart');
   await page
     .getByRole('button', { name: new RegExp(`^${leader} .* (follower|leader)$`) })
     .waitFor();
-  await stateIs(cluster, leader, 'running');
+  await waitForState(cluster, leader, 'running');
 });
 
-test('each button of a node does what it says', options, async () => {
-  const { cluster, page } = await show();
-  await cluster.waitForReady(patienceMs);
-  const follower = cluster.status().nodes.find(({ role }) => role === 'follower')?.id ?? '';
-  await select(page, follower);
-  await press(page, 'Pause');
-  await stateIs(cluster, follower, 'paused');
-  await press(page, 'Resume');
-  await stateIs(cluster, follower, 'running');
-  await press(page, 'Isolate');
-  await statusSays(cluster, ({ links }) => links.filter(({ cut }) => cut).length === 4);
-  await press(page, 'Reconnect');
-  await statusSays(cluster, ({ links }) => links.length === 0);
-  await page.getByLabel('Disk').selectOption('lying');
-  await statusSays(cluster, ({ faults }) => faults.disks.some(({ node }) => node === follower));
-  await page.getByLabel('Disk').selectOption('ok');
-  await statusSays(cluster, ({ faults }) => faults.disks.length === 0);
-  await cluster.waitForReady(patienceMs);
-  await press(page, 'Make leader');
-  await statusSays(cluster, ({ leader }) => leader === follower);
-});
+test(
+  "a node's Pause, Resume, Isolate, Reconnect, Disk and Make leader controls change the cluster",
+  options,
+  async () => {
+    const { cluster, page } = await show();
+    await cluster.waitForReady(clusterTimeoutMs);
+    const follower = cluster.status().nodes.find(({ role }) => role === 'follower')?.id ?? '';
+    await select(page, follower);
+    await press(page, 'Pause');
+    await waitForState(cluster, follower, 'paused');
+    await press(page, 'Resume');
+    await waitForState(cluster, follower, 'running');
+    await press(page, 'Isolate');
+    await waitForStatus(cluster, ({ links }) => links.filter(({ cut }) => cut).length === 4);
+    await press(page, 'Reconnect');
+    await waitForStatus(cluster, ({ links }) => links.length === 0);
+    await page.getByLabel('Disk').selectOption('lying');
+    await waitForStatus(cluster, ({ faults }) =>
+      faults.disks.some(({ node }) => node === follower),
+    );
+    await page.getByLabel('Disk').selectOption('ok');
+    await waitForStatus(cluster, ({ faults }) => faults.disks.length === 0);
+    await cluster.waitForReady(clusterTimeoutMs);
+    await press(page, 'Make leader');
+    await waitForStatus(cluster, ({ leader }) => leader === follower);
+  },
+);
 
-test('a line that is drawn between the nodes parts them', options, async () => {
+test('dragging a line between nodes partitions them', options, async () => {
   const { cluster, page } = await show();
   const box = await page.locator('.partition').boundingBox();
   assert.ok(box);
@@ -128,33 +141,40 @@ test('a line that is drawn between the nodes parts them', options, async () => {
   await page.mouse.down();
   await page.mouse.move(box.x + box.width - 10, below);
   await page.mouse.up();
-  await statusSays(
+  await waitForStatus(
     cluster,
     ({ links }) =>
       links.length === 4 && links.every(({ from, to }) => from === 'n1' || to === 'n1'),
   );
   await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
-  await statusSays(cluster, ({ links }) => links.length === 0);
+  await waitForStatus(cluster, ({ links }) => links.length === 0);
 });
 
-test('the command line completes and checks a verb as the terminal does', options, async () => {
-  const { cluster, page } = await show();
-  await select(page, 'n1');
-  await page.keyboard.press(':');
-  await page.keyboard.type('link n1 n2 --dorp 0.3\n');
-  await page.getByText("unknown option '--dorp' (Did you mean --drop?)").waitFor();
-  await page.keyboard.press(':');
-  await page.keyboard.type('cut --o');
-  await page.keyboard.press('Tab');
-  await page.keyboard.type('n1 n2\n');
-  await statusSays(cluster, ({ links }) => links.length === 1);
-  await page.keyboard.press('h');
-  await statusSays(cluster, ({ links }) => links.length === 0);
-});
+test(
+  "the page's command line completes and validates cluster commands as the terminal UI does",
+  options,
+  async () => {
+    const { cluster, page } = await show();
+    await select(page, 'n1');
+    await page.keyboard.press(':');
+    await page.keyboard.type('link n1 n2 --dorp 0.3\n');
+    await page.getByText("unknown option '--dorp' (Did you mean --drop?)").waitFor();
+    await page.keyboard.press(':');
+    await page.keyboard.type('cut --o');
+    await page.keyboard.press('Tab');
+    await page.keyboard.type('n1 n2\n');
+    await waitForStatus(cluster, ({ links }) => links.length === 1);
+    await page.keyboard.press('h');
+    await waitForStatus(cluster, ({ links }) => links.length === 0);
+  },
+);
 
-/** Types the first command of the page, a write for the leader. */
-async function write({ cluster, page }: Shown, line: string): Promise<void> {
-  await cluster.waitForReady(patienceMs);
+/**
+ * Types a write to the leader. It must be the first Redis command on the page, because the first
+ * reply is the one checked.
+ */
+async function write({ cluster, page }: OpenPage, line: string): Promise<void> {
+  await cluster.waitForReady(clusterTimeoutMs);
   await select(page, cluster.status().leader ?? '');
   await page.keyboard.press(':');
   await page.keyboard.type(`${line}\n`);
@@ -162,36 +182,40 @@ async function write({ cluster, page }: Shown, line: string): Promise<void> {
   assert.equal(await reply.locator('.success, .failure, .uncertain').textContent(), 'OK');
 }
 
-test('a command is answered, is seen in the logs, and has a history', options, async () => {
-  const { page } = await show();
-  await write(await show(), 'set colour blue');
-  await page.getByRole('region', { name: 'Client' }).getByText('SET colour blue').waitFor();
-  await page.locator('.key-values').getByText('blue').nth(2).waitFor();
-  // The line is closed again, so this key is meant for the page.
-  await page.keyboard.press('?');
-  await page.getByRole('dialog', { name: 'Help' }).waitFor();
-  await page.keyboard.press('Escape');
-  const cells = page.getByTitle(/^entry \d+.*SET colour blue/);
-  await cells.nth(2).waitFor();
-  const title = await cells.first().getAttribute('title');
-  const index = /^entry (\d+),/.exec(title ?? '')?.[1];
-  await press(page, String(index));
-  await page.getByText(`entry ${index}`).getByText('SET colour blue').waitFor();
-  await page.keyboard.press('Escape');
-});
+test(
+  "a typed SET gets a reply and appears in every log, and clicking its index opens the entry's history",
+  options,
+  async () => {
+    const { page } = await show();
+    await write(await show(), 'set colour blue');
+    await page.getByRole('region', { name: 'Client' }).getByText('SET colour blue').waitFor();
+    await page.locator('.key-values').getByText('blue').nth(2).waitFor();
+    // The command line has closed again, so this key goes to the page.
+    await page.keyboard.press('?');
+    await page.getByRole('dialog', { name: 'Help' }).waitFor();
+    await page.keyboard.press('Escape');
+    const cells = page.getByTitle(/^entry \d+.*SET colour blue/);
+    await cells.nth(2).waitFor();
+    const title = await cells.first().getAttribute('title');
+    const index = /^entry (\d+),/.exec(title ?? '')?.[1];
+    await press(page, String(index));
+    await page.getByText(`entry ${index}`).getByText('SET colour blue').waitFor();
+    await page.keyboard.press('Escape');
+  },
+);
 
-/** Returns where a message waits on the stage that this node has sent. */
+/** Returns the on-screen marker of a pending message sent by the given node. */
 async function waitingFrom(cluster: LocalCluster, page: Page, id: string): Promise<Locator> {
   const find = () =>
     cluster.view().held.find((event) => event.type === 'message' && event.message.from === id);
-  await cluster.waitUntil(() => find() !== undefined, patienceMs, 'a message that waits');
+  await cluster.waitUntil(() => find() !== undefined, clusterTimeoutMs, 'a message that waits');
   const event = find();
   return page.locator(`[data-held="${event?.type === 'message' ? event.number : ''}"]`);
 }
 
-test('while time stands still a message is delivered or lost', options, async () => {
+test('while time is stopped, the user can deliver or drop a pending message', options, async () => {
   const { cluster, page } = await show();
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(clusterTimeoutMs);
   const leader = cluster.status().leader ?? '';
   await press(page, 'Stop time');
   // When its timer expires, the leader sends a heartbeat to each of the others.
@@ -207,10 +231,10 @@ test('while time stands still a message is delivered or lost', options, async ()
   await page.keyboard.press('Backspace');
   await lost.waitFor({ state: 'detached' });
   await press(page, 'Resume time');
-  await statusSays(cluster, ({ speed }) => speed === 1);
+  await waitForStatus(cluster, ({ speed }) => speed === 1);
 });
 
-test('the help covers the page and its keys, and Escape closes it', options, async () => {
+test("the open help dialog blocks the page's keys, and Escape closes it", options, async () => {
   const { cluster, page } = await show();
   const stop = page.getByRole('button', { name: 'Stop time' });
   await stop.waitFor();
@@ -221,32 +245,36 @@ test('the help covers the page and its keys, and Escape closes it', options, asy
   await page.keyboard.press('Escape');
   await help.waitFor({ state: 'detached' });
   await page.keyboard.press(' ');
-  await statusSays(cluster, ({ speed }) => speed === 0);
+  await waitForStatus(cluster, ({ speed }) => speed === 0);
   assert.ok(cluster.status().nodes.every(({ state }) => state === 'running'));
   await press(page, 'Resume time');
   await stop.waitFor();
 });
 
-test('one can go back while the cluster runs', options, async () => {
-  const { cluster, page } = await show();
-  const paused = page.getByRole('button', { name: /^n3 .* paused$/ });
-  await cluster.pause('n3');
-  await paused.waitFor();
-  await page.getByLabel('Go to a time').press('Home');
-  await paused.waitFor({ state: 'detached' });
-  assert.equal(await page.getByRole('button', { name: 'Kill', exact: true }).count(), 0);
-  await press(page, 'Back to now');
-  await paused.waitFor();
-  await cluster.resume('n3');
-  await page.getByText('live', { exact: true }).waitFor();
-  const events = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
-  await events.last().getByRole('button').click();
-  await press(page, 'Play');
-  await press(page, 'Back to now');
-});
+test(
+  'the user can rewind to an earlier time while the cluster keeps running',
+  options,
+  async () => {
+    const { cluster, page } = await show();
+    const paused = page.getByRole('button', { name: /^n3 .* paused$/ });
+    await cluster.pause('n3');
+    await paused.waitFor();
+    await page.getByLabel('Go to a time').press('Home');
+    await paused.waitFor({ state: 'detached' });
+    assert.equal(await page.getByRole('button', { name: 'Kill', exact: true }).count(), 0);
+    await press(page, 'Back to now');
+    await paused.waitFor();
+    await cluster.resume('n3');
+    await page.getByText('live', { exact: true }).waitFor();
+    const events = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
+    await events.last().getByRole('button').click();
+    await press(page, 'Play');
+    await press(page, 'Back to now');
+  },
+);
 
 test(
-  'keys work as in the terminal: refusals, the killed leader, writes, replay',
+  "the terminal's keys also work on the page to kill, restart, write and control replay",
   options,
   async () => {
     const { cluster, page } = await show();
@@ -258,7 +286,7 @@ test(
     await page.getByRole('button', { name: new RegExp(`^${leader} .* dead$`) }).waitFor();
     await page.getByRole('button', { name: /^n\d .* leader$/ }).waitFor();
     await page.keyboard.press('r');
-    await statusSays(cluster, ({ nodes }) => nodes.every(({ state }) => state === 'running'));
+    await waitForStatus(cluster, ({ nodes }) => nodes.every(({ state }) => state === 'running'));
     await page.keyboard.press('w');
     await page.getByText(/^\d+ writes acknowledged, all read back/).waitFor();
     await page.keyboard.press('w');
@@ -275,22 +303,26 @@ test(
   },
 );
 
-test('a file that is no recording is refused, and Escape closes the refusal', options, async () => {
-  const { page } = await show();
-  await page.evaluate(`{
+test(
+  'a dropped file that is not a recording shows an error, which Escape closes',
+  options,
+  async () => {
+    const { page } = await show();
+    await page.evaluate(`{
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(['hello'], 'notes.txt'));
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }`);
-  const refusal = page.getByRole('alert').filter({ hasText: 'not a recording' });
-  await refusal.waitFor();
-  await page.keyboard.press('Escape');
-  await refusal.waitFor({ state: 'detached' });
-});
+    const refusal = page.getByRole('alert').filter({ hasText: 'not a recording' });
+    await refusal.waitFor();
+    await page.keyboard.press('Escape');
+    await refusal.waitFor({ state: 'detached' });
+  },
+);
 
-test('the keyboard and a screen reader find everything', options, async () => {
+test('each tab of the page passes the axe accessibility checks', options, async () => {
   const { page } = await show();
-  // While a colour fades into another, its contrast is neither that of the one nor of the other.
+  // Turn off transitions, because axe measures the wrong contrast while a colour is fading.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const tab of ['Roles', 'Space and time', 'Logs']) {
     await page.getByRole('tab', { name: tab }).click();
@@ -313,11 +345,11 @@ test('a screen reader gets the logs as a table with indexes', options, async () 
   assert.ok(namesOf('cell').some((name) => /^term \d+ .*committed/.test(name)));
 });
 
-test('a button can be read while the pointer is on it', options, async () => {
+test('every button keeps enough contrast while hovered', options, async () => {
   const { page } = await show();
   await page.evaluate(axe.source);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  // No event takes a button away while time stands still.
+  // Stop time, so that no cluster event removes a button during the loop.
   await press(page, 'Stop time');
   const resume = page.getByRole('button', { name: 'Resume time' });
   await resume.waitFor();
@@ -335,13 +367,17 @@ test('a button can be read while the pointer is on it', options, async () => {
   await resume.click();
 });
 
-test('the browser has nothing to complain about', options, async () => {
-  const { complaints } = await show();
-  assert.deepEqual(complaints, []);
-});
+test(
+  'the browser logs no console messages or errors during the tests in this file',
+  options,
+  async () => {
+    const { consoleMessages } = await show();
+    assert.deepEqual(consoleMessages, []);
+  },
+);
 
 test(
-  'a page whose cluster has ended stops looking live, and keeps its past',
+  'after the cluster shuts down, the page says so, removes its controls and can still be rewound',
   options,
   async (t) => {
     const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));

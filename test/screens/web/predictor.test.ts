@@ -16,7 +16,7 @@ function whatNext(predictor: Predictor, world: World): readonly string[] | null 
   return predictor.forecastFor(world);
 }
 
-test('each turning point is predicted once, before it happens, until the cluster is calm', () => {
+test('Predictor announces each significant event once, before it happens, until the cluster is stable', () => {
   const [world, predictor] = [settledWorld(), new Predictor()];
   world.act({ type: 'kill', target: 'leader' });
   const before = world.view.events.length;
@@ -31,13 +31,13 @@ test('each turning point is predicted once, before it happens, until the cluster
   assert.match(told.join('\n'), /will vote for.*will win.*will commit/s);
 });
 
-test('a calm cluster is stopped where it is, and nothing is predicted', () => {
+test('for a stable cluster, Predictor stops time without advancing it and predicts nothing', () => {
   const world = settledWorld();
   assert.deepEqual(whatNext(new Predictor(), world), []);
   assert.deepEqual([world.nowMs, world.view.speed], [2000, 0]);
 });
 
-test('a forecast ends when something is done, and is not claimed of another world', () => {
+test('a forecast is discarded after a user action, and does not apply to a fork of the simulation', () => {
   const [world, predictor] = [settledWorld(), new Predictor()];
   world.act({ type: 'kill', target: 'leader' });
   assert.equal(whatNext(predictor, world)?.length, 1);

@@ -1,4 +1,7 @@
-/** Directed lessons on the page: a step shows only its subject, and the dashboard is one press away. */
+/**
+ * Tests lesson slides on the page. A step shows only what it is about, and one click opens the full
+ * dashboard.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -42,24 +45,29 @@ Three logs agree.
 - answer: It is a no-op.
 `;
 
-test('a slide shows only its subject, until the dashboard is asked for', options, async (t) => {
-  const page = await openLesson(t, 'short', { short });
-  await page.locator('.picture').getByText('<img src=x>').waitFor();
-  assert.doesNotMatch(await page.locator('.logs').innerText(), /leader|no-op/);
-  assert.equal(await page.locator('.stage:not([inert]), .log-key, .timeline').count(), 0);
-  await page.keyboard.press('1');
-  await page.getByRole('button', { name: 'Dashboard' }).click();
-  for (const part of ['.stage', '.logs', '.timeline', '.more']) await page.locator(part).waitFor();
-  await page.keyboard.press('v');
-  await page.locator('.slide-page').waitFor();
-  await page.locator('.lesson .go').click();
-  for (const text of ['It is a no-op.', 'Three logs agree.', 'No client has written yet.'])
-    await page.getByText(text).waitFor();
-  await checkAccessible(page);
-});
+test(
+  'a slide shows only the panel its step is about, until the user opens the dashboard',
+  options,
+  async (t) => {
+    const page = await openLesson(t, 'short', { short });
+    await page.locator('.picture').getByText('<img src=x>').waitFor();
+    assert.doesNotMatch(await page.locator('.logs').innerText(), /leader|no-op/);
+    assert.equal(await page.locator('.stage:not([inert]), .log-key, .timeline').count(), 0);
+    await page.keyboard.press('1');
+    await page.getByRole('button', { name: 'Dashboard' }).click();
+    for (const part of ['.stage', '.logs', '.timeline', '.more'])
+      await page.locator(part).waitFor();
+    await page.keyboard.press('v');
+    await page.locator('.slide-page').waitFor();
+    await page.locator('.lesson .go').click();
+    for (const text of ['It is a no-op.', 'Three logs agree.', 'No client has written yet.'])
+      await page.getByText(text).waitFor();
+    await checkAccessible(page);
+  },
+);
 
 test(
-  'after a show of hands the explanation is the largest text, and rebuttals wait to be asked for',
+  'if no choice was picked, the answer is the largest text and wrong choices are explained only on request',
   options,
   async (t) => {
     const page = await openLesson(t, 'short', { short });
@@ -79,7 +87,7 @@ test(
   },
 );
 
-test('a step repeats its motion until Next is pressed', options, async (t) => {
+test('a step with "play: loop" repeats its animation until Next is pressed', options, async (t) => {
   const steps =
     '## Kill\n\nIt dies.\n\n- play: loop\n- do: kill n1\n- until: n1 is dead\n\n## End\n\nIt is over.';
   const loop = `# Loop\n\nIt loops.\n\n- version: 4\n\n## Start\n\nAll run.\n\n- look: title\n\n${steps}`;

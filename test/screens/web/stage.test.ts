@@ -1,4 +1,7 @@
-/** What the stage draws, as far as that is decided without a browser. */
+/**
+ * Tests the parts of the stage (the drawing of nodes, client and messages) that are computed
+ * without a browser.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -82,12 +85,13 @@ function clientTexts({ view }: Pick<World, 'view'>): string[] {
   );
 }
 
-test('each node has room for a key, and no link, node or other label crosses its label', () => {
+test("each node's label has at least one line, and overlaps no link, node or other label", () => {
   for (const size of [desk, phone, { width: 740, height: 330 }, ...slideSizes]) {
     const isSlide = slideSizes.includes(size);
     for (let count = 1; count <= 9; count += 1) {
       const ids = idsOf(count);
-      // No lesson has more than five nodes, whose labels need the client's room on a phone.
+      // Above five nodes, the labels need the client's space on a phone. No lesson has that many
+      // nodes.
       const needs = isSlide ? { ...onSlide, hasClient: count <= 5 } : plain;
       const layout = layoutStage(ids, size, needs);
       const where = `${count} nodes in ${size.width}x${size.height}`;
@@ -115,7 +119,7 @@ test('each node has room for a key, and no link, node or other label crosses its
   }
 });
 
-test('nodes keep their places when one leaves, and the next one takes the free place', () => {
+test('nodes keep their positions when one is removed, and the next added node takes the free position', () => {
   const after = seatsAfter(idsOf(5), ['n1', 'n3', 'n4', 'n5']);
   const { places } = layoutStage(idsOf(5), desk, plain);
   assert.deepEqual(
@@ -132,7 +136,7 @@ test('nodes keep their places when one leaves, and the next one takes the free p
   assert.deepEqual(seatsAfter(idsOf(5), idsOf(3)), idsOf(3));
 });
 
-test('a wall stands across every way between the groups of any partition of five nodes', () => {
+test('for any partition of five nodes, the drawn wall crosses every cut link', () => {
   const ids = idsOf(5);
   const layout = layoutStage(ids, desk, plain);
   const world = createWorld({ nodes: 5 });
@@ -157,7 +161,7 @@ test('a wall stands across every way between the groups of any partition of five
   assert.deepEqual(separatedPairs(world.view), []);
 });
 
-test('on a slide, the wall around one of three nodes leaves the link between the others open', () => {
+test('on a slide, the wall drawn around an isolated node does not cross the link between the other two', () => {
   const world = createWorld({ nodes: 3 });
   world.act({ type: 'isolate', target: 'n1' });
   for (const size of [...slideSizes, { width: 370, height: 300 }]) {
@@ -170,14 +174,14 @@ test('on a slide, the wall around one of three nodes leaves the link between the
   }
 });
 
-test('to reconnect one isolated node leaves another one isolated', () => {
+test('reconnecting one isolated node leaves another isolated node cut off', () => {
   const world = createWorld({ nodes: 5 });
   for (const target of ['n1', 'n2']) world.act({ type: 'isolate', target });
   for (const intent of reconnectIntents(world.view, nodeId('n1'))) world.act(intent);
   assert.deepEqual(separatedPairs(world.view).map(String), ['n1,n2', 'n2,n3', 'n2,n4', 'n2,n5']);
 });
 
-test('a cut-off leader shows its stale value before other keys, and a dead node shows none', () => {
+test('an isolated leader shows its stale key ahead of its other keys, and a dead node shows no keys', () => {
   const { world, leader } = readyWorld({ checkQuorum: false });
   for (let at = 0; at < 12; at += 1) world.request(leader, `SET key${at} ${at}`);
   run(world, leader, 'SET x old');
@@ -197,7 +201,7 @@ test('a cut-off leader shows its stale value before other keys, and a dead node 
   assert.equal(keysOf(leader), null);
 });
 
-test('the client waits, is answered, and is uncertain when its node dies; the past shows none of it', () => {
+test("the client's line shows waiting, the reply, or UNCERTAIN if the node dies, and rewinding hides later requests", () => {
   const { world, leader } = readyWorld();
   run(world, leader, 'SET x 1');
   const earlierMs = world.nowMs - 1;
@@ -212,7 +216,7 @@ test('the client waits, is answered, and is uncertain when its node dies; the pa
   assert.deepEqual(clientTexts(past), ['SET x 1: OK']);
 });
 
-test('the past of a page shows the request, its reply and the value, each from its own moment on', (t) => {
+test('a replay shows a request, its reply and the stored value only from the time each occurred', (t) => {
   const { world, leader } = readyWorld();
   const first = { t: 0, view: world.view };
   world.takeChanges();
@@ -231,7 +235,7 @@ test('the past of a page shows the request, its reply and the value, each from i
   assert.deepEqual(shown, [['SET x 1: OK', '1'], ['SET x 1: waiting'], []]);
 });
 
-test('the file of a recording gets no command, reply or key of a client', () => {
+test('a recording contains no client commands, replies or stored values', () => {
   const { world, leader } = readyWorld();
   run(world, leader, 'SET x secret');
   const changes = world.takeChanges();
@@ -250,7 +254,7 @@ test('the file of a recording gets no command, reply or key of a client', () => 
   assert.doesNotMatch(JSON.stringify(recorded), /secret/);
 });
 
-test('a stream of writes to one key leaves the reply to another command in view', () => {
+test("a stream of writes to one key does not push another command's reply out of view", () => {
   const { world, leader } = readyWorld();
   run(world, leader, 'GET x');
   for (let at = 1; at <= 40; at += 1) {
@@ -259,7 +263,7 @@ test('a stream of writes to one key leaves the reply to another command in view'
   }
 });
 
-test('a message has a label, and the fields of Figure 2', () => {
+test('each message is shown with a short label and its fields from Figure 2', () => {
   const entries = entriesOf([2, 3, 3], 13);
   const messages = [
     appendEntries(n1, n2, 3, { prev: [12, 2], entries, commit: 11 }),
@@ -285,7 +289,7 @@ test('a message has a label, and the fields of Figure 2', () => {
   ]);
 });
 
-test('the waiting messages of a write among three nodes have their whole labels', () => {
+test('in a three-node cluster, pending AppendEntries messages are shown with unabbreviated labels', () => {
   const { world, leader } = readyWorld();
   world.act({ type: 'speed', factor: 0 });
   world.request(leader, 'SET x 1');
@@ -301,7 +305,7 @@ test('the waiting messages of a write among three nodes have their whole labels'
   }
 });
 
-test('a waiting message makes way for the arrow of the client', () => {
+test("a pending message moves so that it does not overlap the client's arrow", () => {
   const layout = layoutStage(idsOf(3), { width: 400, height: 500 }, plain);
   const message = toMessageNote(
     appendEntries(n2, nodeId('n3'), 2, { entries: entriesOf([2], 1) }),
@@ -316,7 +320,7 @@ test('a waiting message makes way for the arrow of the client', () => {
   assert.equal(sharesIn({ from, to }, after.get(1) ?? assert.fail()), null);
 });
 
-test('a slide shows an earlier OK beside a read, but not beside a new write', () => {
+test('a slide shows the previous write next to a new read, but not next to a new write', () => {
   for (const [command, expected] of [
     ['GET x', ['SET x 1', 'GET x']],
     ['SET y 2', ['SET y 2']],
@@ -337,7 +341,7 @@ test('a slide shows an earlier OK beside a read, but not beside a new write', ()
   }
 });
 
-test('a message that a step loses at a cut is reported while time stays stopped', () => {
+test('while time is stopped, messages dropped on a cut link are still reported as lost', () => {
   const { world, leader } = readyWorld();
   world.act({ type: 'speed', factor: 0 });
   world.act({ type: 'isolate', target: leader });
@@ -346,7 +350,7 @@ test('a message that a step loses at a cut is reported while time stays stopped'
   assert.equal(lost.length, 2);
 });
 
-test('in real time, heartbeats travel as one pulse at a time to all followers', () => {
+test('at normal speed, heartbeats are animated to all followers together, one round at a time', () => {
   const { world } = readyWorld({ nodes: 5 });
   const flights: Flight[] = [];
   world.takeChanges();
@@ -362,14 +366,14 @@ test('in real time, heartbeats travel as one pulse at a time to all followers', 
   assert.equal(new Set(flights.map(({ startMs }) => startMs)).size, 5);
 });
 
-test('five nodes above the logs of a phone spread over half of its width', () => {
+test("on a phone, five nodes drawn above the logs span more than half of the screen's width", () => {
   const { places, labelLines } = layoutStage(idsOf(5), { width: 374, height: 228 }, plain);
   const xs = [...places.values()].map(({ x }) => x);
   assert.ok(Math.max(...xs) - Math.min(...xs) > 374 / 2);
   assert.equal(labelLines, 1);
 });
 
-test('the block of a snapshot is parted where nextIndex points into it', () => {
+test('the block of compacted entries is split at nextIndex if nextIndex points into it', () => {
   const cells = Array.from({ length: 6 }, () => ({ type: 'compacted' }) as const);
   assert.deepEqual(blocksOf({ cells, marks: [[], ['matchIndex'], ['nextIndex'], [], [], []] }), [
     { at: 0, span: 2, isNamed: false },

@@ -1,4 +1,7 @@
-/** What the server of the page does and refuses. Slow pages are in broadcast.test.ts. */
+/**
+ * Tests which requests the page's server accepts and rejects. Slow pages are tested in
+ * broadcast.test.ts.
+ */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -46,7 +49,7 @@ class FakePage {
 
   constructor(t: TestContext, { site }: Served, headers: Record<string, string> = {}) {
     this.socket = endWithTest(t, new WebSocket(site.href.replace('http', 'ws'), { headers }));
-    // Each pending request has a listener, and a test floods the server with requests.
+    // Each pending request adds a listener, and one test floods the server with requests.
     this.socket.setMaxListeners(0);
     this.socket.on('error', () => {});
     this.socket.on('message', (data) => this.messages.push(JSON.parse(String(data))));
@@ -61,7 +64,7 @@ class FakePage {
     this.socket.send(JSON.stringify(message));
   }
 
-  /** Resolves with the refusal, or with null. */
+  /** Sends a lesson request. Resolves with the error message, or with null on success. */
   async requestLesson(wish: object): Promise<string | null> {
     this.#requests += 1;
     const number = this.#requests;
@@ -72,9 +75,9 @@ class FakePage {
     return message?.type === 'failure' ? message.error.message : null;
   }
 
-  async sees(isSo: (state: DeskState) => boolean): Promise<void> {
+  async sees(predicate: (state: DeskState) => boolean): Promise<void> {
     const latest = () => this.messages.filter((one) => one.type === 'lessons').slice(-1);
-    while (!latest().some(({ lessons }) => isSo(lessons))) await once(this.socket, 'message');
+    while (!latest().some(({ lessons }) => predicate(lessons))) await once(this.socket, 'message');
   }
 
   async received<T extends ServerMessage['type']>(type: T, number?: number) {
@@ -92,7 +95,7 @@ async function statusOf(site: URL, method: string, path: string, headers = {}): 
   return response.statusCode;
 }
 
-test('only a GET of the page is answered, under a name that is ours', async (t) => {
+test('the server answers only GET /, and rejects a foreign Host or Origin header with 403', async (t) => {
   const { site } = await serve(t);
   assert.equal(await statusOf(site, 'GET', '/'), 200);
   assert.equal(await statusOf(site, 'GET', '/', { host: `localhost:${site.port}` }), 200);
@@ -102,14 +105,14 @@ test('only a GET of the page is answered, under a name that is ours', async (t) 
   assert.equal(await statusOf(site, 'GET', '/', { origin: 'http://other.example' }), 403);
 });
 
-test('a page of another origin cannot connect', async (t) => {
+test('a WebSocket connection from another origin is rejected with 403', async (t) => {
   const served = await serve(t);
   const page = new FakePage(t, served, { origin: 'http://other.example' });
   const [, response] = await once(page.socket, 'unexpected-response');
   assert.equal(response.statusCode, 403);
 });
 
-test('without a valid token a page learns nothing', async (t) => {
+test('a connection with an invalid token is closed before any data is sent', async (t) => {
   const served = await serve(t);
   const page = new FakePage(t, served);
   await page.greet(`${tokenOf(served.server.address.presenter)}x`);
@@ -118,7 +121,7 @@ test('without a valid token a page learns nothing', async (t) => {
   assert.deepEqual(page.messages, []);
 });
 
-test('a page of another version is told so, whatever else its greeting holds', async (t) => {
+test('a page with a different protocol version is disconnected with a version error, before its token is checked', async (t) => {
   const page = new FakePage(t, await serve(t));
   await once(page.socket, 'open');
   page.say({ type: 'hello', version: 2 });
@@ -127,7 +130,7 @@ test('a page of another version is told so, whatever else its greeting holds', a
   assert.deepEqual(page.messages, []);
 });
 
-test('the presenter acts, and a viewer only looks', async (t) => {
+test("the presenter's token can change the cluster, and a viewer's token is read-only", async (t) => {
   const served = await serve(t);
   const { presenter, viewer } = served.server.address;
   const page = new FakePage(t, served);
@@ -136,25 +139,25 @@ test('the presenter acts, and a viewer only looks', async (t) => {
   assert.deepEqual((await page.received('answer', 1)).answer, ['n1']);
   assert.deepEqual(served.source.actions, [{ type: 'kill', target: 'leader' }]);
 
-  const looking = new FakePage(t, served);
-  await looking.greet(tokenOf(viewer));
-  assert.equal((await looking.received('welcome')).mayAct, false);
-  looking.say({ type: 'act', number: 1, line: 'kill leader' });
-  looking.say({ type: 'command', number: 2, node: 'n1', line: 'flushall' });
+  const viewerPage = new FakePage(t, served);
+  await viewerPage.greet(tokenOf(viewer));
+  assert.equal((await viewerPage.received('welcome')).mayAct, false);
+  viewerPage.say({ type: 'act', number: 1, line: 'kill leader' });
+  viewerPage.say({ type: 'command', number: 2, node: 'n1', line: 'flushall' });
   for (const number of [1, 2]) {
-    assert.match((await looking.received('failure', number)).error.message, /only looks/);
+    assert.match((await viewerPage.received('failure', number)).error.message, /only looks/);
   }
   assert.equal(served.source.actions.length, 1);
 });
 
-test('a viewer reads the lesson, but neither its notes nor its buttons work', async (t) => {
+test("a viewer receives the lesson without the presenter's notes, and cannot control it", async (t) => {
   const served = await serve(t);
   const { presenter, viewer } = served.server.address;
-  const looking = new FakePage(t, served);
-  await looking.greet(tokenOf(viewer));
-  assert.deepEqual((await looking.received('lessons')).lessons.notes, []);
-  looking.say({ type: 'lesson', number: 1, wish: { type: 'leave' } });
-  assert.match((await looking.received('failure', 1)).error.message, /only looks/);
+  const viewerPage = new FakePage(t, served);
+  await viewerPage.greet(tokenOf(viewer));
+  assert.deepEqual((await viewerPage.received('lessons')).lessons.notes, []);
+  viewerPage.say({ type: 'lesson', number: 1, wish: { type: 'leave' } });
+  assert.match((await viewerPage.received('failure', 1)).error.message, /only looks/);
 
   const page = new FakePage(t, served);
   await page.greet(tokenOf(presenter));
@@ -171,7 +174,7 @@ test('a viewer reads the lesson, but neither its notes nor its buttons work', as
   ]);
 });
 
-test('a class of 200 votes once each, also across a reconnect, and cannot move the lesson', async (t) => {
+test('200 viewers get one vote each, even after reconnecting, and cannot advance the lesson', async (t) => {
   const desk = endWithTest(
     t,
     new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
@@ -211,7 +214,7 @@ test('a class of 200 votes once each, also across a reconnect, and cannot move t
   assert.deepEqual([desk.state().card?.phase, served.source.actions], ['asking', []]);
 });
 
-test('viewers get an address that other devices reach, where the server has one', () => {
+test("viewerAddresses lists the server's non-loopback addresses, and reports when there is none", () => {
   const ipv4 = (address: string, internal = false) => [
     { address, internal, family: 'IPv4' as const, netmask: '', mac: '', cidr: null },
   ];
@@ -233,7 +236,7 @@ test('viewers get an address that other devices reach, where the server has one'
   assert.equal(found('laptop.example', '127.0.1.1').isReachable, false);
 });
 
-test('a page cannot choose a file for a recording', async (t) => {
+test('a page cannot choose the file path of a recording', async (t) => {
   const served = await serve(t);
   const page = new FakePage(t, served);
   await page.greet(tokenOf(served.server.address.presenter));
@@ -242,7 +245,7 @@ test('a page cannot choose a file for a recording', async (t) => {
   assert.deepEqual(served.source.actions, []);
 });
 
-test('what no page of ours sends closes the connection', async (t) => {
+test('a malformed or oversized message closes the connection', async (t) => {
   const served = await serve(t);
   for (const text of [
     '{"type":"ask","number":1,"question":{"type":"log","node":7}}',
