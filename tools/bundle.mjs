@@ -1,10 +1,10 @@
 /**
- * Bundles our own code into the few files that the package ships, in dist/app. npm packages stay outside, and are
- * listed under "dependencies" in package.json. Only the pages for browsers include their packages, with their
- * licenses. Run by `npm run build`.
+ * Bundles our own code into the few files that the package ships, in dist/app. npm packages stay
+ * outside, and are listed under "dependencies" in package.json. Only the pages for browsers include
+ * their packages, with their licenses. Run by `npm run build`.
  *
- * By default the build is for a clone, and has source maps. `--for-users` leaves out all that only helps to debug, and
- * `--into <folder>` writes dist/app below another folder.
+ * By default the build is for a clone, and has source maps. `--for-users` omits everything that is
+ * only for debugging, and `--into <folder>` writes dist/app below another folder.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -14,7 +14,8 @@ import { build } from 'esbuild';
 import { exportedModules } from './exports.mjs';
 import { writeIfChanged } from './write-if-changed.mjs';
 
-// esbuild is a Go program that lives for a second. Without collecting garbage it needs a third less time.
+// esbuild is a Go program that runs for about a second. Turning off its garbage collector saves a
+// third of that time.
 Object.assign(process.env, { GOGC: 'off', GOMEMLIMIT: '512MiB' });
 
 const { 'for-users': isForUsers, into = '.' } = parseArgs({
@@ -30,7 +31,10 @@ const keepMapStacks = {
       sideEffects: true,
     })),
 };
-/** For code that has a process or a thread to itself. A library must leave the stack traces of its host alone. */
+/**
+ * Options for code that has a process or thread to itself. The library does not use them, because
+ * it must not change the stack traces of the application that loads it.
+ */
 const mappedStacks = isForUsers
   ? {}
   : { inject: ['tools/map-stacks.ts'], plugins: [keepMapStacks] };
@@ -47,7 +51,7 @@ const common = {
   sourcesContent: false,
 };
 
-/** Files that share their common parts. */
+/** Options for entry points whose common code is split into shared chunks. */
 const shared = {
   ...common,
   format: 'esm',
@@ -57,11 +61,13 @@ const shared = {
   chunkNames: 'chunks/[name]-[hash]',
 };
 
-/** It starts processes, so it shares no file with the modules that a browser loads. */
+/**
+ * The lab module starts processes, so it must not share chunks with the modules that browsers load.
+ */
 const labName = 'library/lab';
 const labModule = { ...shared, splitting: false, entryPoints: [`src/programs/${labName}.ts`] };
 
-/** These are pure, and run in a browser too. */
+/** These modules do no I/O, so they also run in a browser. */
 const modules = {
   ...shared,
   platform: 'neutral',
@@ -85,19 +91,24 @@ const commonJs = {
   ...common,
   format: 'cjs',
   define: { 'import.meta.url': 'ownUrl' },
-  // Jest needs a flag for `import()`, and so does code from a cache. `require` needs none.
+  // Turn `import()` into `require`. Both Jest and code loaded from V8's code cache need a flag for
+  // `import()`.
   supported: { 'dynamic-import': false },
 };
 
-/** V8 measures no coverage in code from its cache, so a thread then loads its `bundle` like any other module. */
+/**
+ * V8 collects no coverage for code loaded from its code cache. So when coverage is on, this banner
+ * makes a thread load `bundle` as an ordinary module.
+ */
 function cachedWorkerBanner(bundle) {
   const uncached = `if (process.env.NODE_V8_COVERAGE) return void (module.exports = require('./${bundle}'));`;
   return { js: `'use strict';${ownUrl}${isForUsers ? '' : uncached}` };
 }
 
 /**
- * Each thread loads its code again, so each kind of thread has a separate build with only what it uses. They are
- * CommonJS, which spares every thread Node's loader for modules, and lets cached-worker.ts use V8's code cache.
+ * Each thread loads its own copy of the code, so each kind of thread gets a separate build with
+ * only what it uses. The builds are CommonJS, which avoids starting Node's ES module loader in
+ * every thread and lets cached-worker.ts use V8's code cache.
  */
 const threads = [
   { entryPoints: ['src/node/runtime/worker.ts'], outfile: 'dist/app/node/node.cjs' },
@@ -123,24 +134,29 @@ const threads = [
 ].map((thread) => ({ ...commonJs, ...thread }));
 
 /**
- * A cluster keeps real time while a test mocks the timers and the date, or sets them as a browser has them.
- * So the library takes its own when it is loaded.
+ * A cluster must keep running in real time even if a test mocks the timers and Date, or replaces
+ * them with a browser's versions. So the library captures the real ones when it is loaded.
  */
-const ownTime = `
+const realTimers = `
 const { clearImmediate, clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } = require('node:timers');
 const { performance } = require('node:perf_hooks');
 const { Date } = globalThis;
 const queueMicrotask = (task) => void Promise.resolve().then(task);`;
 
-/** `import` and `require` both take this code, so that a process has one `LetoError`. */
+/**
+ * `import` and `require` both load this bundle, so that a process has only one `LetoError` class.
+ */
 const library = {
   ...commonJs,
   entryPoints: ['src/programs/library/index.ts'],
   outfile: 'dist/app/library/library.cjs',
-  banner: { js: `${ownUrl}${ownTime}` },
+  banner: { js: `${ownUrl}${realTimers}` },
 };
 
-/** `import` scans all of a CommonJS file for its exports, which takes longer than running it. So the entry is small. */
+/**
+ * `import` scans a whole CommonJS file to find its exports, which takes longer than running it. So
+ * the entry point is a small file that re-exports the bundle.
+ */
 const libraryEntry = {
   ...commonJs,
   entryPoints: library.entryPoints,
@@ -158,11 +174,12 @@ const page = {
   ...common,
   entryPoints: ['src/screens/web/page/page.tsx', 'src/screens/web/page/page.css'],
   platform: 'browser',
-  // docs/guides/install.md lists these. esbuild rewrites syntax and adds prefixes, but supplies no missing API.
+  // docs/guides/install.md lists these browsers. esbuild rewrites syntax and adds CSS prefixes, but
+  // does not polyfill missing APIs.
   target: ['es2022', 'safari16.4', 'ios16.4', 'chrome111', 'firefox121'],
   format: 'esm',
   minify: true,
-  // The script is served as part of the page, where no map would be found.
+  // The script is inlined in the page, so a browser could not find its source map.
   sourcemap: false,
   // `licensesIn` appends the licenses in full.
   legalComments: 'none',
@@ -172,7 +189,7 @@ const page = {
   outdir: 'dist/app/web',
 };
 
-/** A second page, so that neither pays for the code of the other. */
+/** The lab has a separate page, so that neither page has to load the other's code. */
 const labPage = {
   ...page,
   entryPoints: ['src/lab/page/browser/lab.tsx', 'src/lab/page/browser/lab.css'],
@@ -185,7 +202,10 @@ function licenseOf(folder) {
   return `${name} ${version}\n\n${text}`;
 }
 
-/** Returns a comment with the licenses of all code in a build. It travels with every saved copy of the page. */
+/**
+ * Returns a comment with the licenses of all code in a build, so that every saved copy of the page
+ * includes them.
+ */
 function licensesIn({ inputs }) {
   const folders = Object.keys(inputs).flatMap(
     (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? [],
@@ -193,7 +213,8 @@ function licensesIn({ inputs }) {
   const text = ['.', ...new Set(folders.sort())].map(licenseOf).join('\n\n---\n\n');
   if (/\*\/|<!--|<\/?script/i.test(text))
     throw new Error('a license would end the comment or the script element that holds it');
-  // Browsers read CRLF as LF, and the page's policy allows its script by a hash.
+  // Remove CRs. Browsers read CRLF as LF, which would break the script's hash in the page's
+  // Content-Security-Policy.
   return `/*! Licenses of the code in this page\n\n${text.replaceAll('\r', '')}\n*/\n`;
 }
 
@@ -210,6 +231,7 @@ async function write(options) {
 await Promise.all(
   [...programs, ...threads, modules, labModule, library, libraryEntry, page, labPage].map(write),
 );
-// The threads are CommonJS, but keep the names ending in .js under which programs find them.
+// Mark these folders as CommonJS. The thread bundles keep the .js names by which the programs find
+// them.
 for (const folder of ['node', 'storage'])
   writeIfChanged(join(into, 'dist/app', folder, 'package.json'), '{ "type": "commonjs" }\n');

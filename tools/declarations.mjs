@@ -1,4 +1,4 @@
-/** Writes the declarations of the package into dist/app, beside the bundles, which must be built. */
+/** Writes the package's type declarations into dist/app. The bundles there must be built first. */
 
 import { execFileSync } from 'node:child_process';
 import { installPackages } from './npm.mjs';

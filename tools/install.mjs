@@ -1,4 +1,7 @@
-/** Installs the packages of `test` or of a tool, and shows them to the compiled code: `node tools/install.mjs test`. */
+/**
+ * Installs the packages of `test` or of a tool, and links them into dist. Usage: `node
+ * tools/install.mjs test`.
+ */
 
 import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -11,7 +14,7 @@ installPackages(folder);
 // The compiled code runs from dist, and looks for its packages there.
 const link = join('dist', folder, 'node_modules');
 if (!existsSync(link)) {
-  // A link that leads nowhere is left after the clone has moved.
+  // Remove any dangling link, which is left behind when the clone is moved.
   await rm(link, { force: true });
   mkdirSync(join('dist', folder), { recursive: true });
   symlinkSync(resolve(folder, 'node_modules'), link, 'junction');

@@ -1,7 +1,7 @@
 /**
- * npm's scripts `prepare` and `prepack`: they build the programs however the sources were installed.
- * docs/internals/design.md explains what each kind of install needs. Only errors are printed, because Yarn reads the
- * name of the tarball from the output of `npm pack`.
+ * Implements npm's `prepare` and `prepack` scripts, which build the programs for every kind of
+ * install. docs/internals/design.md explains what each kind of install needs. Only errors are
+ * printed, because Yarn reads the name of the tarball from the output of `npm pack`.
  */
 
 import { execFileSync } from 'node:child_process';
@@ -15,12 +15,16 @@ const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
 /** npm sets this variable while it prepares a git URL. */
 const isTemporaryClone = env._PACOTE_NO_PREPARE_ !== undefined;
 
-/** The build tools are missing after `--omit=dev`, under NODE_ENV=production, and in a global install from git. */
+/**
+ * Builds the package, first installing the build tools if necessary. They are missing after
+ * `--omit=dev`, under NODE_ENV=production, and in a global install from git.
+ */
 function build({ isForUsers }) {
   const quietly = '--ignore-scripts --no-save --no-audit --no-fund';
   const hasTools = existsSync('node_modules/esbuild');
   if (!hasTools) npm(`install --include=dev --include=optional ${quietly}`);
-  // In processes of their own, because Windows cannot delete the tools while they run.
+  // Run each step in a separate process, because Windows cannot delete the build tools while they
+  // are loaded.
   const steps = isForUsers
     ? [['tools/bundle.mjs', '--for-users'], ['tools/declarations.mjs']]
     : [['tools/bundle.mjs']];
@@ -29,17 +33,18 @@ function build({ isForUsers }) {
 }
 
 /**
- * To prepare a git URL, npm runs `npm install` in a temporary clone. That command inherits `--global`, so it replaces
- * the package's global folder with a link to the clone, which npm deletes soon after. This puts a folder back.
+ * To prepare a git URL, npm runs `npm install` in a temporary clone. That command inherits
+ * `--global`, so it replaces the package's global folder with a link to the clone, which npm
+ * deletes soon after. This puts a folder back.
  *
- * The dependencies are unpacked into that folder too. `bundleDependencies` in package.json makes npm wait with them
- * until this package is unpacked; otherwise some would be lost.
+ * The dependencies are unpacked into that folder too. `bundleDependencies` in package.json makes
+ * npm delay them until this package is unpacked; otherwise some would be lost.
  */
 function undoGlobalLink() {
   const prefix = env.npm_config_global_prefix;
-  // Anywhere else, the link is the one that `npm link` was asked for.
+  // Outside a temporary clone, the link was created on purpose by `npm link`.
   if (!isTemporaryClone || !prefix) return;
-  // On Windows there is no folder `lib`.
+  // Try both layouts, because Windows has no `lib` folder.
   for (const modules of ['lib/node_modules', 'node_modules']) {
     const folder = join(prefix, modules, manifest.name);
     if (!existsSync(folder) || !lstatSync(folder).isSymbolicLink()) continue;
@@ -54,17 +59,19 @@ function prepare() {
   if (env.npm_config_ignore_scripts === 'true') return;
   undoGlobalLink();
   const isDependency = env.npm_package_resolved !== undefined;
-  // `npm ci` and `npx` in a clone only run the programs. Any other install may be imported.
+  // After `npm ci` or `npx` in a clone, the programs are only run. After any other install, the
+  // package may also be imported, so it needs type declarations.
   const isOnlyRun =
     !isTemporaryClone &&
     (env.npm_command === 'exec' || (/^(ci|install)$/.test(env.npm_command) && !isDependency));
-  // npm prepares a git URL twice, a clone again for each `npx` in it, and anything after `prepack`.
+  // Avoid building twice. npm runs `prepare` twice for a git URL, again for each `npx` in a clone,
+  // and again after `prepack`.
   const isRepeated = isDependency || env.npm_command === 'pack';
   const lastFile = isOnlyRun ? 'dist/app/library/index.cjs' : 'dist/app/library/index.d.cts';
   if (!isRepeated || !existsSync(lastFile)) build({ isForUsers: !isOnlyRun });
 }
 
-/** Earlier builds have left chunks that nothing loads. */
+/** Builds from scratch, because earlier builds may have left unused chunks. */
 async function prepack() {
   await rm('dist/app', { recursive: true, force: true });
   build({ isForUsers: true });

@@ -1,13 +1,14 @@
 /**
- * Makes stack traces name the TypeScript source. In a clone, bundle.mjs adds this to the programs and their threads.
+ * Makes stack traces name the TypeScript source. In a clone, bundle.mjs adds this to the programs
+ * and their threads.
  *
- * It reads a map only when someone reads a stack. Node's `--enable-source-maps` reads all maps at the start of every
- * thread, and does not see code that is loaded with V8's code cache.
+ * It loads a source map only when a stack trace is read. Node's `--enable-source-maps` reads all
+ * maps at the start of every thread, and does not see code that is loaded with V8's code cache.
  */
 
 import { withSourcePlaces } from './source-places.js';
 
-// Node has its own only from version 20.12 on.
+// Node defines a default Error.prepareStackTrace only since version 20.12.
 const format = Error.prepareStackTrace ?? ((error, frames) => [error, ...frames].join('\n    at '));
 
 Error.prepareStackTrace = (error, frames) => {

@@ -4,12 +4,18 @@ import { existsSync, readdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
 
 const folders = ['src', 'test', 'tools', 'lessons'];
-/** Matches sources and expected outputs, but no swap or backup file of an editor. */
+/** Matches sources and expected outputs, but not an editor's swap or backup files. */
 const watchedName = /^[^.#].*\.([cm]?[jt]sx?|css|md|txt)$/;
-/** An editor or git writes several times in a row. The change counts once they have paused for this long. */
+/**
+ * Editors and git write several times in a row, so a change is reported only after this long
+ * without writes.
+ */
 const quietMs = 100;
 
-/** A recursive `watch` would also watch the installed packages, and on Linux misses a file that was replaced. */
+/**
+ * Lists the folders to watch one by one. A recursive `watch` would include node_modules, and on
+ * Linux it misses files that are replaced.
+ */
 function foldersIn(folder) {
   const inner = readdirSync(folder, { withFileTypes: true }).filter(
     (entry) => entry.isDirectory() && entry.name !== 'node_modules',
@@ -17,7 +23,10 @@ function foldersIn(folder) {
   return [folder, ...inner.flatMap(({ name }) => foldersIn(join(folder, name)))];
 }
 
-/** Resolves with the path of the next file that changes, or with null when `signal` aborts. It watches until then. */
+/**
+ * Resolves with the path of the next file that changes, or with null when `signal` aborts. The
+ * watchers stay open until `signal` aborts.
+ */
 export function nextChange(signal) {
   return new Promise((resolve) => {
     let timer;

@@ -4,13 +4,19 @@ import { execSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Overrides the settings that the npm which started this process has passed on. */
-const here = '--global=false --location=project --dry-run=false --package-lock-only=false';
+/** Flags that override the settings inherited from a parent npm process. */
+const localInstallFlags =
+  '--global=false --location=project --dry-run=false --package-lock-only=false';
 
-/** Runs npm in `cwd` and returns its output. A failure is printed, and ends this process. */
+/**
+ * Runs npm in `cwd` and returns its output. On failure, prints the output and exits this process.
+ */
 export function npm(command, cwd = '.') {
   try {
-    return execSync(`npm ${here} --loglevel=error ${command}`, { cwd, stdio: 'pipe' }).toString();
+    return execSync(`npm ${localInstallFlags} --loglevel=error ${command}`, {
+      cwd,
+      stdio: 'pipe',
+    }).toString();
   } catch ({ stdout, stderr }) {
     process.stderr.write(`"npm ${command}" failed in ${cwd}:\n${stdout}${stderr}`);
     process.exit(1);
@@ -18,8 +24,8 @@ export function npm(command, cwd = '.') {
 }
 
 /**
- * Installs the packages of a folder that has its own package.json, unless those of its lock file are there already.
- * They are kept out of the project's package.json so that `npm ci` stays quick.
+ * Installs the packages of a folder that has its own package.json, unless they already match its
+ * lock file. They are kept out of the project's package.json so that `npm ci` stays fast.
  */
 export function installPackages(folder) {
   const lock = readFileSync(join(folder, 'package-lock.json'));

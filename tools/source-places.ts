@@ -1,4 +1,4 @@
-/** Translates the places in a stack trace from built code to the TypeScript source. */
+/** Maps the locations in a stack trace from built code to the TypeScript source. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { SourceMap, type SourceMapping } from 'node:module';

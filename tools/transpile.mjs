@@ -1,6 +1,6 @@
 /**
- * Turns each TypeScript file into JavaScript in dist, for the tests and the tools. It checks no types, and so
- * takes a second: `npm run check` checks them.
+ * Compiles each TypeScript file to JavaScript in dist, for the tests and the tools. It takes only a
+ * second because it does not check types. `npm run check` does that.
  */
 
 import { existsSync, readdirSync, rmSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { writeIfChanged } from './write-if-changed.mjs';
 
 const folders = ['src', 'test', 'tools'];
 
-/** Leaves out installed packages. */
+/** Lists the files below a folder, skipping node_modules. */
 function filesIn(folder) {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { withFileTypes: true })
@@ -33,13 +33,13 @@ const { outputFiles } = await build({
   logLevel: 'warning',
   write: false,
 }).catch((error) => {
-  // esbuild has printed the errors in the sources.
+  // esbuild has already printed the compile errors.
   if (error.errors) process.exit(1);
   throw error;
 });
 for (const { path, contents } of outputFiles) writeIfChanged(path, contents);
 
-// An import of a file whose source is gone must fail.
+// Delete output whose source no longer exists, so that importing it fails.
 const current = new Set(outputFiles.map(({ path }) => path));
 for (const file of folders.flatMap((folder) => filesIn(join(process.cwd(), 'dist', folder)))) {
   if (/\.js(\.map)?$/.test(file) && !current.has(file)) rmSync(file);

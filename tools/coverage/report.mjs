@@ -1,4 +1,7 @@
-/** Turns V8's counts in a folder into reports by TypeScript file, and deletes them. Run by `npm test -- --coverage`. */
+/**
+ * Converts the raw V8 coverage files in a folder into reports per TypeScript file, and then deletes
+ * them. Run by `npm test -- --coverage`.
+ */
 
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +23,8 @@ function countsIn(name) {
   }
 }
 
-// The report could read the files itself, but would decode every source map again for each thread.
+// Merge the files here. CoverageReport could read them itself, but it would decode every source map
+// again for each thread.
 const { result: scripts } = readdirSync(rawFolder).reduce(
   (sum, name) => mergeProcessCovs([sum, countsIn(name)]),
   { result: [] },

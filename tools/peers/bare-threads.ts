@@ -1,4 +1,7 @@
-/** The floor of a start: for each node a thread that only listens, and one thread that opens a LevelDB for each. */
+/**
+ * A lower bound for startup time: one thread per node that only listens on a port, plus one thread
+ * that opens a LevelDB database for each node.
+ */
 
 import { once } from 'node:events';
 import { createRequire } from 'node:module';

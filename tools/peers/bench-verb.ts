@@ -1,4 +1,7 @@
-/** The deprecated use of `bench:peers`: with a flag that only `leto-cluster bench` has, it runs that beside a redis-server. */
+/**
+ * Supports a deprecated use of `bench:peers`. Given a flag that only `leto-cluster bench` has, it
+ * runs that command against a new redis-server.
+ */
 
 import { once } from 'node:events';
 import { programFile } from '../../test/helpers/program.js';

@@ -1,4 +1,7 @@
-/** Three etcd on loopback, set up for a quick start and failover, with a client of their JSON gateway. */
+/**
+ * A three-member etcd cluster on loopback, tuned for fast startup and failover, with a client for
+ * its JSON gateway.
+ */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,7 +10,10 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ReplicatedStore } from './replicated-store.js';
 
-/** A follower holds a request for its dead leader, so the client gives up early and asks again. */
+/**
+ * A follower keeps a request waiting while its leader is dead, so the client times out early and
+ * retries.
+ */
 const replyTimeoutMs = 50;
 const retryMs = 2;
 
@@ -17,7 +23,7 @@ interface EtcdReply {
   readonly kvs?: readonly { readonly value: string }[];
 }
 
-/** Posts `body`, or gets the URL without one. Resolves with null for any failure. */
+/** Sends a POST with `body`, or a GET if there is none. Resolves with null on any failure. */
 async function call(url: string, body?: object): Promise<EtcdReply | null> {
   const sent = request(url, { method: body ? 'POST' : 'GET', timeout: replyTimeoutMs });
   sent.on('timeout', () => sent.destroy()).end(body && JSON.stringify(body));
@@ -30,7 +36,7 @@ async function call(url: string, body?: object): Promise<EtcdReply | null> {
   }
 }
 
-/** The parent process limits the time of the whole job. */
+/** Retries forever. The parent process enforces a time limit on the whole job. */
 async function callUntilAnswered(url: () => string, body?: object): Promise<EtcdReply> {
   for (; ; await sleep(retryMs)) {
     const reply = await call(url(), body);
@@ -42,7 +48,7 @@ async function kill(member: ChildProcess): Promise<void> {
   if (member.kill('SIGKILL')) await once(member, 'exit');
 }
 
-/** Takes six ports from `port` on. */
+/** Starts the cluster on six consecutive ports, beginning with `port`. */
 export async function startEtcd(folder: string, port: number): Promise<ReplicatedStore> {
   const urlOf = (offset: number) => `http://127.0.0.1:${port + offset}`;
   const nodes = [0, 1, 2].map((at) => ({ name: `e${at}`, url: urlOf(at), peer: urlOf(at + 3) }));
@@ -60,7 +66,8 @@ export async function startEtcd(folder: string, port: number): Promise<Replicate
       '--heartbeat-interval=20',
     ];
     members.set(url, spawn('etcd', flags, { stdio: 'ignore' }));
-    // Members that start together wait two seconds for each other's answer.
+    // Start the members one at a time. Members that start together wait two seconds for each
+    // other's reply.
     await callUntilAnswered(() => `${peer}/version`);
   }
   const base64 = (text: string) => Buffer.from(text).toString('base64');

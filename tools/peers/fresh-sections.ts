@@ -1,4 +1,7 @@
-/** The sections of `bench:peers` that take each figure in a new Node process, run-fresh.ts. docs/performance.md has their methods. */
+/**
+ * The sections of `bench:peers` that take each measurement in a new Node process (run-fresh.ts).
+ * docs/performance.md describes their methods.
+ */
 
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
@@ -15,7 +18,9 @@ const jobMsMax = 60_000;
 
 type Job = Pick<FreshJob, 'task' | 'system' | 'flush'>;
 
-/** Returns what the job prints, and the time and CPU time of its whole process. */
+/**
+ * Returns the figures that the job prints, plus the wall time and CPU time of its whole process.
+ */
 async function runFresh({ task, system, flush }: Job, { nodes, transport }: PeerSettings) {
   const folder = newFolder();
   const job = { task, system, flush, nodes, transport, folder, port: await reservePorts(6) };

@@ -1,4 +1,4 @@
-/** The section of `bench:peers` that runs BullMQ. docs/performance.md has its method. */
+/** The section of `bench:peers` that runs BullMQ. docs/performance.md describes its method. */
 
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
@@ -35,7 +35,10 @@ async function measureOwn(server: OwnServer, settings: PeerSettings) {
   return { perSecond, cpuMs };
 }
 
-/** A given server may lack scripts or streams. It then gets dashes in the table. */
+/**
+ * Measures a server passed with `--against`. If it lacks scripts or streams, the table shows
+ * dashes.
+ */
 async function measureGiven(server: RespServer, settings: PeerSettings) {
   const perSecond = await runJobs(server, settings, true).catch((error: Error) => {
     process.stderr.write(`${error.message}\n`);

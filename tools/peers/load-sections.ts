@@ -1,4 +1,7 @@
-/** The sections of `bench:peers` that load running servers. docs/performance.md has their methods. */
+/**
+ * The sections of `bench:peers` that send load to running servers. docs/performance.md describes
+ * their methods.
+ */
 
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,7 +10,7 @@ import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } 
 import type { PeerSettings } from './settings.js';
 import { comparison, type FigureRow, formatFigure, inRounds } from './tables.js';
 
-/** `leader()` writes a key too. */
+/** `leader()` writes one extra key, which must be subtracted from key counts. */
 const probeKeys = 1;
 const alone = { clients: 1, pipeline: 1 };
 const pipelined = { clients: 50, pipeline: 16 };
@@ -21,7 +24,10 @@ function namesOf(servers: readonly RespServer[]): string[] {
   return servers.map(({ name }) => name);
 }
 
-/** Runs `measure` on a new cluster and a new redis-server. After an error, the end of the process ends them. */
+/**
+ * Runs `measure` on a new cluster and a new redis-server. After an error, they are killed when this
+ * process exits.
+ */
 async function withServers<Result>(
   settings: PeerSettings,
   measure: (servers: readonly OwnServer[]) => Promise<Result>,
@@ -33,8 +39,9 @@ async function withServers<Result>(
 }
 
 /**
- * V8 compiles after a number of calls, so a warm-up of a fixed time would leave a slow machine cold. One client takes other
- * paths than many do, and needs about 4,000 commands.
+ * Warms up by a number of commands, not by time. V8 optimizes after a number of calls, so a fixed
+ * time would leave a slow machine cold. A single client uses different code paths than many clients
+ * do, and needs about 4,000 commands.
  */
 async function warmUp(
   server: RespServer,
@@ -50,7 +57,7 @@ export async function firstSection(settings: PeerSettings): Promise<string> {
   const load = { ...smallSets(settings), ...alone, count: Math.min(1000, ...settings.keys) };
   const redis = await startRedis(settings);
   const peers = [...redis, ...givenServers(settings)];
-  // This warms up the load's own code too.
+  // This also warms up the load generator.
   for (const peer of peers) await warmUp(peer, 'set', settings);
   let cluster: OwnServer;
   const cold = async () => {
@@ -139,7 +146,10 @@ async function restartTable(
   ]);
 }
 
-/** It has one round, because it is mostly a wait. */
+/**
+ * Measures memory after a large value is set and deleted. It runs only one round, because most of
+ * its time is spent waiting.
+ */
 export function valueSection(settings: PeerSettings): Promise<string> {
   const waitSeconds = 60 * settings.seconds;
   return withServers(settings, async (servers) => {

@@ -1,7 +1,8 @@
 /**
- * The load of `bench:peers`. It shares the cores with the servers, so it does little: each client patches keys and values into
- * one encoded pipeline, and counts the bytes of the replies, whose size it knows. The load of `leto-cluster bench` decodes them,
- * and reaches less than half of what redis-server can answer.
+ * The load generator of `bench:peers`. It shares the cores with the servers, so it does as little
+ * as possible: each client patches keys and values into one pre-encoded pipeline, and only counts
+ * the bytes of the replies, whose size it knows. `leto-cluster bench` decodes the replies, and
+ * reaches less than half of redis-server's throughput.
  */
 
 import { randomFillSync } from 'node:crypto';
@@ -11,13 +12,16 @@ import { percentile } from '../../src/core/base/index.js';
 import type { Address } from '../../src/core/control/index.js';
 import type { BenchCell } from '../../src/programs/check/index.js';
 
-/** It ends after `seconds`, or after about `count` commands, which then take the keys in order. */
+/**
+ * A load ends after `seconds`, or after about `count` commands. With `count`, keys are used in
+ * order instead of at random.
+ */
 export type Load = BenchCell & { readonly keys: number } & (
     | { readonly seconds: number }
     | { readonly count: number }
   );
 
-/** `p99Ms` runs from sending a pipeline to its last reply. */
+/** `p99Ms` is measured from sending a pipeline to receiving its last reply. */
 export type LoadFigures = { readonly perSecond: number; readonly p99Ms: number };
 
 const keyDigits = 7;
@@ -25,7 +29,10 @@ export const keysMax = 10 ** keyDigits;
 const replyTimeoutMs = 30_000;
 const readBuffer = Buffer.alloc(256 * 1024);
 
-/** No byte is used twice, because a repeated value flatters a server that compresses. */
+/**
+ * Each random byte is used only once, because repeated values would favour a server that
+ * compresses.
+ */
 const randomBytes = Buffer.alloc(64 * 1024);
 let randomBytesUsed = randomBytes.length;
 
@@ -56,14 +63,18 @@ function pipelinesOf({ op, pipeline, valueBytes }: Load, nextKey: () => number):
   };
 }
 
-/** Connects one client. Its `run` sends a pipeline for as long as `next` has one, and rejects at an unexpected reply. */
+/**
+ * Connects one client. The returned `run` sends pipelines until `next` returns null, and rejects on
+ * an unexpected reply.
+ */
 async function openLoadClient(address: Address, { op, pipeline, valueBytes }: Load) {
   const head = Buffer.from(op === 'set' ? '+OK' : `$${valueBytes}\r\n`);
   const replyBytes = head.length + (op === 'set' ? 0 : valueBytes) + 2;
   let received = 0;
   let onAnswered = () => {};
   const callback = (length: number): boolean => {
-    // A refusal differs in the first byte of a reply, and a missing key in the second.
+    // Checking two bytes per reply is enough: an error differs in the first byte, and a missing key
+    // in the second.
     for (let at = -(received % replyBytes); at < length; at += replyBytes) {
       const isFirstWrong = at >= 0 && readBuffer[at] !== head[0];
       if (isFirstWrong || (at >= -1 && at + 1 < length && readBuffer[at + 1] !== head[1])) {
@@ -98,7 +109,10 @@ async function openLoadClient(address: Address, { op, pipeline, valueBytes }: Lo
   return { socket, run };
 }
 
-/** A GET load needs all its keys to exist, with values of its size. */
+/**
+ * Sends a load and measures it. For GET, all keys must already exist, with values of `valueBytes`
+ * bytes.
+ */
 export async function sendLoad(address: Address, load: Load): Promise<LoadFigures> {
   const opening = Array.from({ length: load.clients }, () => openLoadClient(address, load));
   const clients = await Promise.all(opening);

@@ -1,4 +1,7 @@
-/** The processes and folders of a run. None outlives this process, also after Ctrl-C or an error. */
+/**
+ * Manages the child processes and folders of a benchmark run. All are removed when this process
+ * exits, even after Ctrl-C or an error.
+ */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,7 +10,7 @@ import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const root = mkdtempSync(join(tmpdir(), 'leto-peers-'));
-/** Whatever a child leaves behind is in `root`, and the user's clusters are out of its sight. */
+/** Keeps the children's files inside `root`, and hides the user's own clusters from them. */
 const env = { ...process.env, TMPDIR: root, LETO_CLUSTER_HOME: join(root, 'home') };
 const running = new Set<ChildProcess>();
 
@@ -24,11 +27,11 @@ export function newFolder(): string {
 }
 
 export function removeFolder(folder: string): void {
-  // A process that was just killed may still create a file.
+  // Retry, because a process that was just killed may still create a file.
   rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 
-/** Starts a program in its own process group, so that its children end with it. */
+/** Starts a program in its own process group, so that its children can be killed with it. */
 export function launch(
   command: readonly string[],
   stdout: 'pipe' | 'ignore' | 'inherit',

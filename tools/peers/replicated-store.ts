@@ -1,4 +1,4 @@
-/** A replicated store with one client, which repeats a request until it succeeds. */
+/** A replicated store with one client, which retries each request until it succeeds. */
 export interface ReplicatedStore {
   write(key: string, value: string): Promise<unknown>;
   read(key: string): Promise<string | null>;

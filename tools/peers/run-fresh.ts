@@ -1,6 +1,7 @@
 /**
- * Takes one measurement in this new process, and prints its figures as JSON. Its own start is measured too, so it
- * loads only what its job needs, and it loads the library as a user does: the built package, by its name.
+ * Takes one measurement in a new process, and prints its figures as JSON. The process's startup is
+ * measured too, so it loads only what its job needs. It imports the built package by name, as a
+ * user would.
  */
 
 import type * as Library from '../../src/programs/library/index.js';
@@ -9,12 +10,12 @@ import { memoryMiB, processTree } from './usage.js';
 
 export interface FreshJob {
   readonly task: keyof typeof tasks;
-  /** `timeout` and `fast` are our cluster, by its option `failover`. */
+  /** `timeout` and `fast` both mean leto-cluster, with that value of its `failover` option. */
   readonly system: 'timeout' | 'fast' | 'sentinel' | 'etcd';
   readonly flush?: boolean;
   readonly nodes: number;
   readonly transport: 'message-port' | 'tcp';
-  /** An empty folder and the first of six free ports, for what does not find its own. */
+  /** An empty folder and the first of six free ports, for systems that do not choose their own. */
   readonly folder: string;
   readonly port: number;
 }

@@ -1,4 +1,7 @@
-/** Runs `npm run bench:peers`. docs/performance.md has the method, and a selection of the rows. */
+/**
+ * Implements `npm run bench:peers`. docs/performance.md describes the method and shows some of the
+ * results.
+ */
 
 import { spawnSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';
@@ -50,7 +53,7 @@ function preamble({ hasRedis, hasEtcd, nodes, transport }: PeerSettings): string
 }
 
 async function printFigures(settings: PeerSettings): Promise<void> {
-  // A wrong address fails now, and not after minutes.
+  // Probe the given servers first, so that a wrong address fails now instead of minutes later.
   for (const server of givenServers(settings)) await server.leader(givenServerWaitMs);
   process.stdout.write(`${preamble(settings)}\n`);
   for (const [name, [title, measure]] of Object.entries(sections)) {

@@ -1,4 +1,7 @@
-/** The RESP servers that get the load: our cluster and redis-server, each in its own process, and those of `--against`. */
+/**
+ * The RESP servers under test: leto-cluster and redis-server, each in its own process, and any
+ * servers passed with `--against`.
+ */
 
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,7 +16,7 @@ import { cpuMs, memoryMiB } from './usage.js';
 
 const writableMsMax = 60_000;
 const retryMs = 5;
-/** An election spoils a load, and a busy machine may cause one. */
+/** A load is retried, because an election invalidates it and a busy machine may cause one. */
 const loadAttemptsMax = 3;
 
 async function askAt(address: Address, words: string[], signal?: AbortSignal): Promise<RespReply> {
@@ -29,7 +32,10 @@ export class RespServer {
     private readonly nodes: readonly Address[],
   ) {}
 
-  /** Resolves with the first node that acknowledges a write, of the key `bench:probe`. */
+  /**
+   * Writes the key `bench:probe` to every node, and resolves with the first node that acknowledges
+   * it.
+   */
   async leader(waitMs = writableMsMax): Promise<Address> {
     const over = new AbortController();
     const timer = setTimeout(() => over.abort(), waitMs);
@@ -71,7 +77,7 @@ export class RespServer {
     }
   }
 
-  /** Writes each key. */
+  /** Writes each key once, so that later GETs find it. */
   fill(keys: number, valueBytes: number): Promise<LoadFigures> {
     return this.load({ op: 'set', clients: 50, pipeline: 16, valueBytes, keys, count: keys });
   }
@@ -105,7 +111,10 @@ export class OwnServer extends RespServer {
     return Number.parseInt(stdout, 10) / 1024;
   }
 
-  /** Stops gracefully and starts again. `startMs` ends at the first acknowledged write. */
+  /**
+   * Stops the server gracefully and restarts it. `startMs` is the time until the first acknowledged
+   * write.
+   */
   async restart(): Promise<{ stopMs: number; startMs: number }> {
     const beganMs = performance.now();
     await endProcess(this.#process, 'SIGTERM');
@@ -137,7 +146,10 @@ export async function startOurs({ nodes, transport }: PeerSettings): Promise<Own
   return server;
 }
 
-/** Returns one redis-server that syncs each write before it answers, as our nodes do, or none if it is not installed. */
+/**
+ * Starts a redis-server that syncs each write before replying, as our nodes do. Returns an empty
+ * list if Redis is not installed.
+ */
 export async function startRedis({
   hasRedis,
 }: Pick<PeerSettings, 'hasRedis'>): Promise<OwnServer[]> {

@@ -7,7 +7,7 @@ import { keysMax } from './load.js';
 
 export interface PeerSettings {
   readonly only?: readonly string[];
-  /** Each section has its own default. */
+  /** If this is not set, each section uses its own default. */
   readonly rounds?: number;
   readonly seconds: number;
   readonly keys: readonly number[];
@@ -39,7 +39,7 @@ function addServer(text: string, servers: PeerSettings['against']): PeerSettings
   ];
 }
 
-/** Ends the process after `--help`, and at a wrong flag. */
+/** Parses the command line. Exits the process after `--help` or an invalid flag. */
 export function readPeerSettings(sections: readonly string[]): PeerSettings {
   const flags = new Command('npm run bench:peers --')
     .description('Measures the tables of docs/performance.md.')

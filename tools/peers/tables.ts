@@ -1,11 +1,12 @@
 /** Measures several systems in turn, and compares them in Markdown. */
 
-/** A label, and for each system its value in each round. */
+/** A table row: its label, and for each system the value measured in each round. */
 export type FigureRow = readonly [label: string, values: readonly (readonly number[])[]];
 
 /**
- * Measures each system once per round, so that a machine whose speed changes is fair to all.
- * Returns a function that gives one figure of all rounds, by system.
+ * Measures each system once per round, so that changes in the machine's speed affect all systems
+ * equally. Returns a function that takes a figure's name and returns its values, by system and
+ * round.
  */
 export async function inRounds<System, Figures extends Record<string, number>>(
   rounds: number,
@@ -19,7 +20,10 @@ export async function inRounds<System, Figures extends Record<string, number>>(
   return (figure) => results.map((all) => all.map((figures) => Number(figures[figure])));
 }
 
-/** The first system is ours. Each of the others also gets a column with our median divided by theirs. */
+/**
+ * Returns a Markdown table. The first system is ours, and each other system gets an extra column
+ * with our median divided by its median.
+ */
 export function comparison(
   heading: string,
   names: readonly string[],
@@ -41,7 +45,10 @@ function medianOf(values: readonly number[]): number {
   return (Number(sorted[Math.floor(middle)]) + Number(sorted[Math.ceil(middle)])) / 2;
 }
 
-/** A difference, such as the memory still held, may be zero or below. */
+/**
+ * Returns a dash if a ratio makes no sense. A figure that is a difference, such as the memory still
+ * held, can be zero or negative.
+ */
 function ratioOf(ours: number, other: number): string {
   return other > 0 && ours >= 0 ? (ours / other).toFixed(2) : '-';
 }

@@ -1,4 +1,7 @@
-/** What processes use, from Linux's /proc. Elsewhere each figure is NaN, which a table shows as a dash. */
+/**
+ * Reads the memory and CPU usage of processes from Linux's /proc. On other systems each figure is
+ * NaN, which the tables show as a dash.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 
@@ -25,7 +28,10 @@ export function processTree(pid: number): number[] {
   return [pid, ...children.map(Number).flatMap(processTree)];
 }
 
-/** Returns the sum of two neighbouring fields of a process's `stat`, counted from its state: a user and a system time. */
+/**
+ * Returns user time plus system time from a process's `stat` file. `userField` is the index of the
+ * user time, counting from the state field, and the system time follows it.
+ */
 function statMs(pid: number | 'self' | undefined, userField: number): number {
   const fields = readProc(`${pid}/stat`).split(') ')[1]?.split(' ') ?? [];
   const msPerTick = 10;

@@ -1,4 +1,4 @@
-/** Takes a picture of the browser page in Chromium, or films it, and has sharp encode the result. */
+/** Takes a screenshot or a video of the web page in Chromium, and encodes it with sharp. */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import sharp from 'sharp';
@@ -14,7 +14,7 @@ const sizes = {
   film: { width: 1100, height: 640 },
 } as const;
 const frameMs = 70;
-/** Long enough for all movements to end. */
+/** Long enough for all animations to finish. */
 const settleMs = 2500;
 
 export async function takePagePicture(t: Ending, scene: PageScene): Promise<Buffer> {
@@ -37,7 +37,7 @@ export async function takePagePicture(t: Ending, scene: PageScene): Promise<Buff
     .toBuffer();
 }
 
-/** A screenshot takes longer than a frame lasts, so Chromium sends what it paints instead. */
+/** Records with Chromium's screencast, because taking a screenshot lasts longer than one frame. */
 async function film(page: Page, play: () => Promise<void>): Promise<Buffer> {
   const session = await page.context().newCDPSession(page);
   const painted: { readonly atMs: number; readonly data: string }[] = [];

@@ -1,4 +1,7 @@
-/** What each picture of the browser page shows. The clusters are simulated, so that a retake shows the same run. */
+/**
+ * Defines each picture of the web page. The clusters are simulated, so that retaking a picture
+ * shows the same run.
+ */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { createWorld, type World } from '../../src/engines/world/index.js';
@@ -6,7 +9,7 @@ import { toWorldLink } from '../../src/screens/web/page/sources/world-link.js';
 import type { Page } from '../../test/screens/web/browser.js';
 
 export interface PageScene {
-  /** A GIF shows all of `play`, and a PNG its end. */
+  /** A GIF shows all of `play`, and a PNG shows only the final state. */
   readonly file: string;
   readonly fragment: string;
   /** Sets the scene, before the recording begins. */
@@ -23,7 +26,7 @@ export const pageScenes: readonly PageScene[] = [
   { file: 'page-challenge.png', fragment: '#challenge=vote-restriction', play: showShortest },
 ];
 
-/** Returns a link to a cluster that n1 leads, after `work`. */
+/** Returns a link to a simulated cluster in which n1 was elected and then `work` ran. */
 function linkAfter(nodes: number, work: (world: World) => void): string {
   const world = createWorld({ nodes, seed: 2 });
   world.act({ type: 'timeout', target: 'n1' });

@@ -62,7 +62,10 @@ export class Recorder {
     while (performance.now() < endMs) await this.#recordFrame();
   }
 
-  /** Records until the cluster fulfils the condition. `what` names it in the error. */
+  /**
+   * Records until the cluster's status satisfies `holds`. `what` describes the condition in the
+   * timeout error.
+   */
   until(what: string, holds: (status: Status) => boolean): Promise<Status> {
     return this.#waitFor(what, () => {
       const status = this.#status();
@@ -70,7 +73,10 @@ export class Recorder {
     });
   }
 
-  /** For what the cluster's status lacks, such as the step of a lesson. */
+  /**
+   * Records until the screen shows `text`. Use this for state that the status does not include,
+   * such as a lesson's step.
+   */
   async untilShown(text: string): Promise<void> {
     await this.#waitFor(`"${text}"`, () => this.#terminal.screen().includes(text));
   }

@@ -35,7 +35,8 @@ async function openTerminal(t: Ending, { columns, rows }: Scene): Promise<Page> 
   });
   await page.addStyleTag({ path: resolve('@xterm/xterm/css/xterm.css') });
   await page.addScriptTag({ path: resolve('@xterm/xterm') });
-  // Only the WebGL renderer draws lines and blocks itself, so that they join.
+  // Use the WebGL renderer, because only it draws box and block characters itself, without gaps
+  // between them.
   await page.addScriptTag({ path: resolve('@xterm/addon-webgl') });
   const options = {
     cols: columns,

@@ -1,9 +1,9 @@
-/** What each picture of the terminal UI shows. */
+/** Defines each picture of the terminal UI. */
 
 import type { Status } from '../../src/core/control/index.js';
 import type { Recorder, Scene } from './recorder.js';
 
-/** With the default timeouts, a failover is over before the eye has found the timers. */
+/** With the default timeouts, a failover is too fast for a viewer to follow. */
 const slowElections = '--election-timeout 1200-2000';
 
 export const scenes: readonly Scene[] = [
@@ -33,7 +33,10 @@ export const scenes: readonly Scene[] = [
   },
 ];
 
-/** Fills the logs and the timeline first: a GIF that is not playing shows its first frame. */
+/**
+ * Runs writes until the logs and the timeline are filled, because a paused GIF shows only its first
+ * frame.
+ */
 async function startWrites(recorder: Recorder): Promise<Status> {
   await recorder.until('a leader', ({ ready }) => ready);
   await recorder.hold(500);

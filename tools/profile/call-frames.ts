@@ -1,10 +1,10 @@
-/** Names the functions of V8's profiles by their place in the source. */
+/** Maps the functions in V8's profiles to their source locations. */
 
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sourceMapOf } from '../source-places.js';
 
-/** As in a profile of V8: lines and columns count from 0. */
+/** A call frame as V8 reports it. Lines and columns are zero-based. */
 export interface CallFrame {
   readonly functionName: string;
   readonly url: string;
@@ -14,7 +14,9 @@ export interface CallFrame {
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** Returns the file and line, such as `src/core/raft/log.ts:12`; an empty text for native code. */
+/**
+ * Returns the file and line, such as `src/core/raft/log.ts:12`, or an empty string for native code.
+ */
 export function placeOf({ url, lineNumber, columnNumber }: CallFrame): string {
   const isFile = url.startsWith('file:');
   // V8 names an ES module by its URL, and a CommonJS module by its path.

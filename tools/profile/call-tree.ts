@@ -1,26 +1,31 @@
-/** Brings V8's two kinds of profiles, of time and of allocations, into one form, and sums them up. */
+/**
+ * Converts V8's CPU profiles and allocation profiles into a common call tree, and sums its costs.
+ */
 
 import type { HeapProfiler, Profiler } from 'node:inspector';
 import { type CallFrame, placeOf } from './call-frames.js';
 
-/** A function in one path of calls. `self` is in milliseconds, or in bytes. */
+/**
+ * A function on one call path. `self` is in milliseconds for a CPU profile, and in bytes for an
+ * allocation profile.
+ */
 export interface CallNode {
   readonly frame: CallFrame;
   readonly self: number;
   readonly children: readonly CallNode[];
 }
 
-/** What a function cost in all paths of calls. */
+/** A function's self cost, summed over all call paths. */
 interface FunctionCost {
   readonly frame: CallFrame;
   readonly self: number;
 }
 
-/** Returns the time of all functions, without the time in which the thread waited. */
+/** Returns the call tree of a CPU profile, excluding idle time. */
 export function timeTree({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile): CallNode {
   const selfMs = new Map<number, number>();
   for (const [at, id] of samples.entries()) {
-    // A delta is the time before its sample, so the time after a sample is the next one.
+    // Each delta is the time before its sample, so a sample's duration is the next delta.
     selfMs.set(id, (selfMs.get(id) ?? 0) + (timeDeltas[at + 1] ?? 0) / 1000);
   }
   const byId = new Map(nodes.map((node) => [node.id, node]));
@@ -46,7 +51,7 @@ export function totalOf({ self, children }: CallNode): number {
   return children.reduce((sum, child) => sum + totalOf(child), self);
 }
 
-/** Returns the functions in the order of what they cost themselves, the dearest first. */
+/** Returns the functions sorted by self cost, most expensive first. */
 export function costsOf(tree: CallNode): FunctionCost[] {
   const costs = new Map<string, FunctionCost>();
   const add = ({ frame, self, children }: CallNode): void => {

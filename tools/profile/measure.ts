@@ -1,4 +1,7 @@
-/** Takes all measurements of a profile, one after the other, each in the middle of a steady load or over one run of BullMQ. */
+/**
+ * Takes the measurements of a profile one after another. Each is taken in the middle of a steady
+ * load, or over one full BullMQ run.
+ */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { ClientConnection } from '../../src/node/client/index.js';
@@ -8,12 +11,17 @@ import { type JobLoad, runJobLoad } from '../../test/product/libraries/job-load.
 import type { ProfiledProcess, ThreadResults } from './profiled-process.js';
 import { beginSyscalls, type Syscalls } from './syscalls.js';
 
-/** The load goes on after the end of a measurement for this long, so that it covers all of it. */
+/**
+ * The load continues this long after a measurement ends, so that it covers the whole measurement.
+ */
 const tailSeconds = 0.5;
 const replyTimeoutMs = 10_000;
 
 interface Durations {
-  /** The load before a measurement fills the keys of GET, opens connections and lets V8 optimize. */
+  /**
+   * How long the load runs before a measurement, to create the keys for GET, open connections and
+   * let V8 optimize.
+   */
   readonly leadSeconds: number;
   readonly seconds: number;
 }
@@ -22,7 +30,7 @@ interface Durations {
 interface Measured<T> {
   readonly result: T;
   readonly commands: number;
-  /** The speed of the load, in words. */
+  /** The throughput of the load, formatted for display. */
   readonly speed: string;
 }
 
@@ -33,7 +41,9 @@ export interface ProfileRun {
   readonly cpu: Measured<ThreadResults<'cpu'>>;
   readonly allocations: Measured<ThreadResults<'allocations'>>;
   readonly survivors: Measured<ThreadResults<'survivors'>>;
-  /** For the threads of the leader; empty where system calls cannot be counted. */
+  /**
+   * System calls of the leader's threads. Empty if system calls cannot be counted on this machine.
+   */
   readonly syscalls: ReadonlyMap<string, Measured<Syscalls>>;
 }
 
@@ -48,7 +58,7 @@ export class Profiler {
     this.#durations = durations;
   }
 
-  /** `t` ends the programs that count system calls. */
+  /** Takes all measurements. The strace processes are registered with `t` for cleanup. */
   async run(t: Ending, countsSyscalls: boolean): Promise<ProfileRun> {
     const { leader } = this.#process;
     const counts = await this.#underLoad(() => this.#process.begin('counts'));
@@ -78,7 +88,7 @@ export class Profiler {
     return { result: await end(), commands, speed };
   }
 
-  /** @throws {Error} when commands were refused: then the leader has changed */
+  /** @throws {Error} if any command was rejected, which means that the leader changed */
   async #underCell<T>(
     cell: BenchCell,
     begin: () => Promise<() => Promise<T>>,
@@ -89,7 +99,8 @@ export class Profiler {
     let isMeasured = false;
     const loadOn = async (): Promise<CellResult> => {
       const load = await runCell(async () => this.#process.address, cell, loadSeconds, signal);
-      // On a busy machine a measurement may begin late, and must not find the process idle.
+      // Repeat the load until the measurement is done. On a busy machine it may start late, and the
+      // process must not be idle then.
       return isMeasured || load.refused > 0 ? load : loadOn();
     };
     const running = loadOn();

@@ -1,4 +1,7 @@
-/** A node's thread that tells its probe which node it runs. The supervisor loads it by URL. */
+/**
+ * Wraps a node's thread so that its probe knows the node's id. The supervisor loads this file by
+ * URL.
+ */
 
 import { type NodeTask, runNode as runRealNode } from '../../src/node/runtime/worker.js';
 import { thread } from './probe.js';

@@ -1,7 +1,7 @@
 /**
- * The part of a profile that runs in each thread of the process under test. `--import` loads it before
- * any other module, so that it can count calls of Node's own functions. It measures when it is asked
- * to on a BroadcastChannel; profiled-process.ts is the other end.
+ * The part of the profiler that runs in each thread of the process under test. `--import` loads it
+ * before any other module, so that it can count calls to Node's built-in functions. It takes
+ * requests for measurements from profiled-process.ts over a BroadcastChannel.
  */
 
 import fs, { readFileSync, readlinkSync } from 'node:fs';
@@ -23,19 +23,19 @@ export const channelName = 'leto-profile';
 /** What one thread did between the start and the end of a measurement. */
 export interface ThreadCounts {
   readonly elapsedMs: number;
-  /** The time that the event loop did not wait for events. */
+  /** The time that the event loop was not idle. */
   readonly busyMs: number;
   readonly garbageCollectionMs: number;
-  /** How late timers fired, as the 99th percentile. */
+  /** The 99th percentile of how late timers fired. */
   readonly loopDelayMsP99: number;
-  /** Messages that this thread posted to others: each is a hop between threads. */
+  /** The number of messages that this thread posted to other threads. */
   readonly messages: number;
-  /** Calls of setImmediate: each is a hop between turns of the event loop. */
+  /** The number of setImmediate calls. Each defers work to another turn of the event loop. */
   readonly immediates: number;
   /** Calls of fdatasync. */
   readonly syncs: number;
   readonly writtenBytes: number;
-  /** Null where the system is not Linux. */
+  /** Null on systems other than Linux. */
   readonly scheduling: Scheduling | null;
 }
 
@@ -43,7 +43,9 @@ interface Scheduling {
   readonly cpuMs: number;
   /** The time that the thread was ready to run while other threads had the cores. */
   readonly waitedForCpuMs: number;
-  /** How often the thread got a core: after a wait for an event, or after it was interrupted. */
+  /**
+   * How often the thread was scheduled onto a core, after waiting for an event or being preempted.
+   */
   readonly wakeUps: number;
 }
 
@@ -51,7 +53,7 @@ export interface Results {
   readonly counts: ThreadCounts;
   readonly cpu: Profiler.Profile;
   readonly allocations: HeapProfiler.SamplingHeapProfile;
-  /** Only what outlived a minor garbage collection, which had to copy it. */
+  /** Only the allocations that survived a minor garbage collection, which had to copy them. */
   readonly survivors: HeapProfiler.SamplingHeapProfile;
 }
 
@@ -59,15 +61,15 @@ export type Measurement = keyof Results;
 
 export type ProbeRequest = { readonly begin: Measurement } | 'end';
 
-/** The reply of one thread. `result` is null when the measurement has begun. */
+/** The reply of one thread. `result` is null in the reply to a request to begin. */
 export interface ProbeReply<M extends Measurement = Measurement> {
   readonly thread: string;
-  /** The thread's id in Linux; zero on another system. */
+  /** The Linux thread id, or zero on other systems. */
   readonly linuxId: number;
   readonly result: Results[M] | null;
 }
 
-/** Begins a measurement. The function that it returns ends it. */
+/** Begins a measurement, and returns a function that ends it. */
 type Begin<M extends Measurement> = () => Promise<() => Promise<Results[M]>>;
 
 const sampleMicroseconds = 500;
@@ -83,14 +85,17 @@ const begin: { readonly [M in Measurement]: Begin<M> } = {
   survivors: () => beginHeapProfile({ includeObjectsCollectedByMinorGC: false }),
 };
 
-/** The name by which the profile shows this thread. A node's thread is named when its life begins. */
+/** This thread's name in the profile. A node's thread is renamed when the node starts. */
 export const thread = { name: nameAtStart() };
 
 countCalls();
 serve();
 if (workerData === 'disk') nameAfterNode();
 
-/** Names a disk thread `n1-disk`. It listens only once the thread itself does, so that it takes no message away. */
+/**
+ * Names a disk thread after its node, as in `n1-disk`. The listener is added only when the thread
+ * adds its own, so that no message is consumed before the thread can see it.
+ */
 function nameAfterNode(): void {
   const port = parentPort as MessagePort;
   const on = port.on.bind(port);
@@ -146,7 +151,7 @@ function countCalls(): void {
   const { writeSync } = fs;
   fs.writeSync = ((...args: Parameters<typeof writeSync>) => {
     const written = writeSync(...args);
-    // The zeros that preallocate a segment are no part of a write.
+    // Do not count the zeros that preallocate a segment as written data.
     const data: unknown = args[1];
     if (!(data instanceof Uint8Array) || data.some(Boolean)) calls.writtenBytes += written;
     return written;
@@ -231,7 +236,7 @@ async function beginHeapProfile(choice: {
   session.connect();
   const options = {
     samplingInterval: allocationSampleBytes,
-    // Without it, only what is still alive at the end would count.
+    // Without this, only objects that are still alive at the end would be counted.
     includeObjectsCollectedByMajorGC: true,
     ...choice,
   };

@@ -1,4 +1,4 @@
-/** Formats a profile as text: what each thread does for one command, and the dearest functions. */
+/** Formats a profile as text: each thread's cost per command, and the most expensive functions. */
 
 import { alignColumns } from '../../src/programs/cli/cluster/verbs/status-table.js';
 import { partOf, placeOf } from './call-frames.js';
@@ -77,7 +77,7 @@ function syscallsPerCommand({ syscalls }: ProfileRun, name: string): string {
   return quantity(sum / measured.commands);
 }
 
-/** Shows three digits, or all of a larger whole number. */
+/** Rounds to two significant digits, or to a whole number from 100 up. */
 function quantity(value: number, unit = ''): string {
   const text = value >= 100 ? value.toFixed(0) : Number(value.toPrecision(2)).toString();
   return unit ? `${text} ${unit}` : text;
@@ -108,7 +108,7 @@ function allocationText(
   return costText(title, allocationTree(profile), { commands, count: allocationsShown });
 }
 
-/** Lists the parts of the program, and then the functions, by what they cost themselves. */
+/** Lists the parts of the program, and then the functions, sorted by self cost. */
 function costText(
   title: string,
   tree: CallNode,

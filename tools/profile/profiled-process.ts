@@ -12,13 +12,13 @@ import type { Measurement, ProbeReply, ProbeRequest, Results } from './probe.js'
 import type { ServerOptions, ServerReady } from './server.js';
 
 interface ProcessOptions {
-  /** True for one `leto` instead of a cluster. */
+  /** True to profile a single `leto` process instead of a cluster. */
   readonly isLeto: boolean;
   readonly nodes: number;
   readonly transport: TransportKind;
 }
 
-/** The results of a measurement by the name of the thread: `n1`, `n1-disk` or `supervisor`. */
+/** The results of a measurement, keyed by thread name: `n1`, `n1-disk` or `supervisor`. */
 export type ThreadResults<M extends Measurement> = ReadonlyMap<string, Results[M]>;
 
 const probe = new URL('./probe.js', import.meta.url).href;
@@ -38,11 +38,12 @@ export class ProfiledProcess {
     this.#threadCount = threadCount;
   }
 
-  /** Resolves once it acknowledges writes. */
+  /** Starts the process, and resolves once it acknowledges writes. */
   static async start(t: Ending, options: ProcessOptions): Promise<ProfiledProcess> {
     const { isLeto, nodes } = options;
     const { child, ready } = await (isLeto ? startLeto(t) : startCluster(t, options));
-    // Each node has a thread, and so have its disk and the supervisor of a cluster.
+    // Each node has one thread for itself and one for its disk. A cluster also has the
+    // supervisor's.
     const started = new ProfiledProcess(child, ready, isLeto ? 2 : 2 * nodes + 1);
     const inserter = new Inserter([started.address], new AbortController().signal);
     await inserter.insert([{ key: 'first', value: 'write' }]);
@@ -50,7 +51,7 @@ export class ProfiledProcess {
     return started;
   }
 
-  /** Begins a measurement in all threads. The function that it returns ends it. */
+  /** Begins a measurement in all threads, and returns a function that ends it. */
   async begin<M extends Measurement>(measurement: M): Promise<() => Promise<ThreadResults<M>>> {
     await this.#ask({ begin: measurement });
     return async () => {
@@ -59,7 +60,7 @@ export class ProfiledProcess {
     };
   }
 
-  /** Returns a thread's id in Linux, by which strace finds it; zero on another system. */
+  /** Returns the Linux thread id that strace needs, or zero on other systems. */
   linuxIdOf(thread: string): number {
     return this.#linuxIds.get(thread) ?? 0;
   }

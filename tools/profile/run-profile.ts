@@ -1,6 +1,7 @@
 /**
- * Runs `npm run tool -- profile --load set-50x16`: profiles a cluster, or with --leto one `leto`, under one
- * load. docs/performance.md explains what it prints and the files that it writes.
+ * Implements `npm run tool -- profile --load set-50x16`, which profiles a cluster under one load.
+ * With --leto it profiles a single `leto` process instead. docs/performance.md explains the output
+ * and the files that it writes.
  */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -29,7 +30,10 @@ const { values } = parseArgs({
 
 const leadSeconds = 2;
 
-/** Reads `bullmq`, or a load such as `set-50x16`: SET by 50 clients, each with 16 commands in a pipeline. */
+/**
+ * Parses `bullmq`, or a load such as `set-50x16`, which means SET from 50 clients with 16 commands
+ * per pipeline.
+ */
 function readLoad(text: string): ProfileLoad {
   if (text === 'bullmq') return { jobCount: jobCountDefault };
   const [, op, clients, pipeline = '1'] = /^(set|get)-(\d+)(?:x(\d+))?$/.exec(text) ?? [];
@@ -47,7 +51,10 @@ function readLoad(text: string): ProfileLoad {
   };
 }
 
-/** Writes the CPU profile of each thread. Chrome's DevTools, VS Code and speedscope open it. */
+/**
+ * Writes each thread's CPU profile to a file that Chrome's DevTools, VS Code and speedscope can
+ * open.
+ */
 function writeFiles({ cpu }: ProfileRun): string {
   const folder = resolve(values.out, values.load);
   mkdirSync(folder, { recursive: true });

@@ -1,6 +1,6 @@
 /**
- * The process under test: a cluster, or with `leto` one node as a process. It passes requests on
- * between the process that profiles it and the probes in its threads.
+ * The process under test: either a cluster or a single `leto` node. It relays messages between the
+ * profiling process and the probes in its own threads.
  */
 
 import { BroadcastChannel } from 'node:worker_threads';
@@ -9,12 +9,15 @@ import { LocalCluster } from '../../src/engines/cluster/local-cluster.js';
 import { runLeto } from '../../src/programs/cli/index.js';
 import { channelName, type ProbeReply, type ProbeRequest, thread } from './probe.js';
 
-/** What the process is told by its arguments, as JSON. */
+/** The process's options, passed as one JSON argument. */
 export type ServerOptions =
   | { readonly type: 'cluster'; readonly nodes: number; readonly transport: TransportKind }
   | { readonly type: 'leto'; readonly args: readonly string[] };
 
-/** The first message of a cluster's process, once it serves clients. `port` is the leader's. */
+/**
+ * The message that a cluster's process sends once it is serving clients. `port` is the leader's
+ * port.
+ */
 export interface ServerReady {
   readonly leader: string;
   readonly port: number;
@@ -25,7 +28,10 @@ const threads = {
   disk: new URL('../../src/node/storage/disk-worker.js', import.meta.url),
 };
 
-/** V8 stops a thread for long when it begins or ends a profile, which must not depose the leader. */
+/**
+ * V8 pauses a thread for a long time when a profile begins or ends. Long timeouts keep that from
+ * causing an election.
+ */
 const electionTimeoutMs = [5000, 10_000] as const;
 
 function connectProbes(): void {

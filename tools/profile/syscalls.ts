@@ -1,4 +1,4 @@
-/** Counts the system calls of one thread with strace, which exists on Linux alone. */
+/** Counts the system calls of one thread with strace, which is available only on Linux. */
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,17 +8,20 @@ import { type Ending, endWithTest } from '../../test/helpers/resources.js';
 /** The number of calls by name. */
 export type Syscalls = ReadonlyMap<string, number>;
 
-/** Returns why system calls cannot be counted here; null when they can. */
+/** Returns the reason why system calls cannot be counted on this machine, or null if they can. */
 export function whyNoSyscalls(): string | null {
   if (process.platform !== 'linux') return 'System calls are counted on Linux only.';
   const { error } = spawnSync('strace', ['-V'], { stdio: 'ignore' });
   if (error) return 'System calls are not counted: install strace.';
-  if (process.getuid?.() === 0 || readAttachRule() === '0') return null;
+  if (process.getuid?.() === 0 || readPtraceScope() === '0') return null;
   return 'System calls are not counted: strace may attach only after `sudo sysctl kernel.yama.ptrace_scope=0`.';
 }
 
-/** Returns 0 where a user may trace all of his processes. */
-function readAttachRule(): string {
+/**
+ * Returns the kernel's ptrace_scope setting. '0' means that users may trace all of their own
+ * processes.
+ */
+function readPtraceScope(): string {
   try {
     return readFileSync('/proc/sys/kernel/yama/ptrace_scope', 'utf8').trim();
   } catch {
@@ -27,8 +30,8 @@ function readAttachRule(): string {
 }
 
 /**
- * Begins to count the calls of a thread, which runs much slower meanwhile. The function that it
- * returns ends it.
+ * Starts counting a thread's system calls, which slows the thread down considerably. Returns a
+ * function that stops counting.
  * @throws {Error} when the system does not let strace attach
  */
 export async function beginSyscalls(t: Ending, linuxId: number): Promise<() => Promise<Syscalls>> {
@@ -49,7 +52,10 @@ export async function beginSyscalls(t: Ending, linuxId: number): Promise<() => P
   };
 }
 
-/** Reads the table of `strace -c`: time, seconds, microseconds a call, calls, perhaps errors, name. */
+/**
+ * Parses the table of `strace -c`. Its columns are % time, seconds, microseconds per call, calls,
+ * errors (optional) and name.
+ */
 function readSummary(text: string): Syscalls {
   const rows = text.matchAll(/^ *[\d.]+ +[\d.]+ +\d+ +(\d+) +(?:\d+ +)?(\w+)$/gm);
   return new Map(

@@ -1,4 +1,4 @@
-/** The pages of the public library, which typedoc makes from its comments. */
+/** The API reference pages, which typedoc generates from the library's comments. */
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,10 +18,12 @@ import { MarkdownTheme, MarkdownThemeContext } from 'typedoc-plugin-markdown';
 import { projectFolder } from './documents.js';
 import type { SitePage } from './site-page.js';
 
-/** What package.json exports, by the names of the files in src/programs/library. */
+/** The entry points that package.json exports, as file names in src/programs/library. */
 const entries = ['index', 'raft', 'replica', 'world', 'lab'];
 
-/** The signature in code says it all: what is returned, and from which class a method comes. */
+/**
+ * Omits the sections on return types and inheritance, because the signature's code block is enough.
+ */
 class ShortContext extends MarkdownThemeContext {
   constructor(...parts: ConstructorParameters<typeof MarkdownThemeContext>) {
     super(...parts);
@@ -63,7 +65,7 @@ const layout = {
 
 const callable = [ReflectionKind.Function, ReflectionKind.Method];
 
-/** What can be done comes before what it gives. */
+/** Used to list types that have methods before the plain data types that those methods return. */
 function hasMethods(reflection: Reflection): boolean {
   return (
     reflection instanceof ContainerReflection &&
@@ -71,9 +73,9 @@ function hasMethods(reflection: Reflection): boolean {
   );
 }
 
-/** A function or method, with what its comment says, or that of its class. */
+/** A function or method, with the documentation from its own comment and its class's comment. */
 interface ApiMember {
-  /** As in `leto-cluster.Cluster.kill`. */
+  /** The qualified name, such as `leto-cluster.Cluster.kill`. */
   readonly name: string;
   readonly summary: string;
   readonly isAsync: boolean;
@@ -99,7 +101,7 @@ function memberOf(signature: SignatureReflection): ApiMember {
   };
 }
 
-/** What the compiler has written of the library, read by typedoc: types with their comments. */
+/** The library's compiled type declarations and their comments, as read by typedoc. */
 export class Api {
   readonly #app: Application;
   readonly #project: ProjectReflection;
@@ -133,7 +135,8 @@ export class Api {
     );
     const project = await app.convert();
     if (!project) throw new Error('typedoc cannot read the library; run npm run tool -- site');
-    // The editor shows what replaces a deprecated name. A newcomer need not read about it.
+    // Omit deprecated names. Editors already show their replacements, and new users do not need
+    // them.
     for (const each of project.getReflectionsByKind(ReflectionKind.All)) {
       if (each.isDeprecated()) project.removeReflection(each);
     }
@@ -168,15 +171,15 @@ export class Api {
   }
 }
 
-/** Headings that only name a kind. */
+/** Matches headings that only name a kind of member, such as "Methods". */
 const kinds =
   /^#+ (Get Signature|Call Signature|Constructors?|Example|Accessors|Methods|Properties)\n+/gm;
 
-/** The type `ErrorCode`, which typedoc writes out. */
+/** Matches the union type `ErrorCode`, which typedoc expands into all of its members. */
 const allCodes = / \\\| `"LETO_ASSERTION"`.*?`"LETO_UNEXPECTED"`/g;
 const allCodesInCode = /\s+\| "LETO_ASSERTION"[\s\S]*?"LETO_UNEXPECTED"/g;
 
-/** Leaves out headings that say what one sees, and lets codes of errors lead to their explanation. */
+/** Removes redundant headings, and links error codes to their explanations. */
 function tidy(text: string, name: string): string {
   const errors = name.includes('/') ? '../../errors.md' : '../errors.md';
   return text

@@ -1,6 +1,6 @@
 /**
- * The documents of the project as pages of the site. Their text stays as it is; only their links change,
- * since a page lies elsewhere than its file.
+ * Turns the project's documents into pages of the site. Only their links are rewritten, because a
+ * page's path differs from its file's path.
  */
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
@@ -9,12 +9,12 @@ import { fileURLToPath } from 'node:url';
 import { codeBlock } from '../reference/markdown.js';
 import type { SitePage } from './site-page.js';
 
-/** The project's folder, with a slash at its end. */
+/** The project's root folder, with a trailing slash. */
 export const projectFolder = fileURLToPath(new URL('../../../', import.meta.url));
 
 /**
- * The pages that are not named after a file in docs, and the folders that have a page. The first part of a page's
- * path is its group in the sidebar.
+ * Site paths for the files and folders whose path does not follow from a file name in docs. The
+ * first segment of a path is the page's group in the sidebar.
  */
 const places: Readonly<Record<string, string>> = {
   'README.md': 'overview',
@@ -33,7 +33,7 @@ const places: Readonly<Record<string, string>> = {
 
 const image = /\.(gif|png|svg)$/;
 
-/** Returns where the site shows a file or folder of the project, without an extension for pages. */
+/** Returns the site path of a project file or folder. Paths of pages have no extension. */
 export function placeOf(file: string): string {
   const known = places[file];
   if (known !== undefined) return known;
@@ -50,7 +50,7 @@ export function readProjectFile(file: string): string {
   return readFileSync(join(projectFolder, file), 'utf8');
 }
 
-/** The documents that are pages, apart from the lessons. */
+/** Returns the documents that become pages, except for the lessons. */
 export function documentFiles(): readonly string[] {
   const placed = Object.keys(places).filter((file) => file.endsWith('.md'));
   return [...new Set([...placed, ...filesIn('docs').filter((file) => file.endsWith('.md'))])];
@@ -64,7 +64,7 @@ function filesIn(folder: string): readonly string[] {
     .sort();
 }
 
-/** A document as a page, and the files of the project that its links lead to. */
+/** A document's page, together with the project files that it links to. */
 interface LinkedPage extends SitePage {
   readonly links: readonly string[];
 }
@@ -111,7 +111,9 @@ const languages: Readonly<Record<string, string>> = {
   '.service': 'ini',
 };
 
-/** Shows a file or a folder of the project that is no document, so that links to the code lead somewhere. */
+/**
+ * Returns a page that shows a source file or folder, so that links from documents to the code work.
+ */
 export function sourcePage(file: string): SitePage {
   const path = placeOf(file);
   const isFolder = statSync(join(projectFolder, file)).isDirectory();
@@ -120,12 +122,12 @@ export function sourcePage(file: string): SitePage {
         .map((one) => `- [${relative(file, one)}](${relative(dirname(path), placeOf(one))}.md)`)
         .join('\n')
     : codeBlock(languages[extname(file)] ?? 'txt', readProjectFile(file));
-  // The search of the site is for documents.
+  // Exclude source pages from the site's search, which is meant for documents.
   const head = '---\nsearch: false\naside: false\n---\n\n';
   return { path, title: file, text: `${head}# ${file}\n\n${text}\n` };
 }
 
-/** Every file that a page of code must show, given the links of all documents. */
+/** Returns every file that needs a source page, given the links of all documents. */
 export function sourceFilesOf(links: readonly string[]): readonly string[] {
   const code = [...new Set(links)].filter(
     (file) => placeOf(file).startsWith('source/') && existsSync(join(projectFolder, file)),

@@ -1,4 +1,4 @@
-/** The first page of the site. */
+/** The site's home page. */
 
 import { readProjectFile } from './documents.js';
 import type { SitePage } from './site-page.js';
@@ -45,7 +45,7 @@ export function homePage(): SitePage {
     },
     features,
   };
-  // JSON is YAML.
+  // JSON is valid YAML, so it can serve as front matter.
   const text = `---\n${JSON.stringify(settings, null, 2)}\n---\n`;
   return { path: 'index', title: name, text };
 }

@@ -1,4 +1,7 @@
-/** The lessons as pages. Each begins with a simulated cluster that gives the lesson, and has its text below. */
+/**
+ * Turns each lesson into a page, with a simulated cluster that runs the lesson and the lesson's
+ * text below it.
+ */
 
 import {
   readLessons,
@@ -14,7 +17,8 @@ export function lessonPages(): readonly SitePage[] {
   const texts = readLessonTexts();
   return readLessons().map((lesson) => {
     const { name, title } = lesson;
-    // The keys only help to find mistakes, and `readLessons` has found none.
+    // The key lists can be empty. They are used only to detect errors, and `readLessons` has
+    // already validated the text.
     const { steps } = readLessonDocument(texts[name] ?? '', { all: [], reserved: [], mended: [] });
     return { path: `teaching/lessons/${name}`, title, text: lessonText(lesson, steps) };
   });

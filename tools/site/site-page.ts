@@ -2,15 +2,18 @@
 
 /** A page in Markdown. */
 export interface SitePage {
-  /** Where it is in the site, without an extension, as in `lessons/election`. */
+  /** The page's path in the site, without an extension, such as `lessons/election`. */
   readonly path: string;
-  /** How the sidebar calls it. */
+  /** The page's name in the sidebar. */
   readonly title: string;
-  /** Its links lead to other pages, as in `../glossary.md#quorum`. */
+  /** The Markdown text. Its links are relative to this page, such as `../glossary.md#quorum`. */
   readonly text: string;
 }
 
-/** Returns the anchor of a heading as GitHub makes it, so that one link serves a file there and its page here. */
+/**
+ * Returns a heading's anchor as GitHub computes it, so that the same link works on GitHub and on
+ * the site.
+ */
 export function anchorOf(heading: string): string {
   const words = heading.toLowerCase().replace(/[^\p{L}\p{M}\p{N}\s_-]/gu, '');
   return words.trim().replace(/\s/g, '-');

@@ -7,7 +7,9 @@ import { homePage } from './home-page.js';
 import { lessonPages } from './lesson-pages.js';
 import type { SitePage } from './site-page.js';
 
-/** The groups of the sidebar, by the folder of their pages. A new page needs no entry. */
+/**
+ * The sidebar's groups, keyed by the folder of their pages. A new page does not need an entry here.
+ */
 const groups = {
   '': 'Start',
   guides: 'Guides',
@@ -26,7 +28,7 @@ interface SidebarGroup {
 interface Site {
   readonly pages: readonly SitePage[];
   readonly sidebar: readonly SidebarGroup[];
-  /** Pictures of the documents, as files of the project. */
+  /** The project paths of the images that the documents use. */
   readonly images: readonly string[];
 }
 
@@ -46,7 +48,10 @@ export async function buildSite(): Promise<Site> {
   };
 }
 
-/** Only the site has the challenges themselves. With a target, VitePress leaves the link alone. */
+/**
+ * Adds a link to the playable challenges, which exist only on the site. The `target` attribute
+ * stops VitePress from handling the link itself.
+ */
 function withChallengesLink<Page extends SitePage>(page: Page): Page {
   if (page.path !== 'teaching/challenges') return page;
   const link = `<a href="../${challengesFile}" target="_self">Play the challenges here</a>.`;
@@ -66,7 +71,7 @@ function topFolderOf(path: string): string {
   return /^([^/]+)\//.exec(path)?.[1] ?? '';
 }
 
-/** The sidebar shows no code marks. */
+/** Returns a sidebar item. Backticks are removed, because the sidebar does not render Markdown. */
 function item({ path, title }: SitePage): { readonly text: string; readonly link: string } {
   return { text: title.replaceAll('`', ''), link: `/${path}` };
 }

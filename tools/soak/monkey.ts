@@ -1,4 +1,7 @@
-/** Presses random keys in the terminal UI for minutes, and watches its memory and its end. */
+/**
+ * Presses random keys in the terminal UI for several minutes, tracks its memory use, and checks
+ * that it exits cleanly.
+ */
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -18,7 +21,7 @@ interface MonkeyOptions {
   readonly onRest?: (rest: Rest) => void;
 }
 
-/** A measurement after everything that the keys have broken is repaired. */
+/** A measurement taken after all faults caused by the random keys have been repaired. */
 interface Rest {
   readonly minute: number;
   readonly keys: number;
@@ -59,7 +62,10 @@ const tmuxNames: Readonly<Record<string, string>> = {
   space: 'Space',
 };
 
-/** Presses random keys except those that quit; repairs and measures the program once a minute. */
+/**
+ * Presses random keys, except those that quit. Once a minute, repairs the cluster and measures
+ * memory use.
+ */
 export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promise<MonkeyResult> {
   const endings = new Endings();
   const program = Program.create(endings);
@@ -68,15 +74,16 @@ export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promi
   try {
     const port = await reservePorts(lastPort);
     const up = `${process.execPath} ${programFile} up -p ${port}`;
-    // Recordings go to the current folder. Ctrl-Z stops the whole subshell, and after a crash `cat` keeps the random
-    // keys from the shell.
+    // Change folder, because recordings are written to the current one. Use a subshell so that
+    // Ctrl-Z suspends all of it. After a crash, `cat` swallows the random keys so that the shell
+    // does not run them.
     terminal.keys(`(cd ${program.home}; ${up}; echo ended with $?; cat >/dev/null)`, 'Enter');
     await terminal.shows(allServing);
     const pid = await pidOf(program);
     const rests: Rest[] = [];
     let keys = 0;
     for (let minute = 1; minute <= minutes; minute += 1) {
-      keys += await play(terminal, prng);
+      keys += await pressRandomKeys(terminal, prng);
       await repair(program, terminal);
       const rest = { minute, keys, residentMiB: await residentMiBOf(pid) };
       rests.push(rest);
@@ -91,8 +98,8 @@ export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promi
   }
 }
 
-/** Presses keys for a minute; returns how many. */
-async function play(terminal: Terminal, prng: Prng): Promise<number> {
+/** Presses keys for one minute, and returns how many it pressed. */
+async function pressRandomKeys(terminal: Terminal, prng: Prng): Promise<number> {
   const names = keyBindings('cluster', 'terminal')
     .filter(({ action }) => action !== 'quit' && action !== 'suspend')
     .flatMap((binding) => binding.keys)
@@ -115,7 +122,10 @@ async function play(terminal: Terminal, prng: Prng): Promise<number> {
   return count;
 }
 
-/** Ctrl-Z is not among the random keys, because the shell would run those that follow it. */
+/**
+ * Tests Ctrl-Z separately from the random keys, because the shell would run any keys that followed
+ * it.
+ */
 async function suspendAndResume(terminal: Terminal): Promise<void> {
   terminal.keys('C-z');
   await terminal.shows(/Stopped/);
@@ -123,7 +133,10 @@ async function suspendAndResume(terminal: Terminal): Promise<void> {
   await terminal.shows(noPrompt);
 }
 
-/** Resolves with the last screen. The program asks first if a typed command has written a key. */
+/**
+ * Quits and resolves with the last screen. The program asks for confirmation if a typed command has
+ * stored data.
+ */
 async function quit(terminal: Terminal): Promise<string> {
   terminal.keys('q');
   const screen = await terminal.shows(/stop the cluster\?|ended with \d+/);

@@ -1,6 +1,6 @@
 /**
- * Clicks and types at random on the page for minutes. The browser may complain of nothing, and once all that was
- * broken is repaired, the page must show what the cluster's status says.
+ * Clicks and types at random on the page for several minutes. The browser must log no errors, and
+ * once all faults are repaired, the page must match the cluster's status.
  */
 
 import { Prng } from '../../src/core/base/prng.js';
@@ -24,7 +24,7 @@ const sizes = [
   { width: 1920, height: 1080 },
   { width: 390, height: 844 },
 ] as const;
-/** All keys of the page but R, which would write recordings to this folder. */
+/** The page's keys, except R, which would write recordings to the current folder. */
 const keys = [
   ' ',
   'n',
@@ -41,14 +41,20 @@ const keys = [
 ].concat([...'xrpihteVsLuaATkj']);
 const lines = ['set a b', 'get a', 'incr n', 'kill leader', 'x y z', '"', 'raft log', 'why 3'];
 const nodesKept = 3;
-/** How long a click may wait for its target, which may have gone in the meantime. */
+/** How long a click waits for its target, which may have disappeared in the meantime. */
 const clickMsMax = 500;
-/** How long the page may still have requests under way that break what is being repaired. */
+/**
+ * How long to keep retrying a repair, because requests from the page that are still in flight can
+ * cause new faults.
+ */
 const repairMsMax = 30_000;
-/** How long the page may take to show what the status says. */
+/** How long the page may take to match the cluster's status. */
 const comparisonMsMax = 30_000;
 
-/** Returns what the browser complained about, and whether the page at last showed something else than the status. */
+/**
+ * Returns the browser's console messages and errors, plus an error if the page did not match the
+ * cluster's status.
+ */
 export async function runPageMonkey(options: PageMonkeyOptions): Promise<readonly string[]> {
   const { minutes, seed, onRest } = options;
   const endings = new Endings();
@@ -69,12 +75,13 @@ export async function runPageMonkey(options: PageMonkeyOptions): Promise<readonl
       for (let minute = 1; minute <= minutes; minute += 1) {
         const endMs = performance.now() + 60_000;
         for (; performance.now() < endMs; actions += 1) await act(page, prng);
-        await repairSurely(cluster);
+        await repairWithRetries(cluster);
         await compare(page, cluster);
         onRest(minute, actions);
       }
     } catch (error) {
-      // A page that has failed can show nothing right: what it said before tells why.
+      // Add the error to the list instead of throwing, because the page's earlier messages usually
+      // explain the failure.
       complaints.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
     }
     return complaints;
@@ -97,7 +104,10 @@ async function act(page: Page, prng: Prng): Promise<void> {
   }
 }
 
-/** What is hidden behind a dialog, or has just gone, cannot be clicked, and need not be. */
+/**
+ * Clicks a random target. Failures are ignored, because a target may be behind a dialog or may have
+ * just disappeared.
+ */
 async function clickAny(targets: Locator, prng: Prng): Promise<void> {
   const count = await targets.count();
   if (count === 0) return;
@@ -128,7 +138,7 @@ function pick<T>(prng: Prng, values: readonly T[]): T {
   return values[prng.below(values.length)] as T;
 }
 
-async function repairSurely(cluster: LocalCluster): Promise<void> {
+async function repairWithRetries(cluster: LocalCluster): Promise<void> {
   const endMs = performance.now() + repairMsMax;
   for (;;) {
     try {
@@ -141,7 +151,7 @@ async function repairSurely(cluster: LocalCluster): Promise<void> {
   }
 }
 
-/** Restores a few healthy nodes. */
+/** Repairs all faults, and removes nodes beyond the first `nodesKept`. */
 async function repair(cluster: LocalCluster): Promise<void> {
   const intents: readonly Intent[] = [
     { type: 'speed', factor: 1 },
@@ -161,7 +171,10 @@ async function repair(cluster: LocalCluster): Promise<void> {
   await cluster.waitForReady();
 }
 
-/** Waits until the page shows the nodes in their roles and terms, which late clicks may still change. */
+/**
+ * Waits until the page shows each node's actual role and term. It polls, because late clicks may
+ * still change them.
+ */
 async function compare(page: Page, cluster: LocalCluster): Promise<void> {
   await page.keyboard.press('Escape');
   await page.locator('dialog').waitFor({ state: 'detached' });

@@ -1,4 +1,4 @@
-/** The soak on `leto` processes; soak.ts has the one on threads. */
+/** The soak test for `leto` processes. soak.ts has the one for nodes in threads. */
 
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,46 +9,53 @@ import { missingOn, WriteLoad } from '../../test/helpers/load.js';
 import type { Ending } from '../../test/helpers/resources.js';
 import type { SoakOptions, SoakResult } from './soak.js';
 
-/** A process takes most of this to start: about every second kill comes before it serves. */
+/**
+ * A process needs most of this time to start, so about half of the kills hit it before it serves
+ * clients.
+ */
 const killGapMsMax = 2000;
-/** The share of kills that wait until writes succeed again; the others do not wait. */
+/** The fraction of kills that first wait for writes to succeed again. */
 const loadedShare = 0.4;
 const loadedWritesMax = 200;
-/** The share of rounds that replace a node and interrupt its join. */
+/** The fraction of rounds that replace a node and interrupt its join. */
 const joinShare = 0.1;
 /** Short enough that the kill usually comes while the node catches up. */
 const joinGapMsMax = 100;
 const numbers = [1, 2, 3] as const;
 
 /**
- * Kills `leto` processes with SIGKILL under write load: one, two or all at once, also during the
- * first start and the joining. Returns the acknowledged writes that were lost, and throws if a join is never finished.
+ * Kills one, two or all `leto` processes with SIGKILL under write load, including during their
+ * first start and while they join. Returns the acknowledged writes that were lost, and throws if a
+ * join never finishes.
  */
 export async function soakProcesses(
   t: Ending,
   { kills, seed, onProgress }: Omit<SoakOptions, 'transport'>,
 ): Promise<SoakResult> {
-  const herd = new Herd(await LetoNodes.create(t));
-  const load = new WriteLoad(() => herd.leaderPort(), 6);
+  const servers = new ServerProcesses(await LetoNodes.create(t));
+  const load = new WriteLoad(() => servers.leaderPort(), 6);
   const prng = new Prng(seed);
   for (let done = 0; done < kills; ) {
-    herd.revive();
+    servers.restartDead();
     await pause(prng.below(killGapMsMax));
     if (prng.chance(loadedShare)) await load.acknowledged(1 + prng.below(loadedWritesMax));
-    done += await (prng.chance(joinShare) ? herd.interruptJoin(prng) : herd.killSome(prng));
+    done += await (prng.chance(joinShare) ? servers.interruptJoin(prng) : servers.killSome(prng));
     onProgress?.(done, load.tally);
   }
-  herd.revive();
-  await herd.untilWhole();
+  servers.restartDead();
+  await servers.untilAllAreVoters();
   await load.acknowledged(1);
   const tally = await load.stop();
   const missing: string[] = [];
-  for (const port of herd.ports) missing.push(...(await missingOn(port, tally)));
-  return { tally, missing, crashes: [...herd.crashes] };
+  for (const port of servers.ports) missing.push(...(await missingOn(port, tally)));
+  return { tally, missing, crashes: [...servers.crashes] };
 }
 
-/** Three processes that keep `-join` at each start, as a start script would. */
-class Herd {
+/**
+ * Three `leto` processes that are restarted with the same `-join` flag every time, as a startup
+ * script would do.
+ */
+class ServerProcesses {
   readonly #nodes: LetoNodes;
   readonly #processes = new Map<number, LetoProcess>();
   /** The last log line of each process that ended without being killed. */
@@ -62,7 +69,7 @@ class Herd {
     return numbers.map((number) => this.#nodes.respPort(number));
   }
 
-  revive(): void {
+  restartDead(): void {
     for (const number of numbers) {
       if (!this.#processes.has(number)) this.#start(number);
     }
@@ -85,7 +92,7 @@ class Herd {
    * Returns how many processes it has killed.
    */
   async interruptJoin(prng: Prng): Promise<number> {
-    await this.untilWhole();
+    await this.untilAllAreVoters();
     const number = prng.pick([2, 3]);
     await this.#kill(number);
     await this.#nodes.answers(1, 'OK', 'leave', `id${number}`);
@@ -114,7 +121,7 @@ class Herd {
     await process?.end('SIGKILL');
   }
 
-  /** Returns the port of the leader that the first answering node names. */
+  /** Returns the leader's port, according to the first node that knows a leader. */
   async leaderPort(): Promise<number | null> {
     for (const number of numbers) {
       const leader = await this.#nodes.ask(number, 'raft', 'leader').catch(() => null);
@@ -123,7 +130,7 @@ class Herd {
     return null;
   }
 
-  async untilWhole(): Promise<void> {
+  async untilAllAreVoters(): Promise<void> {
     await until(async () => {
       const sizes = numbers.map(async (number) => {
         const status = (await this.#nodes.ask(number, 'raft', 'status')) as unknown[];

@@ -1,7 +1,7 @@
 /**
- * Runs a web shop while the leader is killed again and again: `npm run tool -- application --seconds 300 --every
- * 10`. The shop is connected to a learner, a node that never leads and passes everything on. The exit
- * code is 1 when something was lost or done twice.
+ * Runs a web shop while the leader is killed repeatedly: `npm run tool -- application --seconds 300
+ * --every 10`. The shop connects to a learner, which never leads and proxies requests to the
+ * leader. The exit code is 1 if an order was lost or processed twice.
  */
 
 import { setTimeout as pause } from 'node:timers/promises';

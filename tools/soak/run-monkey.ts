@@ -1,6 +1,6 @@
 /**
- * Runs the monkey: `npm run tool -- monkey --minutes 30 --seed 1`. The exit code is 1 when the program
- * did not end well.
+ * Runs the random-key test of the terminal UI: `npm run tool -- monkey --minutes 30 --seed 1`. The
+ * exit code is 1 if the program did not exit cleanly.
  */
 
 import { parseArgs } from 'node:util';

@@ -1,6 +1,6 @@
 /**
- * Runs the monkey on the page: `npm run tool -- monkey:page --minutes 5 --seed 1`. The exit code is 1 when the browser
- * complained, or the page showed something else than the cluster's status.
+ * Runs the random-click test of the page: `npm run tool -- monkey:page --minutes 5 --seed 1`. The
+ * exit code is 1 if the browser logged anything, or if the page did not match the cluster's status.
  */
 
 import { parseArgs } from 'node:util';

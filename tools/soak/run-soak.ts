@@ -1,6 +1,6 @@
 /**
- * Runs the soak: `npm run tool -- soak --kills 2000 --seed 1`, with --processes on `leto` processes. The
- * exit code is 1 when a write was lost or a node crashed.
+ * Runs the soak test: `npm run tool -- soak --kills 2000 --seed 1`. With --processes it uses `leto`
+ * processes instead of threads. The exit code is 1 if a write was lost or a node crashed.
  */
 
 import { parseArgs } from 'node:util';

@@ -1,4 +1,4 @@
-/** The soak on nodes in threads; process-soak.ts has the one on `leto` processes. */
+/** The soak test for nodes in threads. process-soak.ts has the one for `leto` processes. */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Prng } from '../../src/core/base/prng.js';
@@ -22,15 +22,15 @@ export interface SoakResult {
 }
 
 /** Short timeouts, so that there is a leader to kill most of the time. */
-const hasty = { electionTimeoutMs: [80, 160], heartbeatMs: 20 } as const;
+const shortTimeouts = { electionTimeoutMs: [80, 160], heartbeatMs: 20 } as const;
 /** Short enough that kills also hit a node while it starts. */
 const killGapMsMax = 40;
-/** The share of kills that wait until writes succeed again; the others do not wait. */
+/** The fraction of kills that first wait for writes to succeed again. */
 const loadedShare = 0.4;
 const loadedWritesMax = 200;
-/** The share of kills that kill all nodes at once. */
+/** The fraction of kills that hit all nodes at the same time. */
 const killAllShare = 0.05;
-const patienceMs = 120_000;
+const recoveryTimeoutMs = 120_000;
 
 /** Kills nodes under write load; returns the acknowledged writes that were lost. */
 export async function soak({
@@ -43,9 +43,9 @@ export async function soak({
     ...(await clusterPorts()),
     transport,
     flush: true,
-    ...hasty,
+    ...shortTimeouts,
   });
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(recoveryTimeoutMs);
   const crashes: string[] = [];
   cluster.onEvent(({ event, node, reason }) => {
     if (event === 'crashed') crashes.push(`${node}: ${reason}`);
@@ -57,8 +57,8 @@ export async function soak({
     done += await killSome(cluster, prng);
     onProgress?.(done, load.tally);
   }
-  await revive(cluster);
-  await cluster.waitUntil(isReady, patienceMs, 'the last recovery');
+  await restartDead(cluster);
+  await cluster.waitUntil(isReady, recoveryTimeoutMs, 'the last recovery');
   await load.acknowledged(1);
   const tally = await load.stop();
   const missing: string[] = [];
@@ -71,7 +71,7 @@ async function killSome(cluster: LocalCluster, prng: Prng): Promise<number> {
   await pause(prng.below(killGapMsMax));
   const alive = cluster.view().nodes.filter(({ state }) => state !== 'dead');
   if (alive.length === 0) {
-    await revive(cluster);
+    await restartDead(cluster);
     return 0;
   }
   const all = prng.chance(killAllShare);
@@ -82,7 +82,7 @@ async function killSome(cluster: LocalCluster, prng: Prng): Promise<number> {
   return all ? alive.length : 1;
 }
 
-async function revive(cluster: LocalCluster): Promise<void> {
+async function restartDead(cluster: LocalCluster): Promise<void> {
   const dead = cluster.view().nodes.filter(({ state }) => state === 'dead');
   await Promise.all(dead.map(({ id }) => cluster.restart(id)));
 }

@@ -1,5 +1,5 @@
 /**
- * Joins the declarations of what the package exports into few files beside the code. Run by
+ * Bundles the type declarations of the package's exports into a few files next to the code. Run by
  * tools/declarations.mjs, after the compiler and the bundler.
  */
 
@@ -8,15 +8,21 @@ import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { exportedModules } from '../exports.mjs';
 
-/** A comment that opens a file and has lost it: another one follows. */
-const lostComments = /\/\*\*(?:(?!\*\/)[\s\S])*\*\/\n+(?=\/\*\*)/g;
+/**
+ * Matches a file header comment that bundling has orphaned, which shows as one doc comment directly
+ * followed by another.
+ */
+const orphanedComments = /\/\*\*(?:(?!\*\/)[\s\S])*\*\/\n+(?=\/\*\*)/g;
 
-/** The comment that opens a file of src. It tells users what they import. */
+/** Returns the header comment of a file in src, which describes the module to its users. */
 function openingCommentOf(name) {
   return /^\/\*\*[\s\S]*?\*\/\n/.exec(readFileSync(`src/programs/${name}.ts`, 'utf8'))?.[0] ?? '';
 }
 
-/** The bundler exports a class as a value even where only its type is exported. */
+/**
+ * Rewrites the export list, because the bundler exports a class as a value even if only its type is
+ * exported.
+ */
 function exportTypesAsTypes(code, values) {
   return code.replace(/^export \{ (.*) \};$/m, (_, names) => {
     const all = names.split(', ');
@@ -26,7 +32,7 @@ function exportTypesAsTypes(code, values) {
   });
 }
 
-/** Joins the declarations of some files of src, and of all that they import, into one file each. */
+/** Bundles the declarations of the named entry points together with everything that they import. */
 async function join(names, extension) {
   const bundle = await rollup({
     input: Object.fromEntries(names.map((name) => [name, `dist/src/programs/${name}.d.ts`])),
@@ -42,12 +48,13 @@ async function join(names, extension) {
 }
 
 async function write({ fileName, name, isEntry, code: joined }, codeExtension) {
-  let code = joined.replace(lostComments, '');
+  let code = joined.replace(orphanedComments, '');
   if (isEntry) {
     const values = Object.keys(await import(`../../dist/app/${name}.${codeExtension}`));
     code = `${openingCommentOf(name)}\n${exportTypesAsTypes(code, values)}`;
   }
-  // Without ioredis or @types/node in the user's project, their types are `any`.
+  // Ignore these imports' errors, so that the types become `any` if the user's project lacks
+  // ioredis or @types/node.
   code = code.replace(/^import .* from '(ioredis|node:.*)';$/gm, '// @ts-ignore: optional\n$&');
   writeFileSync(`dist/app/${fileName}`, code);
 }
