@@ -162,7 +162,8 @@ async function split(operator: Operator): Promise<void> {
 }
 
 async function upgrade(operator: Operator): Promise<void> {
-  const commands = documentedCommands('Upgrade from').map(({ words }) => words);
+  const page = 'docs/operating/upgrade.md';
+  const commands = documentedCommands('Upgrade from', 0, page).map(({ words }) => words);
   for (const command of commands.slice(0, -1)) await operator.type(command);
   assert.equal(await operator.replicas(), '4');
   await operator.untilSays('leto-3', /holds data of the cluster/);

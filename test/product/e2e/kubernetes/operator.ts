@@ -82,11 +82,11 @@ export class Operator {
 }
 
 /** Returns the commands of a block in the manual's section whose heading starts with `heading`. */
-export function documentedCommands(heading: string, number = 0) {
-  const section = readDocument(manual)
+export function documentedCommands(heading: string, number = 0, page = manual) {
+  const section = readDocument(page)
     .split(/^#+ /m)
     .find((text) => text.startsWith(heading));
-  const block = blocksOf(manual, section ?? '')[number];
-  assert.ok(block, `${manual} has no block ${number} under "${heading}"`);
+  const block = blocksOf(page, section ?? '')[number];
+  assert.ok(block, `${page} has no block ${number} under "${heading}"`);
   return commandsOf(block);
 }
