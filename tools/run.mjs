@@ -88,6 +88,14 @@ const tools = {
     purpose: 'serve the site that was built last',
     steps: ['tools/install.mjs tools/site', `${vitepress} preview docs`],
   },
+  tarball: {
+    purpose: 'pack the release, and try the tarball in an empty project',
+    steps: ['tools/transpile.mjs', 'dist/tools/release/run-tarball.js'],
+  },
+  publish: {
+    purpose: 'publish the release on GitHub and npm; needs gh and both accounts',
+    steps: ['tools/transpile.mjs', 'dist/tools/release/run-publish.js'],
+  },
 };
 
 function usage() {

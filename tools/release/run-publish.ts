@@ -1,0 +1,86 @@
+/**
+ * Runs `npm run tool -- publish <owner>/<name>`, the last step of docs/internals/releasing.md. Each step is skipped if it
+ * has been done, so the tool can be run again after a failure. npm comes last, because a published version cannot be
+ * replaced.
+ */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { outputOf, ReleaseError, run, runTool } from './commands.js';
+import { packAndCheck, readManifest } from './tarball.js';
+
+/** The sentences of the manual that the first publication makes untrue, with their replacements. */
+const unpublishedNotes: readonly (readonly [file: string, before: RegExp, after: string])[] = [
+  [
+    'docs/guides/install.md',
+    /The package is not yet in the npm registry\. (.*?) with a tarball/,
+    '$1 with `leto-cluster`, with a tarball',
+  ],
+  ['examples/README.md', /\nleto-cluster is not yet on the npm registry.*? shows\./s, ''],
+];
+
+function repositoryFrom(args: readonly string[]): string {
+  const [repository = ''] = args;
+  if (args.length === 1 && /^\w[\w-]*\/[\w.-]+$/.test(repository)) return repository;
+  throw new ReleaseError('Name the repository on GitHub: npm run tool -- publish <owner>/<name>');
+}
+
+/** Finds what would stop the publication halfway, before anything is changed. */
+function checkPreconditions(repository: string): void {
+  if (outputOf(['git', 'status', '--porcelain']) !== '')
+    throw new ReleaseError('The clone has uncommitted changes. Commit or stash them first.');
+  if (outputOf(['git', 'branch', '--show-current']) !== 'main')
+    throw new ReleaseError('Releases are published from main. Run "git switch main" first.');
+  if (outputOf(['npm', 'whoami']) === null)
+    throw new ReleaseError('You are not logged in to npm. Run "npm login" first.');
+  const visibility = ['repo', 'view', repository, '--json', 'visibility', '--jq', '.visibility'];
+  if (outputOf(['gh', ...visibility]) !== 'PUBLIC')
+    throw new ReleaseError(
+      `GitHub's CLI finds no public repository ${repository}. Install gh and run "gh auth login". ` +
+        `If the repository does not exist yet, run "gh repo create ${repository} --public".`,
+    );
+}
+
+/** npm loads the README's pictures from the repository that package.json names. */
+function recordRepository(url: string): void {
+  run(['npm', 'pkg', 'set', 'repository.type=git', `repository.url=git+${url}`]);
+  for (const [file, before, after] of unpublishedNotes)
+    writeFileSync(file, readFileSync(file, 'utf8').replace(before, after));
+  if (outputOf(['git', 'status', '--porcelain']) !== '')
+    run(['git', 'commit', '--all', '--message', 'Name the public repository and package']);
+}
+
+function isTagged(tag: string): boolean {
+  const tagged = outputOf(['git', 'rev-parse', '--verify', '--quiet', `${tag}^{commit}`]);
+  if (tagged === null) return false;
+  if (tagged === outputOf(['git', 'rev-parse', 'HEAD'])) return true;
+  throw new ReleaseError(
+    `The tag ${tag} is on another commit. Set a new version, or run "git tag --delete ${tag}" if it was never pushed.`,
+  );
+}
+
+/** A push to main deploys the site by itself, except for the first one, which precedes the setting. */
+function enableSite(repository: string): void {
+  const pages = `repos/${repository}/pages`;
+  if (outputOf(['gh', 'api', pages]) !== null) return;
+  run(['gh', 'api', '--method', 'POST', pages, '--raw-field', 'build_type=workflow']);
+  run(['gh', 'workflow', 'run', 'site.yml', '--repo', repository]);
+}
+
+function publish(repository: string): void {
+  const { name, version } = readManifest();
+  const url = `https://github.com/${repository}.git`;
+  const tag = `v${version}`;
+  checkPreconditions(repository);
+  recordRepository(url);
+  const needsTag = !isTagged(tag);
+  const tarball = packAndCheck();
+  if (needsTag) run(['git', 'tag', '--annotate', tag, '--message', version]);
+  run(['git', 'push', '--atomic', url, 'main', tag]);
+  enableSite(repository);
+  if (outputOf(['npm', 'view', `${name}@${version}`, 'version']) !== version)
+    run(['npm', 'publish', tarball]);
+  const site = outputOf(['gh', 'api', `repos/${repository}/pages`, '--jq', '.html_url']);
+  process.stdout.write(`${name} ${version} is published. The site will be at ${site}\n`);
+}
+
+runTool(() => publish(repositoryFrom(process.argv.slice(2))));

@@ -1,0 +1,31 @@
+/** Packs the release, and tries the tarball in an empty project as a user would. */
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { outputOf, ReleaseError, run } from './commands.js';
+
+export function readManifest(): { readonly name: string; readonly version: string } {
+  return JSON.parse(readFileSync('package.json', 'utf8'));
+}
+
+/** Returns the path of the tarball, once the program in it has passed its own `check`. */
+export function packAndCheck(): string {
+  const { name, version } = readManifest();
+  const tarball = resolve(`${name}-${version}.tgz`);
+  run(['npm', 'run', '--silent', 'pack']);
+  const project = mkdtempSync(join(tmpdir(), 'leto-release-'));
+  try {
+    writeFileSync(join(project, 'package.json'), '{ "private": true }\n');
+    run(['npm', 'install', '--no-fund', tarball], project);
+    const reported = outputOf(['npx', '--no-install', name, '--version'], project);
+    if (reported !== version)
+      throw new ReleaseError(
+        `The installed program reports ${reported ?? 'no version'} instead of ${version}. Check ${tarball}.`,
+      );
+    run(['npx', '--no-install', name, 'check', '--seconds', '5'], project);
+  } finally {
+    rmSync(project, { recursive: true, force: true });
+  }
+  return tarball;
+}
