@@ -1,4 +1,4 @@
-/** The page of the Redis commands and of our own, from the definitions that COMMAND and RAFT HELP use. */
+/** Generates the page of Redis and Raft commands from the definitions that COMMAND and RAFT HELP use. */
 
 import { assertPresent } from '../../src/core/base/index.js';
 import { categoriesOf, type Usage } from '../../src/core/kv/index.js';
@@ -55,7 +55,7 @@ export function commandsPage(): string {
     `A node answers these ${commands.length} commands on its RESP port. They follow Redis, apart from
 [these differences](compatibility.md) and the [Raft commands](#raft-commands).
 \`COMMAND DOCS\` and \`COMMAND INFO\` return the same facts, including those of most subcommands.`,
-    'Commands on keys use the replicated state, and writes go through the Raft log. The others concern one connection or one node.',
+    'Commands on keys use the replicated state, and writes go through the Raft log. The other commands affect only one connection or one node.',
     ...sections,
     raftUsage(),
   ].join('\n\n');

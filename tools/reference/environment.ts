@@ -1,4 +1,4 @@
-/** The page of environment variables. test/product/docs/reference.test.ts fails when the code reads one that it lacks. */
+/** Generates the page of environment variables. test/product/docs/reference.test.ts fails if the code reads an unlisted one. */
 
 import { table } from './markdown.js';
 
@@ -24,11 +24,11 @@ const files: readonly Row[] = [
   ],
   [
     ['PATH', 'SystemRoot'],
-    'The lab finds the command of a node on the `PATH`. On Windows, it ends one with the `taskkill` under `SystemRoot`.',
+    'The lab finds the command of a node on the `PATH`. On Windows, it stops a node with the `taskkill` under `SystemRoot`.',
   ],
   [
     ['REDISCLI_AUTH'],
-    'The password for the URL of `export` and `import`, unless `--redis-password-file` is given.',
+    'The password of the Redis server that `export` or `import` connects to, unless `--redis-password-file` is given.',
   ],
 ];
 
@@ -46,7 +46,7 @@ const display: readonly Row[] = [
   [
     ['LC_ALL', 'LC_CTYPE', 'LANG'],
     'The first of these that is not empty is the locale. The terminal UI draws in ASCII if the locale is `C` or ' +
-      '`POSIX`, or names a charset other than UTF-8, as `en_US.ISO-8859-1` and `de_DE@euro` do. It also does if `TERM` ' +
+      '`POSIX`, or names a charset other than UTF-8, as `en_US.ISO-8859-1` and `de_DE@euro` do. It also draws in ASCII if `TERM` ' +
       'is a console such as `linux` or `vt100`. A locale without a charset, such as `en_IN`, counts as UTF-8.',
   ],
   [['TZ'], 'The time zone of the times shown with events.'],
@@ -66,7 +66,7 @@ const node: readonly Row[] = [
   ],
   [
     ['LETO_THREAD_OPTIONS'],
-    'Further options for those threads, written like `NODE_OPTIONS`. Use it if they need a loader to find ' +
+    'Further options for the threads of nodes and disks, written like `NODE_OPTIONS`. Use it if they need a loader to find ' +
       'packages, as in `--require ./resolver.cjs`.',
   ],
   [

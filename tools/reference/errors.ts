@@ -1,4 +1,4 @@
-/** The page of error codes, made from the comments on `ErrorCode`. */
+/** Generates the page of error codes from the comments on `ErrorCode`. */
 
 import { readFileSync } from 'node:fs';
 import { ErrorCode, LetoError } from '../../src/core/base/index.js';
@@ -8,7 +8,7 @@ import { table } from './markdown.js';
 /** This file runs from dist/tools/reference. */
 const source = new URL('../../../src/core/base/errors.ts', import.meta.url);
 
-/** A pattern is enough here, and loading the TypeScript compiler would cost a quick test a second. */
+/** A regular expression is enough here. Loading the TypeScript compiler would add a second to the quick tests. */
 const commentedCode = /\/\*\*((?:(?!\*\/).)*)\*\/\s+(LETO_\w+):/gs;
 
 interface ErrorExplanation {

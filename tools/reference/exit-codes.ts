@@ -1,4 +1,4 @@
-/** The section on exit codes, with the error codes that lead to each. */
+/** Generates the section on exit codes, with the error codes that lead to each. */
 
 import { exitCodes } from '../../src/programs/cli/shell/exit-codes.js';
 import { errorExplanations } from './errors.js';
@@ -37,8 +37,8 @@ ${table(['exit code', 'meaning', '[error codes](errors.md)'], rows)}
   immediately with ${exitCodes.failed}, without waiting for the disks. If a disk hangs, the process is killed after 2 s,
   which a shell reports as 137. The first process of a container cannot be killed from inside, so use \`docker run --init\`.
 - SIGHUP stops \`leto-cluster up\` in the same way, but makes a running \`leto\` [reload its settings](../operating/nodes.md#reload).
-- A backup, an export, an import or \`leto -verify\` that a signal interrupts deletes its partial files and exits with 128 plus the signal's
-  number: 130 for Ctrl-C. If a disk hangs, the signal itself ends it after 2 s.
+- If a signal interrupts a backup, an export, an import or \`leto -verify\`, the program deletes its partial files. It exits with 128
+  plus the signal's number, which is 130 for Ctrl-C. If a disk hangs, the program is killed after 2 s.
 
 ### Lost output
 

@@ -1,4 +1,4 @@
-/** docs/reference/keys.md, from the table of keys that both screens use. */
+/** Generates docs/reference/keys.md from the table of keys that both screens use. */
 
 import { type KeyBinding, keyBindings, keyTopicTitles } from '../../src/core/control/index.js';
 import { sentence, table } from './markdown.js';
@@ -26,8 +26,8 @@ export function keysPage(): string {
   return `# Keys
 
 The terminal UI and the [page](../guides/browser.md) use the same keys. Press \`?\` in either to list them.
-Keys are case-sensitive. The page has buttons and mouse gestures for most of what only the terminal has keys for,
-and \`:\` takes the [verbs](verbs.md) in both.
+Keys are case-sensitive. Where a key works only in the terminal, the page usually has a button or a mouse gesture instead.
+In both, \`:\` opens a command line for the [verbs](verbs.md).
 
 ## A running cluster
 
@@ -44,16 +44,17 @@ ${topicSections()}
 | A confirmation | \`y\` confirms, and any other key cancels. |
 | A line of text | \`Enter\` submits it, \`Ctrl-U\` clears it and \`Esc\` cancels. After \`:\`, \`Tab\` completes and \`↑\` \`↓\` recall earlier commands. |
 
-After \`:\` comes a verb such as \`kill n1\`, or a Redis command for the selected node. \`n2> set a 1\` names its node,
-\`;\` separates commands that share a connection, and \`5 x leader> incr a\` sends five of them. The page takes the same lines.
+After \`:\`, type a verb such as \`kill n1\`, or a Redis command for the selected node. \`n2> set a 1\` sends the command to n2
+instead, and \`5 x leader> incr a\` sends a command five times. Separate commands with \`;\` to send them on one connection.
+The page accepts the same lines.
 
-Pasted text does not count as keys: paste into a prompt, or paste a line that begins with \`:\`. If the terminal does not mark
-pastes, characters that arrive together never kill a node, except \`x\` or \`L\` right after \`j\` or \`k\`.
+Pasted text does not count as keys: paste into a prompt, or paste a line that begins with \`:\`. Some terminals do not mark
+pasted text. In those, the UI guesses that characters which arrive together were pasted, so that a paste does not kill a node.
 
 ## Held messages
 
 While time is stopped, messages and timers are held. In the terminal, go to the messages panel with \`4\` and choose
-one with \`↑\` and \`↓\`. On the page, move the focus to a message with \`Tab\`, and open it with \`Enter\`. A timer can only be run.
+one with \`↑\` and \`↓\`. On the page, move the focus to a message with \`Tab\`, and open it with \`Enter\`. A held timer can be fired, but the other actions apply only to messages.
 
 ${keysTable(keyBindings('held'))}
 
@@ -66,7 +67,7 @@ ${keysTable(keyBindings('replay'))}
 
 ## Lessons
 
-During a [lesson](../teaching/lessons.md), these keys come before the others. With \`--auto\`, \`space\` in the terminal
+During a [lesson](../teaching/lessons.md), these keys take precedence over the others. With \`--auto\`, \`space\` in the terminal
 also continues the lesson.
 
 ${keysTable(keyBindings('lesson'))}

@@ -1,4 +1,4 @@
-/** The page of the flags of `leto`, made from the table that its parser and its help use. */
+/** Generates the page of the flags of `leto` from the table that its parser and its help use. */
 
 import { type Flag, flags } from '../../src/programs/cli/leto/flags.js';
 import { sentence, table } from './markdown.js';
@@ -17,8 +17,8 @@ Flags follow the syntax of Go's \`flag\` package: \`-name value\`, \`-name=value
 dashes work as well as one. An address without a host, such as \`:5379\`, means loopback. Every flag except \`-config\` and \`-init\` can
 also be set in a [settings file](../operating/nodes.md#settings-file).
 
-An argument that is not a flag is the data folder, [as in raftd](../guides/coming-from.md#raftd). Without \`-p\`, write a
-plain word as \`./data\`, so that a mistyped command cannot start a new cluster.
+An argument that is not a flag is the data folder, [as in raftd](../guides/coming-from.md#raftd). Unless you pass \`-p\`, write
+the folder as a path, such as \`./data\`. A bare word is refused, so that a mistyped command cannot start a new cluster.
 
 ${table(['flag', 'default', 'description'], rows)}
 `;

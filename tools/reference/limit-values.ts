@@ -1,6 +1,6 @@
 /**
- * The constants behind docs/reference/limits.md, under names that are clear outside their files. Each is defined where
- * it is enforced; when one moves, only its line here changes.
+ * The constants behind docs/reference/limits.md, under names that are clear outside their files. Each constant is defined
+ * where it is enforced, so moving one changes only its line here.
  */
 
 export { commandBytesMax, shownLimits, valueBytesMax } from '../../src/core/base/index.js';

@@ -1,4 +1,4 @@
-/** The page of the limits that a user can reach. The values come from the code, through limit-values.ts. */
+/** Generates the page of the limits that a user can reach. The values come from the code, through limit-values.ts. */
 
 import { assertPresent, type ShapeLimits } from '../../src/core/base/index.js';
 import * as limits from './limit-values.js';
@@ -367,7 +367,7 @@ function shape({ depthMax, itemsMax, textLengthMax }: ShapeLimits): string {
 }
 
 function limitsTable(rows: readonly Row[]): string {
-  return table(['limit', 'value', 'beyond it'], rows);
+  return table(['limit', 'value', 'what happens beyond the limit'], rows);
 }
 
 export function limitsPage(): string {
@@ -399,7 +399,7 @@ ${limitsTable(commands)}
 
 ## Scripts and functions
 
-The limits of one run, and the number of elements that a command may visit, are those of
+The limits for one run of a script, and the number of elements that a command may visit, are those of
 [rule set](formats.md#rule-sets) ${rules.number}. [Compatibility](compatibility.md#limits-on-work) says how they differ from Redis.
 
 ${limitsTable(scripts)}
@@ -418,7 +418,8 @@ ${limitsTable(watching)}
 
 ## Lessons, recordings and links
 
-These may come from other people. [SECURITY](../../SECURITY.md#lessons-recordings-and-links) says what they can do.
+Lessons, recordings and links may come from other people, so their size is limited.
+[SECURITY](../../SECURITY.md#lessons-recordings-and-links) says what such a file or link can do on your machine.
 
 ${limitsTable(foreign)}
 `;

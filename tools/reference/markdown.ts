@@ -1,25 +1,24 @@
-/** Pieces of Markdown for generated pages. */
+/** Formats Markdown for the generated pages. */
 
-/** A table in Markdown. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]) =>
     `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
   return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n');
 }
 
-/** Code in a fence that is longer than any inside it. */
+/** Wraps code in a fence that is longer than any fence inside the code. */
 export function codeBlock(language: string, code: string): string {
   const longest = Math.max(2, ...[...code.matchAll(/^`+/gm)].map(([fence]) => fence.length));
   const fence = '`'.repeat(longest + 1);
   return `${fence}${language}\n${code.trimEnd()}\n${fence}`;
 }
 
-/** Plain text in Markdown, which would take `<id>` for HTML. Code spans show entities literally, so they stay. */
+/** Escapes `<`, so that Markdown does not read `<id>` as HTML. Code spans are left alone, because they show entities literally. */
 export function plain(text: string): string {
   return text.replace(/`[^`]*`|</g, (part) => (part === '<' ? '&lt;' : part));
 }
 
-/** Makes a sentence of plain words that begin small and have no full stop, as in a help. */
+/** Turns a line of help into a sentence, with a capital letter and a full stop. */
 export function sentence(text: string): string {
   const words = plain(text);
   return `${words.charAt(0).toUpperCase()}${words.slice(1)}${/[.!?]$/.test(words) ? '' : '.'}`;

@@ -1,4 +1,4 @@
-/** The options of `leto-cluster`, as its help shows them, in the form of table cells. */
+/** Turns the options in the help of `leto-cluster` into table cells. */
 
 import type { Command, Option } from 'commander';
 import { sentence } from './markdown.js';
@@ -30,7 +30,7 @@ export function withoutDefault(help: string): readonly [text: string, fallback: 
   return [text, stated === undefined ? null : defaultText(stated)];
 }
 
-/** A value that can be typed is code, and a description such as "a temporary folder" is not. */
+/** Formats a literal value as code, and leaves a description such as "a temporary folder" as text. */
 function defaultText(value: string): string {
   return / |^(off|random)$/.test(value) ? value : `\`${value}\``;
 }

@@ -1,4 +1,4 @@
-/** The page of the options of `up`, made from its help and from their names in `startCluster`. */
+/** Generates the page of the options of `up` from its help and from their names in `startCluster`. */
 
 import { Command, type Option } from 'commander';
 import {

@@ -14,7 +14,7 @@ because a comma can mark decimals or thousands.
 | Share | \`0.3\`, \`30%\` | a share from 0 to 1 | \`--drop\`, \`speed\`, \`--speed\` |
 
 As in redis.conf, \`k\`, \`m\`, \`g\` and \`t\` are powers of 1000, and \`kb\`, \`mb\`, \`gb\` and \`tb\` are powers of 1024, like \`KiB\`
-or \`Ki\`. A size is rounded down to whole bytes. One under 1 MiB without a unit causes a warning: write \`512b\` if you mean it.
+or \`Ki\`. A size is rounded down to whole bytes. A size under 1 MiB without a unit causes a warning, so write \`512b\` if you mean 512 bytes.
 
 The library takes numbers, in the unit that ends the option's name: \`heartbeatMs\`, \`maxMemoryBytes\`. Redis commands,
 including \`CONFIG SET\`, accept only the forms that Redis accepts.`;

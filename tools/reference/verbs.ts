@@ -1,4 +1,4 @@
-/** The page of the verbs of `leto-cluster`, made from the table of verbs and from their help. */
+/** Generates the page of the verbs of `leto-cluster` from the table of verbs and from their help. */
 
 import type { Command } from 'commander';
 import { assertPresent } from '../../src/core/base/index.js';
@@ -71,7 +71,7 @@ function verbSection(verb: Verb, command: Command): string {
   ].join('\n\n');
 }
 
-/** For a verb that has verbs of its own, such as `lab init`. */
+/** Returns the section for a subcommand of a verb, such as `lab init`. */
 function innerSection({ name }: Verb, command: Command): string[] {
   const [summary = '', ...details] = command.description().split('\n\n');
   return [
