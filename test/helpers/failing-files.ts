@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { mock } from 'node:test';
-import { atEnd, type Ending } from './resources.js';
+import { atEnd, type CleanupScope } from './resources.js';
 
 interface Failure {
   /** The function's name: in node:fs if it ends in Sync, otherwise in node:fs/promises. */
@@ -20,7 +20,10 @@ interface Injected {
   end(): void;
 }
 
-export function failCalls(t: Ending, { call, code, path, times = Infinity }: Failure): Injected {
+export function failCalls(
+  t: CleanupScope,
+  { call, code, path, times = Infinity }: Failure,
+): Injected {
   const isSync = call.endsWith('Sync');
   const owner = (isSync ? fs : fs.promises) as unknown as Record<
     string,

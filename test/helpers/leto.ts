@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { Redis } from 'ioredis';
 import { type ClientAccess, openClient } from './load.js';
 import { reservePorts } from './ports.js';
-import { atEnd, type Ending, temporaryFolder } from './resources.js';
+import { atEnd, type CleanupScope, temporaryFolder } from './resources.js';
 import { countRetry } from './retries.js';
 
 const letoFile = fileURLToPath(new URL('../../../bin/leto.js', import.meta.url));
@@ -39,7 +39,7 @@ export class LetoProcess {
   log = '';
 
   constructor(
-    t: Ending,
+    t: CleanupScope,
     args: readonly string[],
     { cwd = tmpdir(), within = [], program = letoFile }: SpawnOptions = {},
   ) {
@@ -95,19 +95,22 @@ interface Access {
  */
 export class LetoNodes {
   readonly folder: string;
-  readonly #test: Ending;
+  readonly #test: CleanupScope;
   readonly #port: number;
   readonly #access: Access;
   readonly #processes: LetoProcess[] = [];
 
-  private constructor(test: Ending, folder: string, port: number, access: Access) {
+  private constructor(test: CleanupScope, folder: string, port: number, access: Access) {
     this.#test = test;
     this.#access = access;
     this.folder = folder;
     this.#port = port;
   }
 
-  static async create(t: Ending, access: Access = { flags: [], client: {} }): Promise<LetoNodes> {
+  static async create(
+    t: CleanupScope,
+    access: Access = { flags: [], client: {} },
+  ): Promise<LetoNodes> {
     const folder = temporaryFolder(t, 'process');
     const nodes = new LetoNodes(t, folder, await reservePorts(20), access);
     atEnd(t, () => nodes.#end());
@@ -126,7 +129,7 @@ export class LetoNodes {
   }
 
   /** Starts three nodes: the second joins through the first, the third through the second. */
-  static async three(t: Ending, ...args: string[]) {
+  static async three(t: CleanupScope, ...args: string[]) {
     const nodes = await LetoNodes.create(t);
     const first = nodes.run(1, ...args);
     await nodes.leader(1);

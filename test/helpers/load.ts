@@ -5,7 +5,7 @@ import type { ConnectionOptions } from 'node:tls';
 import { Redis } from 'ioredis';
 import { leaderOf } from '../../src/core/control/index.js';
 import type { LocalCluster } from '../../src/engines/cluster/index.js';
-import { type Ending, endWithTest } from './resources.js';
+import { type CleanupScope, endWithTest } from './resources.js';
 import { countRetry } from './retries.js';
 
 /** The writes that were acknowledged, and how many others were refused or are uncertain. */
@@ -23,7 +23,7 @@ export interface ClientAccess {
 }
 
 /** Creates a client of one node as `openClient` does; it is closed when the test ends. */
-export function connectTo(t: Ending, port: number, access: ClientAccess = {}): Redis {
+export function connectTo(t: CleanupScope, port: number, access: ClientAccess = {}): Redis {
   return endWithTest(t, openClient(port, access));
 }
 

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { turn } from './load.js';
-import { atEnd, type Ending, endWithTest, temporaryFolder } from './resources.js';
+import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from './resources.js';
 
 export const programFile = fileURLToPath(new URL('../../../bin/leto-cluster.js', import.meta.url));
 
@@ -22,16 +22,16 @@ interface Outcome {
  */
 export class Program {
   readonly home: string;
-  readonly #owner: Ending;
+  readonly #owner: CleanupScope;
   readonly #closings = new WeakMap<ChildProcess, Promise<unknown[]>>();
 
-  private constructor(owner: Ending, home: string) {
+  private constructor(owner: CleanupScope, home: string) {
     this.#owner = owner;
     this.home = home;
   }
 
   /** When the test ends, its clusters are stopped and then its home folder is deleted. */
-  static create(t: Ending): Program {
+  static create(t: CleanupScope): Program {
     const program = new Program(t, temporaryFolder(t));
     atEnd(t, () => program.run('down', '--all'));
     return program;

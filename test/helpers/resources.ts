@@ -15,21 +15,21 @@ import { after } from 'node:test';
 import type { MessageChannel, Worker } from 'node:worker_threads';
 
 /** Accepts functions to run at the end, as a test context does. */
-export interface Ending {
+export interface CleanupScope {
   after(end: () => Promise<unknown>): void;
 }
 
-const endings = new WeakMap<Ending, (() => unknown)[]>();
+const cleanupsByScope = new WeakMap<CleanupScope, (() => unknown)[]>();
 
 /** Cleans up after the test, in reverse order of the calls; `t.after` does not reverse it. */
-export function atEnd(t: Ending, end: () => unknown): void {
-  const known = endings.get(t);
+export function atEnd(t: CleanupScope, end: () => unknown): void {
+  const known = cleanupsByScope.get(t);
   if (known) {
     known.unshift(end);
     return;
   }
   const ends = [end];
-  endings.set(t, ends);
+  cleanupsByScope.set(t, ends);
   t.after(async () => {
     for (let each = ends.shift(); each; each = ends.shift()) await each();
   });
@@ -50,7 +50,10 @@ type Resource =
  *
  * @example const server = endWithTest(t, createServer());
  */
-export function endWithTest<R extends Resource | PromiseLike<Resource>>(t: Ending, resource: R): R {
+export function endWithTest<R extends Resource | PromiseLike<Resource>>(
+  t: CleanupScope,
+  resource: R,
+): R {
   if ('then' in resource) {
     atEnd(t, () => resource.then(close, () => {}));
     return resource;
@@ -70,7 +73,7 @@ export function endWithTest<R extends Resource | PromiseLike<Resource>>(t: Endin
 }
 
 /** Collects cleanup functions until `run` is called, for programs that have no test context. */
-export class Endings implements Ending {
+export class Cleanups implements CleanupScope {
   readonly #ends: (() => Promise<unknown>)[] = [];
 
   after(end: () => Promise<unknown>): void {
@@ -86,14 +89,14 @@ export class Endings implements Ending {
  * Returns a cleanup scope that ends after the whole test file, for resources shared by its tests.
  * Call it at the top level of the file: inside a hook, the cleanup would run when that hook ends.
  */
-export function fileEnding(): Ending {
-  const endings = new Endings();
-  after(() => endings.run());
-  return endings;
+export function fileScope(): CleanupScope {
+  const cleanups = new Cleanups();
+  after(() => cleanups.run());
+  return cleanups;
 }
 
 /** Creates a folder that is removed when the test ends. */
-export function temporaryFolder(t: Ending, name = 'test', parent = tmpdir()): string {
+export function temporaryFolder(t: CleanupScope, name = 'test', parent = tmpdir()): string {
   const folder = mkdtempSync(join(parent, `leto-${name}-`));
   // Windows releases the files of a process that was killed a little later.
   atEnd(t, () => rm(folder, { recursive: true, force: true, maxRetries: 5 }));

@@ -98,7 +98,7 @@ export function groupsOf(files: readonly string[]): string[][] {
 
 /** True if the file's tests share resources that are released only when the process ends. */
 function endsWithProcess(file: string): boolean {
-  return readFileSync(`test/${file}`, 'utf8').includes('fileEnding()');
+  return readFileSync(`test/${file}`, 'utf8').includes('fileScope()');
 }
 
 export function isPure(file: string): boolean {

@@ -5,7 +5,7 @@ import sharp from 'sharp';
 import { challengesDocument } from '../../src/lab/page/index.js';
 import { readWorldLessonTexts } from '../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { DocumentServer, pageDocument } from '../../src/screens/web/index.js';
-import { type Ending, endWithTest } from '../../test/helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../test/helpers/resources.js';
 import { newPage, openBrowser, type Page } from '../../test/screens/web/browser.js';
 import type { PageScene } from './page-scenes.js';
 
@@ -17,7 +17,7 @@ const frameMs = 70;
 /** Long enough for all animations to finish. */
 const settleMs = 2500;
 
-export async function takePagePicture(t: Ending, scene: PageScene): Promise<Buffer> {
+export async function takePagePicture(t: CleanupScope, scene: PageScene): Promise<Buffer> {
   const { file, fragment, prepare, play } = scene;
   const isFilm = file.endsWith('.gif');
   const isChallenge = fragment.startsWith('#challenge');

@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type Status, toStatus } from '../../src/core/control/index.js';
 import { ControlClient } from '../../src/engines/cluster/index.js';
 import { Program, programFile } from '../../test/helpers/program.js';
-import { type Ending, endWithTest } from '../../test/helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../test/helpers/resources.js';
 import { Terminal } from '../../test/product/e2e/terminal.js';
 
 export interface Scene {
@@ -34,14 +34,14 @@ export class Recorder {
   #frames: Frame[] = [];
   #status: () => Status | undefined = () => undefined;
 
-  private constructor(t: Ending, { columns, rows }: Scene) {
+  private constructor(t: CleanupScope, { columns, rows }: Scene) {
     this.#program = Program.create(t);
     const { NO_COLOR, NODE_DISABLE_COLORS, ...env } = this.#program.env;
     const display = { FORCE_COLOR: '3', COLORTERM: 'truecolor' };
     this.#terminal = new Terminal(t, columns, rows, { ...env, ...display, COLORFGBG: '15;0' });
   }
 
-  static async record(t: Ending, scene: Scene): Promise<readonly Frame[]> {
+  static async record(t: CleanupScope, scene: Scene): Promise<readonly Frame[]> {
     const recorder = new Recorder(t, scene);
     await recorder.#start(t, scene);
     await scene.play(recorder);
@@ -81,7 +81,7 @@ export class Recorder {
     await this.#waitFor(`"${text}"`, () => this.#terminal.screen().includes(text));
   }
 
-  async #start(t: Ending, { command, cluster }: Scene): Promise<void> {
+  async #start(t: CleanupScope, { command, cluster }: Scene): Promise<void> {
     this.press(`"${process.execPath}" "${programFile}" ${command}`, 'Enter');
     await this.#waitFor('the terminal UI', () => this.#terminal.modes().isAlternate);
     process.env.LETO_CLUSTER_HOME = this.#program.env.LETO_CLUSTER_HOME;

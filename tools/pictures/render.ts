@@ -2,7 +2,7 @@
 
 import { createRequire } from 'node:module';
 import sharp from 'sharp';
-import type { Ending } from '../../test/helpers/resources.js';
+import type { CleanupScope } from '../../test/helpers/resources.js';
 import { newPage, openBrowser, type Page } from '../../test/screens/web/browser.js';
 import type { Frame, Scene } from './recorder.js';
 
@@ -14,7 +14,11 @@ const fontSize = 20;
 const margin = 20;
 const theme = { background: '#14161b', foreground: '#d8dbe0' };
 
-export async function render(t: Ending, scene: Scene, frames: readonly Frame[]): Promise<Buffer> {
+export async function render(
+  t: CleanupScope,
+  scene: Scene,
+  frames: readonly Frame[],
+): Promise<Buffer> {
   const page = await openTerminal(t, scene);
   if (scene.file.endsWith('.png')) {
     const image = await draw(page, frames.at(-1)?.screen ?? '');
@@ -28,7 +32,7 @@ export async function render(t: Ending, scene: Scene, frames: readonly Frame[]):
     .toBuffer();
 }
 
-async function openTerminal(t: Ending, { columns, rows }: Scene): Promise<Page> {
+async function openTerminal(t: CleanupScope, { columns, rows }: Scene): Promise<Page> {
   const page = await newPage(await openBrowser(t));
   await page.evaluate(`new FontFace('probe', 'local("${font}")').load()`).catch(() => {
     throw new Error(`Install the font ${font}. On Debian: apt install fonts-dejavu-core`);

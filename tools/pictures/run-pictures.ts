@@ -1,7 +1,7 @@
 /** Retakes the pictures in docs/images: `npm run tool -- pictures [terminal.gif ...]`. */
 
 import { writeFileSync } from 'node:fs';
-import { type Ending, Endings } from '../../test/helpers/resources.js';
+import { type CleanupScope, Cleanups } from '../../test/helpers/resources.js';
 import { missing } from '../../test/helpers/tools.js';
 import { takePagePicture } from './page-camera.js';
 import { type PageScene, pageScenes } from './page-scenes.js';
@@ -19,12 +19,12 @@ function sceneOf(name: string): Scene | PageScene {
   throw new Error(`There is no picture "${name}". Choose from ${known}.`);
 }
 
-async function withCleanup<T>(work: (t: Ending) => Promise<T>): Promise<T> {
-  const endings = new Endings();
+async function withCleanup<T>(work: (t: CleanupScope) => Promise<T>): Promise<T> {
+  const cleanups = new Cleanups();
   try {
-    return await work(endings);
+    return await work(cleanups);
   } finally {
-    await endings.run();
+    await cleanups.run();
   }
 }
 

@@ -6,7 +6,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { ClientConnection } from '../../src/node/client/index.js';
 import { type BenchCell, type CellResult, runCell } from '../../src/programs/check/bench-cell.js';
-import type { Ending } from '../../test/helpers/resources.js';
+import type { CleanupScope } from '../../test/helpers/resources.js';
 import { type JobLoad, runJobLoad } from '../../test/product/libraries/job-load.js';
 import type { ProfiledProcess, ThreadResults } from './profiled-process.js';
 import { beginSyscalls, type Syscalls } from './syscalls.js';
@@ -59,7 +59,7 @@ export class Profiler {
   }
 
   /** Takes all measurements. The strace processes are registered with `t` for cleanup. */
-  async run(t: Ending, countsSyscalls: boolean): Promise<ProfileRun> {
+  async run(t: CleanupScope, countsSyscalls: boolean): Promise<ProfileRun> {
     const { leader } = this.#process;
     const counts = await this.#underLoad(() => this.#process.begin('counts'));
     const cpu = await this.#underLoad(() => this.#process.begin('cpu'));

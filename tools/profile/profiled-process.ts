@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { Address, TransportKind } from '../../src/core/control/index.js';
 import { Inserter } from '../../src/programs/check/inserter.js';
 import { reservePorts } from '../../test/helpers/ports.js';
-import { type Ending, endWithTest, temporaryFolder } from '../../test/helpers/resources.js';
+import { type CleanupScope, endWithTest, temporaryFolder } from '../../test/helpers/resources.js';
 import type { Measurement, ProbeReply, ProbeRequest, Results } from './probe.js';
 import type { ServerOptions, ServerReady } from './server.js';
 
@@ -39,7 +39,7 @@ export class ProfiledProcess {
   }
 
   /** Starts the process, and resolves once it acknowledges writes. */
-  static async start(t: Ending, options: ProcessOptions): Promise<ProfiledProcess> {
+  static async start(t: CleanupScope, options: ProcessOptions): Promise<ProfiledProcess> {
     const { isLeto, nodes } = options;
     const { child, ready } = await (isLeto ? startLeto(t) : startCluster(t, options));
     // Each node has one thread for itself and one for its disk. A cluster also has the
@@ -82,12 +82,15 @@ interface Started {
   readonly ready: ServerReady;
 }
 
-async function startCluster(t: Ending, { nodes, transport }: ProcessOptions): Promise<Started> {
+async function startCluster(
+  t: CleanupScope,
+  { nodes, transport }: ProcessOptions,
+): Promise<Started> {
   const child = spawnServer(t, { type: 'cluster', nodes, transport });
   return { child, ready: (await nextMessage(child)) as ServerReady };
 }
 
-async function startLeto(t: Ending): Promise<Started> {
+async function startLeto(t: CleanupScope): Promise<Started> {
   const port = await reservePorts(2);
   const folder = join(temporaryFolder(t, 'profile'), 'n1');
   const ports = ['-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
@@ -95,7 +98,7 @@ async function startLeto(t: Ending): Promise<Started> {
   return { child, ready: { leader: 'n1', port } };
 }
 
-function spawnServer(t: Ending, options: ServerOptions): ChildProcess {
+function spawnServer(t: CleanupScope, options: ServerOptions): ChildProcess {
   const args = ['--import', probe, server, JSON.stringify(options)];
   const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

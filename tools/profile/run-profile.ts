@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { TransportKind } from '../../src/core/control/index.js';
 import type { BenchCell } from '../../src/programs/check/bench-cell.js';
-import { Endings } from '../../test/helpers/resources.js';
+import { Cleanups } from '../../test/helpers/resources.js';
 import { jobCountDefault } from '../../test/product/libraries/job-load.js';
 import { type ProfileLoad, type ProfileRun, Profiler } from './measure.js';
 import { profileText } from './profile-report.js';
@@ -67,15 +67,15 @@ function writeFiles({ cpu }: ProfileRun): string {
 
 const load = readLoad(values.load);
 
-async function profile(endings: Endings): Promise<string> {
-  const server = await ProfiledProcess.start(endings, {
+async function profile(cleanups: Cleanups): Promise<string> {
+  const server = await ProfiledProcess.start(cleanups, {
     isLeto: values.leto,
     nodes: Number(values.nodes),
     transport: values.transport as TransportKind,
   });
   const why = whyNoSyscalls();
   const durations = { leadSeconds, seconds: Number(values.seconds) };
-  const run = await new Profiler(server, load, durations).run(endings, why === null);
+  const run = await new Profiler(server, load, durations).run(cleanups, why === null);
   return [
     profileText(run, server.leader),
     ...(why === null ? [] : ['', why]),
@@ -84,9 +84,9 @@ async function profile(endings: Endings): Promise<string> {
   ].join('\n');
 }
 
-const endings = new Endings();
+const cleanups = new Cleanups();
 try {
-  process.stdout.write(await profile(endings));
+  process.stdout.write(await profile(cleanups));
 } finally {
-  await endings.run();
+  await cleanups.run();
 }

@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { type Ending, endWithTest } from '../../test/helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../test/helpers/resources.js';
 
 /** The number of calls by name. */
 export type Syscalls = ReadonlyMap<string, number>;
@@ -34,7 +34,10 @@ function readPtraceScope(): string {
  * function that stops counting.
  * @throws {Error} when the system does not let strace attach
  */
-export async function beginSyscalls(t: Ending, linuxId: number): Promise<() => Promise<Syscalls>> {
+export async function beginSyscalls(
+  t: CleanupScope,
+  linuxId: number,
+): Promise<() => Promise<Syscalls>> {
   const strace = endWithTest(t, spawn('strace', ['-c', '-p', String(linuxId)]));
   let output = '';
   strace.stderr.on('data', (chunk) => {

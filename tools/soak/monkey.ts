@@ -11,7 +11,7 @@ import type { Status } from '../../src/core/control/index.js';
 import { keyBindings } from '../../src/core/control/index.js';
 import { reservePorts } from '../../test/helpers/ports.js';
 import { Program, programFile } from '../../test/helpers/program.js';
-import { Endings } from '../../test/helpers/resources.js';
+import { Cleanups } from '../../test/helpers/resources.js';
 import { allServing, noPrompt } from '../../test/product/e2e/screen-patterns.js';
 import { Terminal } from '../../test/product/e2e/terminal.js';
 
@@ -67,10 +67,10 @@ const tmuxNames: Readonly<Record<string, string>> = {
  * memory use.
  */
 export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promise<MonkeyResult> {
-  const endings = new Endings();
-  const program = Program.create(endings);
+  const cleanups = new Cleanups();
+  const program = Program.create(cleanups);
   const prng = new Prng(seed);
-  const terminal = new Terminal(endings, 80, 24, program.env);
+  const terminal = new Terminal(cleanups, 80, 24, program.env);
   try {
     const port = await reservePorts(lastPort);
     const up = `${process.execPath} ${programFile} up -p ${port}`;
@@ -94,7 +94,7 @@ export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promi
     const isGone = !(await isAlive(pid));
     return { rests, screen, hasEndedWell: /ended with 0/.test(screen), isGone };
   } finally {
-    await endings.run();
+    await cleanups.run();
   }
 }
 

@@ -9,7 +9,7 @@ import { LocalCluster } from '../../src/engines/cluster/index.js';
 import { withClient } from '../../src/programs/cli/cluster/show/web-page.js';
 import { WebServer } from '../../src/screens/web/index.js';
 import { turn } from '../../test/helpers/load.js';
-import { Endings, endWithTest } from '../../test/helpers/resources.js';
+import { Cleanups, endWithTest } from '../../test/helpers/resources.js';
 import { type Locator, openBrowser, type Page } from '../../test/screens/web/browser.js';
 
 interface PageMonkeyOptions {
@@ -57,13 +57,13 @@ const comparisonMsMax = 30_000;
  */
 export async function runPageMonkey(options: PageMonkeyOptions): Promise<readonly string[]> {
   const { minutes, seed, onRest } = options;
-  const endings = new Endings();
+  const cleanups = new Cleanups();
   try {
-    const cluster = await endWithTest(endings, LocalCluster.start({ port: 0 }));
+    const cluster = await endWithTest(cleanups, LocalCluster.start({ port: 0 }));
     const backend = withClient(cluster, {});
     const started = WebServer.start({ backend, host: '127.0.0.1', port: 0 });
-    const { address } = await endWithTest(endings, started);
-    const browser = await openBrowser(endings);
+    const { address } = await endWithTest(cleanups, started);
+    const browser = await openBrowser(cleanups);
     const page = await browser.newPage({ viewport: sizes[0] });
     const complaints: string[] = [];
     page.on('console', (message) => complaints.push(message.text()));
@@ -86,7 +86,7 @@ export async function runPageMonkey(options: PageMonkeyOptions): Promise<readonl
     }
     return complaints;
   } finally {
-    await endings.run();
+    await cleanups.run();
   }
 }
 

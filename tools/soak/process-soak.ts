@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Prng } from '../../src/core/base/prng.js';
 import { LetoNodes, type LetoProcess, until } from '../../test/helpers/leto.js';
 import { missingOn, WriteLoad } from '../../test/helpers/load.js';
-import type { Ending } from '../../test/helpers/resources.js';
+import type { CleanupScope } from '../../test/helpers/resources.js';
 import type { SoakOptions, SoakResult } from './soak.js';
 
 /**
@@ -29,7 +29,7 @@ const numbers = [1, 2, 3] as const;
  * join never finishes.
  */
 export async function soakProcesses(
-  t: Ending,
+  t: CleanupScope,
   { kills, seed, onProgress }: Omit<SoakOptions, 'transport'>,
 ): Promise<SoakResult> {
   const servers = new ServerProcesses(await LetoNodes.create(t));

@@ -7,7 +7,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { startCluster } from '../../src/programs/library/index.js';
-import { Endings, endWithTest } from '../../test/helpers/resources.js';
+import { Cleanups, endWithTest } from '../../test/helpers/resources.js';
 import { Shop } from '../../test/product/libraries/application.js';
 
 const { values } = parseArgs({
@@ -18,13 +18,13 @@ const { values } = parseArgs({
 });
 const downMs = 1000;
 
-const endings = new Endings();
-const cluster = await endWithTest(endings, startCluster({ follower: 'proxy' }));
+const cleanups = new Cleanups();
+const cluster = await endWithTest(cleanups, startCluster({ follower: 'proxy' }));
 const { nodes } = await cluster.add({ learner: true });
 const gateway = cluster.node(nodes[0] as string);
 await cluster.waitForReady();
 
-const shop = await Shop.open(endings, gateway.port);
+const shop = await Shop.open(cleanups, gateway.port);
 const endMs = performance.now() + Number(values.seconds) * 1000;
 let killCount = 0;
 while (performance.now() < endMs) {
@@ -44,5 +44,5 @@ process.stdout.write(
   `\r${killCount} leaders killed in ${values.seconds} s, ${confirmed} orders confirmed, ${failed} failed, ` +
     `${lost} lost, ${twice} done twice, longest gap ${Math.round(gapMsMax)} ms\n`,
 );
-await endings.run();
+await cleanups.run();
 process.exitCode = lost + twice === 0 ? 0 : 1;

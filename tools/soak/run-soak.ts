@@ -5,7 +5,7 @@
 
 import { parseArgs } from 'node:util';
 import type { TransportKind } from '../../src/core/control/index.js';
-import { Endings } from '../../test/helpers/resources.js';
+import { Cleanups } from '../../test/helpers/resources.js';
 import { soakProcesses } from './process-soak.js';
 import { type SoakOptions, type SoakResult, soak } from './soak.js';
 
@@ -28,11 +28,11 @@ const options: SoakOptions = {
 };
 
 async function runProcesses(): Promise<SoakResult> {
-  const endings = new Endings();
+  const cleanups = new Cleanups();
   try {
-    return await soakProcesses(endings, options);
+    return await soakProcesses(cleanups, options);
   } finally {
-    await endings.run();
+    await cleanups.run();
   }
 }
 

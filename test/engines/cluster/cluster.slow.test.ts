@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { clusterPorts, holdPort, reservePorts } from '../../helpers/ports.js';
-import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-const folder = temporaryFolder(fileEnding());
+const folder = temporaryFolder(fileScope());
 
 test('closing a cluster while a node is being added removes its temporary data folder', async (t) => {
   const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));

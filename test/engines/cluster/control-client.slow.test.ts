@@ -5,12 +5,12 @@ import { unreadMax } from '../../../src/engines/cluster/socket/control-feed.js';
 import { socketPath } from '../../../src/engines/cluster/socket/home.js';
 import { turn } from '../../helpers/load.js';
 import { clusterPorts } from '../../helpers/ports.js';
-import { atEnd, endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { patienceMs } from './fault-cluster.js';
 
 const name = 'remote';
-const file = fileEnding();
+const file = fileScope();
 let cluster: LocalCluster;
 let server: ControlServer;
 before(async () => {

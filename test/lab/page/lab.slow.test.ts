@@ -9,14 +9,14 @@ import type { Browser, Page } from 'playwright-core';
 import { challengesDocument, failureDocument } from '../../../src/lab/page/index.js';
 import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
 import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
-import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { newPage, openBrowser } from '../../screens/web/browser.js';
 import { checkAccessible } from '../../screens/web/measure-page.js';
 import { lostWriteFailure } from './lab-failures.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
-const end = fileEnding();
+const scope = fileScope();
 let browser: Promise<Browser> | null = null;
 
 afterEach(async () => {
@@ -24,7 +24,7 @@ afterEach(async () => {
 });
 
 async function openAddress(address: string): Promise<Page> {
-  browser ??= openBrowser(end);
+  browser ??= openBrowser(scope);
   const page = await newPage(await browser);
   page.on('console', (message) => assert.fail(`the browser complains: ${message.text()}`));
   // Turn off transitions, because axe measures the wrong contrast while a colour is fading.
@@ -35,7 +35,7 @@ async function openAddress(address: string): Promise<Page> {
 
 async function openChallenges(fragment: string): Promise<Page> {
   const started = DocumentServer.start({ document: challengesDocument(), fragment, port: 0 });
-  return openAddress((await endWithTest(end, started)).address);
+  return openAddress((await endWithTest(scope, started)).address);
 }
 
 function button(page: Page, name: string) {
@@ -113,7 +113,7 @@ test(
     const linked = { '?challenges': challengesDocument() };
     const document = pageDocument({}, null, '?challenges');
     const started = DocumentServer.start({ document, linked, fragment: '#world', port: 0 });
-    const page = await openAddress((await endWithTest(end, started)).address);
+    const page = await openAddress((await endWithTest(scope, started)).address);
     await page.getByRole('link', { name: /Break a rule/ }).click();
     await page.getByRole('link', { name: /Random timeouts/ }).waitFor();
     await assertAccessible(page);

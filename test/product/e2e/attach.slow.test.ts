@@ -5,7 +5,7 @@ import { type TestContext, test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 import { allServing, card, selected } from './screen-patterns.js';
@@ -13,7 +13,7 @@ import { Terminal } from './terminal.js';
 
 const options = { skip: missing('tmux'), timeout: 120_000 };
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 function attach(t: TestContext): Terminal {
   const env = { ...program.env, TERM: 'xterm-256color' };

@@ -7,9 +7,9 @@ import { test } from 'node:test';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { benchText } from '../../../src/programs/cli/cluster/measure/bench-report.js';
 import { Program } from '../../helpers/program.js';
-import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 test('bench reports throughput (also for an --against server), failover, memory and startup time', async (t) => {
   const other = await endWithTest(

@@ -9,10 +9,10 @@ import { judge } from '../../../src/core/linearizability/index.js';
 import { runLongEnough } from '../../helpers/long-enough.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { readHistory } from '../../programs/check/read-history.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 const bounds = { configurationsMax: 2_000_000, isOverdue: () => false };
 

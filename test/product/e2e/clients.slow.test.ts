@@ -8,13 +8,13 @@ import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import { leaderOf } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing, redisCli } from '../../helpers/tools.js';
 
 const run = promisify(execFile);
 
-const file = fileEnding();
+const file = fileScope();
 let cluster: LocalCluster;
 let leaderPort = 0;
 let followerPort = 0;

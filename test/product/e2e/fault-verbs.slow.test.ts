@@ -6,10 +6,10 @@ import { test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 async function status(): Promise<Status> {
   const { code, stdout } = await program.run('status', '--json');

@@ -9,11 +9,11 @@ import { curl, type HttpReply } from '../../helpers/http.js';
 import { until } from '../../helpers/leto.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 type Ask = (method: string, url: string, body?: string) => Promise<HttpReply>;
 

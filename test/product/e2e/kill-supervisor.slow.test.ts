@@ -8,10 +8,10 @@ import type { Status } from '../../../src/core/control/index.js';
 import { connectTo, turn } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 test('kill -9 of the whole program during writes loses no acknowledged write', async (t) => {
   const port = await reservePorts(3);

@@ -5,12 +5,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { Program, programFile } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { Terminal } from './terminal.js';
 
 const options = { skip: missing('tmux'), timeout: 240_000 };
-const file = fileEnding();
+const file = fileScope();
 
 const lessonText = `# Mine
 

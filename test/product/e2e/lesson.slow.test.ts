@@ -11,11 +11,11 @@ import { needsRedis, type TimedLessonEvent } from '../../../src/screens/lesson/i
 import { retryUntil } from '../../helpers/leto.js';
 import { turn } from '../../helpers/load.js';
 import { Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { fixtureText } from '../releases/format-fixtures.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 const lessons = readLessons();
 
 function eventsIn(stdout: string): TimedLessonEvent[] {

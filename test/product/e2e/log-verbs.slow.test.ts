@@ -7,10 +7,10 @@ import type { Biography, LogAnswer, Status } from '../../../src/core/control/ind
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 async function succeed(...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await program.run(...args);

@@ -9,19 +9,19 @@ import { test } from 'node:test';
 import { turn } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program, programFile } from '../../helpers/program.js';
-import { type Ending, endWithTest, fileEnding } from '../../helpers/resources.js';
+import { type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.js';
 
 // Other systems use a program other than xdg-open to open files.
 const options = { skip: process.platform === 'linux' ? false : 'the fake browser needs Linux' };
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 /** The folder for the temporary file that redirects the browser to the page. */
 const temporary = join(program.home, 'tmp');
 mkdirSync(temporary);
 
 /** Starts the program with this shell script as its `xdg-open`. The script runs in `folder`. */
 function startWithOpener(
-  t: Ending,
+  t: CleanupScope,
   folder: string,
   script: string,
   ...args: string[]

@@ -10,13 +10,13 @@ import { ControlClient } from '../../../src/engines/cluster/index.js';
 import { connectTo, turn } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 import { blocksOfDocument } from '../docs/documents.js';
 import { Terminal } from './terminal.js';
 
-const file = fileEnding();
+const file = fileScope();
 const program = Program.create(file);
 
 async function succeed(...args: string[]): Promise<string> {

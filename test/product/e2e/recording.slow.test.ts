@@ -9,14 +9,14 @@ import type { ClusterEvent, Status } from '../../../src/core/control/index.js';
 import { turn } from '../../helpers/load.js';
 import { holdPort, reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program, programFile } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 import { Terminal } from './terminal.js';
 
 const options = { timeout: 120_000 };
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 const file = join(program.home, 'run.jsonl');
 
 function eventsOf(stdout: string): ClusterEvent[] {

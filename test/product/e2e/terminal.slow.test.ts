@@ -10,7 +10,7 @@ import { until } from '../../helpers/leto.js';
 import { turn } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 import { allServing, card, lastAction, noPrompt, selected } from './screen-patterns.js';
@@ -19,7 +19,7 @@ import { Terminal } from './terminal.js';
 const skip = missing('tmux');
 const options = { skip, timeout: 120_000 };
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 async function status(): Promise<Status> {
   return JSON.parse((await program.run('status', '--json')).stdout) as Status;

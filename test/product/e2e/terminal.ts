@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { atEnd, type Ending } from '../../helpers/resources.js';
+import { atEnd, type CleanupScope } from '../../helpers/resources.js';
 
 /**
  * The polling interval. Each screen capture starts a process, which takes CPU time from the program
@@ -19,7 +19,7 @@ export class Terminal {
   /** The name is unique, because a server that is still shutting down would kill a new session. */
   readonly #server = `leto-test-${randomUUID()}`;
 
-  constructor(t: Ending, columns: number, rows: number, env: NodeJS.ProcessEnv) {
+  constructor(t: CleanupScope, columns: number, rows: number, env: NodeJS.ProcessEnv) {
     const size = ['-x', String(columns), '-y', String(rows)];
     const session = ['-f', '/dev/null', 'new-session', '-d', ...size, 'sh'];
     execFileSync('tmux', ['-L', this.#server, ...session], { env: { ...env, ...utf8Locale } });

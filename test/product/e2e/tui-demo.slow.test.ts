@@ -7,13 +7,13 @@ import { type MessageNote, termOf } from '../../../src/core/control/index.js';
 import { retryUntil } from '../../helpers/leto.js';
 import { turn } from '../../helpers/load.js';
 import { Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { TuiDriver } from './tui.js';
 
 const options = { skip: missing('tmux'), timeout: 240_000 };
 
-const file = fileEnding();
+const file = fileScope();
 let program: Program;
 let tui: TuiDriver;
 

@@ -7,14 +7,14 @@ import { keyBindings } from '../../../src/core/control/index.js';
 import { eventRuns, runWords } from '../../../src/screens/picture/index.js';
 import { retryUntil } from '../../helpers/leto.js';
 import { Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { card, lastAction, noPrompt, selected } from './screen-patterns.js';
 import { TuiDriver } from './tui.js';
 
 const options = { skip: missing('tmux'), timeout: 240_000 };
 
-const file = fileEnding();
+const file = fileScope();
 let program: Program;
 let tui: TuiDriver;
 

@@ -8,7 +8,7 @@ import { ControlClient } from '../../../src/engines/cluster/index.js';
 import { turn } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { type Program, programFile } from '../../helpers/program.js';
-import { type Ending, endWithTest } from '../../helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { allServing, lastAction, selected } from './screen-patterns.js';
 import { Terminal } from './terminal.js';
@@ -36,7 +36,7 @@ export class TuiDriver {
     this.#seen = seen;
   }
 
-  static async open(t: Ending, options: TuiDriverOptions): Promise<TuiDriver> {
+  static async open(t: CleanupScope, options: TuiDriverOptions): Promise<TuiDriver> {
     const { program, nodes, columns, rows, timing = steadyFlags } = options;
     const env = { ...program.env, TERM: 'xterm-256color', ...options.env };
     const terminal = new Terminal(t, columns, rows, env);

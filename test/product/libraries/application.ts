@@ -10,7 +10,7 @@ import express from 'express';
 import session from 'express-session';
 import { RateLimiterRedis } from 'rate-limiter-flexible';
 import { turn } from '../../helpers/load.js';
-import type { Ending } from '../../helpers/resources.js';
+import type { CleanupScope } from '../../helpers/resources.js';
 import { closeAtEnd, connect, connectNodeRedis, host, serve } from './target.js';
 
 const customers = Array.from({ length: 8 }, (_, at) => `customer-${at}`);
@@ -54,7 +54,7 @@ export class Shop {
     this.#customers = customers.map((name) => this.#shop(name));
   }
 
-  static async open(t: Ending, port: number): Promise<Shop> {
+  static async open(t: CleanupScope, port: number): Promise<Shop> {
     const target = { port, sentinels: null, killLeader: async () => {} };
     const connection = { host, port, maxRetriesPerRequest: null };
     const queue = closeAtEnd(t, new Queue('orders', { connection }));

@@ -6,12 +6,12 @@ import { createCache } from 'cache-manager';
 import { Keyv } from 'keyv';
 import { createStorage } from 'unstorage';
 import redisDriver from 'unstorage/drivers/redis';
-import { atEnd, type Ending } from '../../helpers/resources.js';
+import { atEnd, type CleanupScope } from '../../helpers/resources.js';
 import { host, type Program, type Target, urlOf } from './target.js';
 
 const shortMs = 30;
 
-function openKeyv(t: Ending, target: Target, namespace: string): Keyv {
+function openKeyv(t: CleanupScope, target: Target, namespace: string): Keyv {
   const keyv = new Keyv({ store: new KeyvRedis(urlOf(target)), namespace });
   atEnd(t, () => keyv.disconnect());
   return keyv;

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { before, describe, test } from 'node:test';
 import { startCluster } from '../../../src/programs/library/index.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { countRetry } from '../../helpers/retries.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
@@ -46,7 +46,7 @@ const programs: Readonly<Record<string, Program>> = {
 /** The programs that tolerate losing their connection when the leader dies. */
 const reconnecting: Readonly<Record<string, Program>> = { bull, bullmq };
 
-const file = fileEnding();
+const file = fileScope();
 
 async function runOnRedis() {
   const port = await startRedis(file);

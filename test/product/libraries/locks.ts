@@ -6,7 +6,7 @@ import type { Redis } from 'ioredis';
 import { Mutex, Semaphore } from 'redis-semaphore';
 import Redlock from 'redlock';
 import Redlock5 from 'redlock5';
-import type { Ending } from '../../helpers/resources.js';
+import type { CleanupScope } from '../../helpers/resources.js';
 import { connect, type Program, type Target } from './target.js';
 
 const clientCount = 4;
@@ -23,7 +23,7 @@ type Exclusively = (work: () => Promise<void>) => Promise<unknown>;
  * midway.
  */
 async function countTogether(
-  t: Ending,
+  t: CleanupScope,
   target: Target,
   counter: string,
   lockOf: (client: Redis) => Exclusively,

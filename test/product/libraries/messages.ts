@@ -6,7 +6,7 @@ import { createAdapter } from '@socket.io/redis-adapter';
 import { Server } from 'socket.io';
 import { io } from 'socket.io-client';
 import { turn } from '../../helpers/load.js';
-import { type Ending, endWithTest } from '../../helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
 import {
   closeAtEnd,
   connect,
@@ -17,7 +17,7 @@ import {
 } from './target.js';
 
 /** Starts a separate socket.io server on the shared Redis, with one client in the room `news`. */
-async function enterRoom(t: Ending, target: Target) {
+async function enterRoom(t: CleanupScope, target: Target) {
   const [publisher, subscriber] = [connect(t, target), connect(t, target)];
   const server = closeAtEnd(t, new Server({ adapter: createAdapter(publisher, subscriber) }));
   server.on('connection', (socket) => {

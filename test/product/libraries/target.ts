@@ -12,7 +12,7 @@ import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import type { Address } from '../../../src/core/control/index.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { atEnd, type Ending, Endings, endWithTest } from '../../helpers/resources.js';
+import { atEnd, type CleanupScope, Cleanups, endWithTest } from '../../helpers/resources.js';
 
 export const host = '127.0.0.1';
 
@@ -33,9 +33,9 @@ type KillableTarget = Omit<Target, 'killLeader'> & {
 };
 
 /** A program that uses a library in a typical way, and throws if the outcome is wrong. */
-export type Program = (t: Ending, target: Target) => Promise<void>;
+export type Program = (t: CleanupScope, target: Target) => Promise<void>;
 
-export async function startRedis(t: Ending): Promise<number> {
+export async function startRedis(t: CleanupScope): Promise<number> {
   const port = await reservePorts(1);
   const flags = ['--port', `${port}`, '--save', '', '--appendonly', 'no'];
   endWithTest(t, spawn('redis-server', flags, { stdio: 'ignore' }));
@@ -73,13 +73,13 @@ export async function runTogether(
       if (waitingCount === 0) kill();
       return killed;
     };
-    const endings = new Endings();
+    const cleanups = new Cleanups();
     const perform = async () => {
       try {
-        await program(endings, { port, sentinels, killLeader: arrive });
+        await program(cleanups, { port, sentinels, killLeader: arrive });
       } finally {
         void arrive();
-        await endings.run();
+        await cleanups.run();
       }
     };
     let timer: NodeJS.Timeout | undefined;
@@ -104,7 +104,7 @@ export function urlOf({ port }: Target): string {
 }
 
 /** Closes a resource gracefully at the end. `endWithTest` would choose its abrupt shutdown. */
-export function closeAtEnd<R extends { close(): unknown }>(t: Ending, resource: R): R {
+export function closeAtEnd<R extends { close(): unknown }>(t: CleanupScope, resource: R): R {
   atEnd(t, () => resource.close());
   return resource;
 }
@@ -119,12 +119,12 @@ export function leaderOptions({ port, sentinels }: Target) {
 }
 
 /** Opens ioredis with its defaults. */
-export function connect(t: Ending, { port }: Target): Redis {
+export function connect(t: CleanupScope, { port }: Target): Redis {
   return endWithTest(t, new Redis(port, host));
 }
 
 /** Opens node-redis with its defaults. */
-export async function connectNodeRedis(t: Ending, target: Target) {
+export async function connectNodeRedis(t: CleanupScope, target: Target) {
   const client = createClient({ url: urlOf(target) });
   endWithTest(t, client);
   client.on('error', () => {});
@@ -133,7 +133,10 @@ export async function connectNodeRedis(t: Ending, target: Target) {
 }
 
 /** Starts a web server, lets `prepare` add to it, and returns its URL. */
-export async function listen(t: Ending, prepare: (server: Server) => unknown): Promise<string> {
+export async function listen(
+  t: CleanupScope,
+  prepare: (server: Server) => unknown,
+): Promise<string> {
   const server = endWithTest(t, createServer());
   prepare(server);
   server.listen(0, host);
@@ -141,6 +144,6 @@ export async function listen(t: Ending, prepare: (server: Server) => unknown): P
   return `http://${host}:${(server.address() as AddressInfo).port}`;
 }
 
-export function serve(t: Ending, app: Express): Promise<string> {
+export function serve(t: CleanupScope, app: Express): Promise<string> {
   return listen(t, (server) => server.on('request', app));
 }

@@ -5,14 +5,14 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
-import { fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { root } from '../style/source-files.js';
 import { executeLine, offline, pack } from './packed.js';
 
 const commandMsMax = 300_000;
 
-const folder = temporaryFolder(fileEnding(), 'examples');
+const folder = temporaryFolder(fileScope(), 'examples');
 const examples = readdirSync(join(root, 'examples')).filter((name) =>
   existsSync(join(root, 'examples', name, 'package.json')),
 );

@@ -14,7 +14,7 @@ import type { Status } from '../../../src/core/control/index.js';
 import { patiently, until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { atEnd, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { atEnd, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { root } from '../style/source-files.js';
 import {
@@ -26,7 +26,7 @@ import {
   unpack,
 } from './packed.js';
 
-const folder = temporaryFolder(fileEnding(), 'install');
+const folder = temporaryFolder(fileScope(), 'install');
 const repository = join(folder, 'source');
 const prefix = join(folder, 'global packages');
 const cache = join(folder, 'npm cache');

@@ -8,7 +8,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
-import { fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { readDocument } from '../docs/documents.js';
 import { executeLine, offline, pack, shareDownloads, terminalEnvironment } from './packed.js';
@@ -71,7 +71,7 @@ const projectFiles = {
     test('a write survives', async () => expect(await failover()).toBe('hello'));`,
 };
 
-const folder = temporaryFolder(fileEnding(), 'managers');
+const folder = temporaryFolder(fileScope(), 'managers');
 const npmCache = join(folder, 'npm-cache');
 let tarball: string;
 

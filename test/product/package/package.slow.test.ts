@@ -7,11 +7,11 @@ import { dirname, join, relative } from 'node:path';
 import { before, test } from 'node:test';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { publint } from 'publint';
-import { fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { root } from '../style/source-files.js';
 import { createProject, execute, executeLine, pack, unpack } from './packed.js';
 
-const folder = temporaryFolder(fileEnding());
+const folder = temporaryFolder(fileScope());
 const unpacked = join(folder, 'unpacked');
 let tarball: string;
 before(async () => {

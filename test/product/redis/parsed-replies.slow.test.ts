@@ -13,7 +13,7 @@ import { findCommand } from '../../../src/core/kv/index.js';
 import { startCluster } from '../../../src/programs/library/index.js';
 import { CommandDrawer } from '../../core/fuzz/command-drawer.js';
 import { formsByName } from '../../core/fuzz/command-forms.js';
-import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 import { RedisPeer } from './peers.js';
@@ -24,17 +24,17 @@ type Words = readonly string[];
 const wordsIn = (text: string): Words[] => text.split(/\s*[,\n]\s*/).map((line) => line.split(' '));
 
 const skip = missing('redis-server');
-const ending = fileEnding();
+const scope = fileScope();
 let started: ReturnType<typeof startServers> | undefined;
 
 async function startServers() {
-  const cluster = await endWithTest(ending, startCluster(steadyTiming));
+  const cluster = await endWithTest(scope, startCluster(steadyTiming));
   const { port: leader } = await cluster.leader();
   const follower = cluster.addresses().find(({ port }) => port !== leader)?.port ?? assert.fail();
-  const flags = () => ['--dir', temporaryFolder(ending), '--repl-diskless-sync-delay', '0'];
-  const master = await RedisPeer.start(ending, ...flags());
+  const flags = () => ['--dir', temporaryFolder(scope), '--repl-diskless-sync-delay', '0'];
+  const master = await RedisPeer.start(scope, ...flags());
   const replica = await RedisPeer.start(
-    ending,
+    scope,
     ...flags(),
     '--replicaof',
     '127.0.0.1',
@@ -48,8 +48,8 @@ async function startServers() {
     ['function', 'load', library],
   ];
   await master.ask(data);
-  await (await RedisPeer.connect(ending, leader)).ask(data);
-  await (await RedisPeer.connect(ending, follower)).ask(
+  await (await RedisPeer.connect(scope, leader)).ask(data);
+  await (await RedisPeer.connect(scope, follower)).ask(
     wordsIn('get k, raft follower proxy, set k 1'),
   );
   while (textOf((await replica.ask([['get', 'k']]))[0]) !== '1') await setTimeout(20);

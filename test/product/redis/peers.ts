@@ -8,7 +8,7 @@ import { allRuleSets } from '../../../src/core/kv/index.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
 import { MachineClient } from '../../core/kv/transcript.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { type Ending, endWithTest } from '../../helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
 import { type ReplyTree, splitReplies } from './reply-text.js';
 
 type Words = readonly string[];
@@ -22,13 +22,13 @@ export class RedisPeer {
   }
 
   /** Connects to a server that is already running: one of our nodes, or Redis. */
-  static async connect(t: Ending, port: number): Promise<RedisPeer> {
+  static async connect(t: CleanupScope, port: number): Promise<RedisPeer> {
     const socket = endWithTest(t, connect(port, '127.0.0.1'));
     await once(socket, 'connect');
     return new RedisPeer(socket);
   }
 
-  static async start(t: Ending, ...more: readonly string[]): Promise<RedisPeer> {
+  static async start(t: CleanupScope, ...more: readonly string[]): Promise<RedisPeer> {
     const port = await reservePorts(1);
     const flags = ['--port', String(port), '--save', '', '--appendonly', 'no', ...more];
     endWithTest(t, spawn('redis-server', flags, { stdio: 'ignore' }));
@@ -48,7 +48,7 @@ export class RedisPeer {
   }
 
   /** Opens another connection to the same server. */
-  async another(t: Ending): Promise<RedisPeer> {
+  async another(t: CleanupScope): Promise<RedisPeer> {
     const socket = endWithTest(t, connect(this.port, '127.0.0.1'));
     await once(socket, 'connect');
     return new RedisPeer(socket);

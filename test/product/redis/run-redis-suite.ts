@@ -11,7 +11,12 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { startCluster } from '../../../src/programs/library/index.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { type Ending, Endings, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import {
+  type CleanupScope,
+  Cleanups,
+  endWithTest,
+  temporaryFolder,
+} from '../../helpers/resources.js';
 
 /** A unit that prints nothing for this long is killed as hung. A whole unit may take far longer. */
 const silenceMsMax = 600_000;
@@ -57,7 +62,7 @@ const settings = /r config set (\$param \$val\b|\w+-(max|compress)-\S+ [^\s\]};]
  * Copies the suite and patches it to continue when one of these parameters cannot be set, because
  * few of its tests depend on them. Returns the folder of the copy.
  */
-function copySuite(t: Ending, path: string): string {
+function copySuite(t: CleanupScope, path: string): string {
   const folder = temporaryFolder(t, 'redis-suite');
   cpSync(join(path, 'tests'), join(folder, 'tests'), { recursive: true });
   for (const name of readdirSync(join(folder, 'tests'), { recursive: true, encoding: 'utf8' })) {
@@ -73,10 +78,10 @@ function copySuite(t: Ending, path: string): string {
 async function run(folder: string, unit: string, port: number): Promise<string[]> {
   const place = ['--host', '127.0.0.1', '--port', `${port}`, '--baseport', `${basePort}`];
   const choice = ['--single', unit, '--tags', leftOutTags, '--durable', ...ignored, ...skipped];
-  const endings = new Endings();
+  const cleanups = new Cleanups();
   const options = { cwd: folder, detached: true } as const;
   const suite = endWithTest(
-    endings,
+    cleanups,
     spawn('tclsh', ['tests/test_helper.tcl', ...place, ...choice], options),
   );
   let output = '';
@@ -91,18 +96,18 @@ async function run(folder: string, unit: string, port: number): Promise<string[]
   await once(suite, 'close');
   process.off('exit', end);
   clearTimeout(timer);
-  await endings.run();
+  await cleanups.run();
   return stripVTControlCharacters(output).split('\n');
 }
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1));
 
-const endings = new Endings();
+const cleanups = new Cleanups();
 // A single node is enough to test commands, and makes the suite's sequential writes faster.
-const cluster = await endWithTest(endings, startCluster({ nodes: 1 }));
+const cluster = await endWithTest(cleanups, startCluster({ nodes: 1 }));
 await cluster.waitForReady();
 const { port } = await cluster.leader();
-const folder = copySuite(endings, source);
+const folder = copySuite(cleanups, source);
 /** The suite's processes communicate through one of the ports below this one. */
 const basePort = (await reservePorts(suitePortsMax)) + suitePortsMax;
 let [allPassed, allFailed] = [0, 0];
@@ -119,4 +124,4 @@ for (const unit of wanted.length > 0 ? wanted : unitsIn(source)) {
   );
 }
 process.stdout.write(`${allPassed} passed, ${allFailed} failed\n`);
-await endings.run();
+await cleanups.run();

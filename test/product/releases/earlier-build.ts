@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { until } from '../../helpers/leto.js';
-import { type Ending, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import type { DataFixture } from './data-fixture.js';
 import { raftStatus, withConnection } from './stored-state.js';
 
@@ -17,16 +17,16 @@ type ProgramName = DataFixture['program'];
 export class EarlierBuild {
   /** The working directory of the programs. */
   readonly folder: string;
-  readonly #ending: Ending;
+  readonly #scope: CleanupScope;
   readonly #build: string;
   readonly #options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv };
   readonly #kills: (() => Promise<unknown>)[] = [];
 
-  constructor(ending: Ending, build: string) {
-    this.#ending = ending;
+  constructor(scope: CleanupScope, build: string) {
+    this.#scope = scope;
     this.#build = build;
-    this.folder = temporaryFolder(ending);
-    const env = { ...process.env, LETO_CLUSTER_HOME: temporaryFolder(ending) };
+    this.folder = temporaryFolder(scope);
+    const env = { ...process.env, LETO_CLUSTER_HOME: temporaryFolder(scope) };
     this.#options = { cwd: this.folder, env };
   }
 
@@ -38,7 +38,7 @@ export class EarlierBuild {
   /** Resolves when the output of the program matches `ready`. */
   async start(program: ProgramName, line: string, ready: RegExp): Promise<void> {
     const child = spawn(process.execPath, this.#argsOf(program, line), this.#options);
-    endWithTest(this.#ending, child);
+    endWithTest(this.#scope, child);
     const closed = once(child, 'close');
     this.#kills.push(() => Promise.all([child.kill('SIGKILL'), closed]));
     let output = '';

@@ -8,11 +8,11 @@ import { test } from 'node:test';
 import { leaderOf } from '../../../src/core/control/index.js';
 import { connectTo } from '../../helpers/load.js';
 import { holdPort, reservePorts } from '../../helpers/ports.js';
-import { fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { startCluster } from './library-helpers.js';
 
-const folder = temporaryFolder(fileEnding());
+const folder = temporaryFolder(fileScope());
 
 test('a single-node cluster becomes ready and serves reads and writes', async (t) => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });

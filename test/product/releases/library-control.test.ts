@@ -4,15 +4,15 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import type * as library from '../../../src/programs/library/index.js';
 import { turn } from '../../helpers/load.js';
-import { atEnd, endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { type Cluster, leto, patienceMs, startCluster } from './library-helpers.js';
 
 const { ControlClient, ControlServer } = leto;
 
 const name = 'distant';
-const ending = fileEnding();
-process.env.LETO_CLUSTER_HOME = temporaryFolder(ending);
+const scope = fileScope();
+process.env.LETO_CLUSTER_HOME = temporaryFolder(scope);
 let cluster: Cluster;
 let server: library.ControlServer;
 before(async () => {
@@ -21,7 +21,7 @@ before(async () => {
   await server.serve(cluster);
   await cluster.waitForReady(patienceMs);
 });
-atEnd(ending, async () => {
+atEnd(scope, async () => {
   await cluster.close();
   await server.release(false);
 });

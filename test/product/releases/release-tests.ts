@@ -21,7 +21,7 @@ import {
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { atEnd, type Ending, endWithTest, fileEnding } from '../../helpers/resources.js';
+import { atEnd, type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import type { Message } from '../../runner/reporter.js';
 import { root } from '../style/source-files.js';
@@ -58,7 +58,7 @@ const screenSkip = 'it reads the screen';
 
 /** Declares one test for each test file of the release. */
 export async function testRelease(release: Release): Promise<void> {
-  const folder = await prepare(fileEnding(), release);
+  const folder = await prepare(fileScope(), release);
   const files = testFilesIn(folder);
   assert.ok(files.length > 0);
   for (const file of files) {
@@ -76,11 +76,11 @@ const advice =
   'test/product/releases/accepted-differences.ts.';
 
 /** Returns a checkout of the release in which the programs and the library are the current ones. */
-async function prepare(ending: Ending, release: Release): Promise<string> {
+async function prepare(scope: CleanupScope, release: Release): Promise<string> {
   // The checkout lies inside the project, so that it finds the project's packages.
   mkdirSync(join(root, 'dist/releases'), { recursive: true });
   const folder = mkdtempSync(join(root, `dist/releases/tests-${release}-`));
-  atEnd(ending, () => rmSync(folder, { recursive: true, force: true }));
+  atEnd(scope, () => rmSync(folder, { recursive: true, force: true }));
   await checkOut(release, folder);
   applyDifferences(folder, release);
   await transpile(folder, ['src', 'test']);
@@ -121,7 +121,7 @@ function testFilesIn(folder: string): string[] {
   });
 }
 
-async function failuresOf(t: Ending, folder: string, file: string): Promise<string[]> {
+async function failuresOf(t: CleanupScope, folder: string, file: string): Promise<string[]> {
   const compiled = join(folder, 'dist/test', file.replace(/ts$/, 'js'));
   const child = spawn(process.execPath, [`--test-reporter=${reporter}`, compiled], {
     cwd: folder,

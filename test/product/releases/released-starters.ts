@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pythonName } from '../../../src/node/platform/index.js';
-import { type Ending, temporaryFolder } from '../../helpers/resources.js';
+import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
 import { fixtureText } from './format-fixtures.js';
 
 const layouts = {
@@ -18,7 +18,7 @@ const layouts = {
 
 /** Writes a starter into a new folder, with empty handlers or with the solution, and returns how to run it. */
 export function releasedStarter(
-  t: Ending,
+  t: CleanupScope,
   commit: string,
   language: keyof typeof layouts,
   file: 'raft' | 'solution',

@@ -12,7 +12,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../../helpers/leto.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { Endings } from '../../helpers/resources.js';
+import { Cleanups } from '../../helpers/resources.js';
 import {
   allFeatures,
   type FeatureName,
@@ -183,8 +183,8 @@ assert.match(commit, /^[0-9a-f]{7}$/, 'give the first seven digits of a commit')
 const built = await releaseBuild(commit);
 for (const [name, recipe] of Object.entries(recipes[commit] ?? release(allFeatures, true))) {
   if (only !== undefined && name !== only) continue;
-  const endings = new Endings();
-  await writeFixture(new EarlierBuild(endings, built), commit, name, recipe).finally(() =>
-    endings.run(),
+  const cleanups = new Cleanups();
+  await writeFixture(new EarlierBuild(cleanups, built), commit, name, recipe).finally(() =>
+    cleanups.run(),
   );
 }

@@ -10,7 +10,7 @@ import { ClientConnection } from '../../../src/node/client/index.js';
 import { allocationTree, totalOf } from '../../../tools/profile/call-tree.js';
 import type { Measurement, ThreadCounts } from '../../../tools/profile/probe.js';
 import { ProfiledProcess, type ThreadResults } from '../../../tools/profile/profiled-process.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 
 /** The cost of one write when a client waits for each before it sends the next. */
 const alone = {
@@ -42,7 +42,7 @@ const idleHopsPerMsMax = 0.1;
 
 const value = 'x'.repeat(64);
 const replyTimeoutMs = 60_000;
-const t = fileEnding();
+const t = fileScope();
 const cluster = await ProfiledProcess.start(t, {
   isLeto: false,
   nodes: 3,

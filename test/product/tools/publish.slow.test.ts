@@ -8,7 +8,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
-import { type Ending, temporaryFolder } from '../../helpers/resources.js';
+import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
 import { root } from '../style/source-files.js';
 
 const tool = join(root, 'dist/tools/release/run-publish.js');
@@ -31,7 +31,7 @@ case "$call" in
 esac
 `;
 
-function createRelease(t: Ending) {
+function createRelease(t: CleanupScope) {
   const state = temporaryFolder(t);
   const [clone, remote, bin] = [join(state, 'clone'), join(state, 'remote'), join(state, 'bin')];
   const env = {

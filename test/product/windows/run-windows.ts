@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { isWindows } from '../../../src/node/platform/system.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { Endings, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { Cleanups, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { pack, unpack } from '../package/packed.js';
 import { root } from '../style/source-files.js';
 import { type Machine, startWine } from './wine.js';
@@ -22,7 +22,7 @@ const portsOfChecks = 60;
 /** Users' paths have spaces and accents. */
 const projectName = 'Raft für alle';
 
-const endings = new Endings();
+const cleanups = new Cleanups();
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
 
@@ -31,10 +31,10 @@ try {
   // A socket path has at most 103 bytes. The control sockets add 82 to the parent, and a Mac's
   // TMPDIR has 48.
   const parent = isNative && !isWindows ? '/tmp' : tmpdir();
-  const folder = temporaryFolder(endings, 'windows', parent);
+  const folder = temporaryFolder(cleanups, 'windows', parent);
   const machine = isNative
     ? { drive: folder, node: [process.execPath] as const, env: process.env }
-    : await startWine(endings, folder);
+    : await startWine(cleanups, folder);
   const project = join(machine.drive, projectName);
   await install(await pack(folder), project);
   process.exitCode = await runChecks(machine, project);
@@ -42,7 +42,7 @@ try {
   process.stderr.write(`${(error as Error).message}\n`);
   process.exitCode = 1;
 } finally {
-  await endings.run();
+  await cleanups.run();
 }
 
 /**
@@ -93,7 +93,7 @@ async function runChecks({ node, env }: Machine, project: string): Promise<numbe
     signal: stop.signal,
   });
   try {
-    const [code] = await once(endWithTest(endings, child), 'exit');
+    const [code] = await once(endWithTest(cleanups, child), 'exit');
     return code === 0 ? 0 : 1;
   } finally {
     closeSync(output);

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
-import { atEnd, type Ending } from '../../helpers/resources.js';
+import { atEnd, type CleanupScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { execute } from '../package/packed.js';
 
@@ -21,7 +21,7 @@ export interface Machine {
  */
 const nodeVersion = '20';
 
-export async function startWine(owner: Ending, folder: string): Promise<Machine> {
+export async function startWine(owner: CleanupScope, folder: string): Promise<Machine> {
   if (missing('wine')) throw new Error('install Wine: apt-get install wine wine64');
   const nodeFile = await findWindowsNode(folder);
   const prefix = join(folder, 'wine');

@@ -25,10 +25,10 @@ import {
   starterOf,
 } from '../../../src/programs/cli/cluster/lab/init-starter.js';
 import { programFile } from '../../helpers/program.js';
-import { fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 
-const cwd = temporaryFolder(fileEnding());
+const cwd = temporaryFolder(fileScope());
 const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
 const skip =
   (process.getuid?.() !== 0 && 'it needs root') ||

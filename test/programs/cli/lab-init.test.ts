@@ -13,9 +13,9 @@ import {
   starterOf,
 } from '../../../src/programs/cli/cluster/lab/init-starter.js';
 import { Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 test('lab init writes a starter into a new folder, and prints the commands to run next', async () => {
   const folder = join(program.home, 'new/my raft');

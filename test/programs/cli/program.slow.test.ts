@@ -9,10 +9,10 @@ import type { Status } from '../../../src/core/control/index.js';
 import { connectTo } from '../../helpers/load.js';
 import { holdPort, reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 test('a background cluster can be controlled with up, status, kill, restart, events, ps and down', async () => {
   const port = await reservePorts(3);

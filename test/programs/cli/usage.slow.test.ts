@@ -6,9 +6,9 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 const usageErrors: readonly (readonly [args: string[], says: RegExp])[] = [
   [['statsu'], /unknown command 'statsu' \(Did you mean status\?\)/],

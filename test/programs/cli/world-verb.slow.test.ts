@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { Program } from '../../helpers/program.js';
-import { fileEnding } from '../../helpers/resources.js';
+import { fileScope } from '../../helpers/resources.js';
 import { quizText } from '../../screens/web/quiz-lesson.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 
 function folderWith(name: string, files: Readonly<Record<string, string>>): string {
   const folder = join(program.home, name);

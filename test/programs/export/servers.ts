@@ -9,7 +9,7 @@ import { encodeRequest, RequestDecoder, requestLimits } from '../../../src/node/
 import { RedisServer } from '../../../src/programs/export/index.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
-import { atEnd, type Ending, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
 interface TestServer {
@@ -19,7 +19,7 @@ interface TestServer {
 }
 
 /** Creates a client that keeps retrying until the port is open. */
-function serverAt(t: Ending, port: number): TestServer {
+function serverAt(t: CleanupScope, port: number): TestServer {
   const client = new Redis({
     port,
     host: '127.0.0.1',
@@ -35,7 +35,7 @@ function serverAt(t: Ending, port: number): TestServer {
 }
 
 /** `flags` come first, so they may begin with a configuration file. */
-export async function startRedis(t: Ending, ...flags: string[]): Promise<TestServer> {
+export async function startRedis(t: CleanupScope, ...flags: string[]): Promise<TestServer> {
   const port = await reservePorts(1);
   const own = ['--port', `${port}`, '--bind', '127.0.0.1', '--save', ''];
   const options = { cwd: temporaryFolder(t), stdio: 'ignore' } as const;
@@ -45,7 +45,11 @@ export async function startRedis(t: Ending, ...flags: string[]): Promise<TestSer
   return server;
 }
 
-export async function openServer(t: Ending, port: number, label = 'it'): Promise<RedisServer> {
+export async function openServer(
+  t: CleanupScope,
+  port: number,
+  label = 'it',
+): Promise<RedisServer> {
   const login = { user: null, password: null, passwordAlias: null, tls: null };
   const advice = { password: '', tls: '' };
   const server = await RedisServer.open({ host: '127.0.0.1', port, label, advice, ...login });
@@ -57,7 +61,11 @@ export async function openServer(t: Ending, port: number, label = 'it'): Promise
 export type Rewrite = (line: string) => Promise<string[] | null> | string[] | null;
 
 /** Starts a proxy that changes commands, as a hosted service may, and returns its port. */
-export async function startProxy(t: Ending, serverPort: number, rewrite: Rewrite): Promise<number> {
+export async function startProxy(
+  t: CleanupScope,
+  serverPort: number,
+  rewrite: Rewrite,
+): Promise<number> {
   const proxy = createServer({ noDelay: true }, (client) => {
     const server = connect({ port: serverPort, host: '127.0.0.1', noDelay: true });
     server.on('error', () => {}).pipe(client);
@@ -74,7 +82,7 @@ export async function startProxy(t: Ending, serverPort: number, rewrite: Rewrite
   return port;
 }
 
-export async function startProgram(t: Ending, ...flags: string[]) {
+export async function startProgram(t: CleanupScope, ...flags: string[]) {
   const program = Program.create(t);
   const port = await reservePorts(3);
   const up = ['up', '-d', '--port', `${port}`, '--follower', 'proxy', ...steadyFlags, ...flags];

@@ -9,14 +9,14 @@ import { Redis } from 'ioredis';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
 import { Authority } from '../../helpers/certificates.js';
 import { until } from '../../helpers/leto.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 
-const ending = fileEnding();
+const scope = fileScope();
 let cluster: Cluster;
 before(async () => {
-  cluster = await endWithTest(ending, startCluster(steadyTiming));
+  cluster = await endWithTest(scope, startCluster(steadyTiming));
 });
 
 const transfer = async (of = cluster) => of.transfer((await of.leader()).id === 'n1' ? 'n2' : 'n1');

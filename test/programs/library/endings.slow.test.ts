@@ -8,10 +8,10 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 
 const program = fileURLToPath(new URL('./program.js', import.meta.url));
-const folder = temporaryFolder(fileEnding());
+const folder = temporaryFolder(fileScope());
 
 /** Where the programs put their clusters. */
 const clusters = join(folder, 'clusters');

@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileEnding, temporaryFolder } from '../../helpers/resources.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { execute } from '../../product/package/packed.js';
 import { root } from '../../product/style/source-files.js';
 
-const folder = temporaryFolder(fileEnding());
+const folder = temporaryFolder(fileScope());
 const library = JSON.stringify(join(root, 'dist/app/library/index.cjs'));
 
 /** The script throws if a worker thread runs it, instead of starting clusters endlessly. */

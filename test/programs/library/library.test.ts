@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-const ending = fileEnding();
+const scope = fileScope();
 let cluster: Cluster;
 before(async () => {
-  cluster = await endWithTest(ending, startCluster(steadyTiming));
+  cluster = await endWithTest(scope, startCluster(steadyTiming));
 });
 
 test('startCluster() with no options resolves with a cluster that is ready for writes', async () => {

@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { Redis, type RedisOptions } from 'ioredis';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
 import { skip } from '../../engines/sentinel/engine.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 
-const ending = fileEnding();
+const scope = fileScope();
 const noRetry = { retryStrategy: () => null };
 const closed = /connection.*close/i;
 const increment = "return redis.call('INCR', KEYS[1])";
@@ -33,7 +33,7 @@ function check(title: string, run: (open: Open, cluster: Cluster) => Promise<voi
     const isSkipped = options.engine === 'sentinel' && skip;
     test(`${title} (${way}, ${options.engine} engine)`, { skip: isSkipped }, async (t) => {
       const starting =
-        clusters.get(each) ?? endWithTest(ending, startCluster({ nodes: 1, ...options }));
+        clusters.get(each) ?? endWithTest(scope, startCluster({ nodes: 1, ...options }));
       clusters.set(each, starting);
       const cluster = await starting;
       await cluster.reset();

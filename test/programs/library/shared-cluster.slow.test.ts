@@ -19,10 +19,10 @@ import {
 import { skip } from '../../engines/sentinel/engine.js';
 import { until } from '../../helpers/leto.js';
 import { Program } from '../../helpers/program.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-const program = Program.create(fileEnding());
+const program = Program.create(fileScope());
 const home = String(program.env.LETO_CLUSTER_HOME);
 process.env.LETO_CLUSTER_HOME = home;
 const name = 'shared';

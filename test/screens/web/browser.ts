@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
-import { type Ending, endWithTest } from '../../helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
 
 export type { Locator, Page } from 'playwright-core';
 
@@ -23,7 +23,7 @@ const quietFlags = [
  */
 const browserTimeoutMs = 120_000;
 
-export function openBrowser(t: Ending): Promise<Browser> {
+export function openBrowser(t: CleanupScope): Promise<Browser> {
   const folders = (process.env.PATH ?? '').split(delimiter);
   const executablePath = folders.map((folder) => join(folder, 'chromium')).find(existsSync);
   return endWithTest(

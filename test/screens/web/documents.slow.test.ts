@@ -17,7 +17,7 @@ import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.js
 import { eventLine, textOf } from '../../engines/recording/fixtures.js';
 import { hostileRecording } from '../../engines/recording/hostile.js';
 import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { hostileLesson } from '../lesson/hostile-lesson.js';
 import { healthy } from '../tui/fixtures.js';
@@ -29,7 +29,7 @@ const options = { skip: missing('chromium'), timeout: 300_000 };
 /** The size limit for the page after gzip. */
 const pageBytesMax = 420_000;
 
-const end = fileEnding();
+const scope = fileScope();
 let browser: Promise<Browser> | null = null;
 
 // An open page keeps simulating, which would slow every later test down.
@@ -41,10 +41,10 @@ async function openPage(
   document: ReturnType<typeof pageDocument>,
   fragment: string,
 ): Promise<Page> {
-  browser ??= openBrowser(end);
+  browser ??= openBrowser(scope);
   const page = await newPage(await browser);
   const started = DocumentServer.start({ document, fragment, port: 0 });
-  const { address } = await endWithTest(end, started);
+  const { address } = await endWithTest(scope, started);
   page.on('console', (message) => assert.fail(`the browser complains: ${message.text()}`));
   await page.goto(address);
   return page;

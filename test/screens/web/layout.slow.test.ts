@@ -9,7 +9,7 @@ import type { Browser, Page } from 'playwright-core';
 import { createWorld } from '../../../src/engines/world/index.js';
 import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
 import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { newPage, openBrowser } from './browser.js';
 import {
@@ -22,7 +22,7 @@ import {
 } from './measure-page.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
-const end = fileEnding();
+const scope = fileScope();
 let browser: Promise<Browser> | null = null;
 
 interface Screen {
@@ -81,7 +81,7 @@ Restart the old leader.
 async function openWorld(t: TestContext, fragment: string): Promise<Page> {
   const document = pageDocument({ short: lesson });
   const { address } = await endWithTest(t, DocumentServer.start({ document, fragment, port: 0 }));
-  browser ??= openBrowser(end);
+  browser ??= openBrowser(scope);
   const page = await endWithTest(t, newPage(await browser));
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(address);

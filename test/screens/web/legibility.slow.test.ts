@@ -11,7 +11,7 @@ import { challengesDocument } from '../../../src/lab/page/index.js';
 import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { LessonDesk } from '../../../src/screens/lesson/index.js';
 import { DocumentServer, pageDocument, WebServer } from '../../../src/screens/web/index.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { FakeCluster } from '../lesson/fake-cluster.js';
 import { quiz } from '../lesson/quiz.js';
@@ -21,7 +21,7 @@ import { illegibleTexts } from './legible-text.js';
 import { outOfSight, untilFitted } from './measure-page.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
-const end = fileEnding();
+const scope = fileScope();
 let browser: Promise<Browser> | null = null;
 
 const phone = { width: 390, height: 664 };
@@ -29,7 +29,7 @@ const screens = [phone, { width: 1024, height: 768 }, { width: 1280, height: 720
 const lessons = readWorldLessonTexts();
 
 async function open(t: TestContext, address: string): Promise<Page> {
-  browser ??= openBrowser(end);
+  browser ??= openBrowser(scope);
   const page = await endWithTest(t, newPage(await browser));
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(address);

@@ -7,14 +7,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
-import { type Ending, endWithTest } from '../../helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { newPage, openBrowser } from './browser.js';
 import { quizText } from './quiz-lesson.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
-async function openSite(t: Ending, fragment: string, baseUrl: string | null): Promise<Page> {
+async function openSite(t: CleanupScope, fragment: string, baseUrl: string | null): Promise<Page> {
   const page = await newPage(await openBrowser(t));
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const document = pageDocument({ quiz: quizText }, baseUrl);

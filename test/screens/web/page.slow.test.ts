@@ -11,7 +11,7 @@ import type { NodeStatus, Status } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { withClient } from '../../../src/programs/cli/cluster/show/web-page.js';
 import { WebServer } from '../../../src/screens/web/index.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 import { newPage, openBrowser } from './browser.js';
@@ -29,7 +29,7 @@ interface OpenPage {
   readonly consoleMessages: string[];
 }
 
-const end = fileEnding();
+const scope = fileScope();
 let shown: Promise<OpenPage> | null = null;
 
 /** One cluster and one page serve all tests of this file. */
@@ -39,11 +39,11 @@ function show(): Promise<OpenPage> {
 }
 
 async function open(): Promise<OpenPage> {
-  const cluster = await endWithTest(end, LocalCluster.start({ ...steadyTiming, port: 0 }));
+  const cluster = await endWithTest(scope, LocalCluster.start({ ...steadyTiming, port: 0 }));
   const source = withClient(cluster, {});
   const started = WebServer.start({ backend: source, host: '127.0.0.1', port: 0 });
-  const server = await endWithTest(end, started);
-  const page = await newPage(await openBrowser(end));
+  const server = await endWithTest(scope, started);
+  const page = await newPage(await openBrowser(scope));
   const consoleMessages: string[] = [];
   page.on('console', (message) => consoleMessages.push(message.text()));
   page.on('pageerror', (error) => consoleMessages.push(error.message));

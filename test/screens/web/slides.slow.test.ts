@@ -7,19 +7,19 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { Browser } from 'playwright-core';
 import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
-import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { newPage, openBrowser } from './browser.js';
 import { checkAccessible } from './measure-page.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
-const end = fileEnding();
+const scope = fileScope();
 let browser: Promise<Browser> | null = null;
 
 async function openLesson(t: TestContext, name: string, texts: Record<string, string>) {
   const served = { document: pageDocument(texts), fragment: `#lesson=${name}`, port: 0 };
   const { address } = await endWithTest(t, DocumentServer.start(served));
-  browser ??= openBrowser(end);
+  browser ??= openBrowser(scope);
   const page = await endWithTest(t, newPage(await browser));
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(address);

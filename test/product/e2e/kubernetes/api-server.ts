@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { until } from '../../../helpers/leto.js';
-import { type Ending, endWithTest, temporaryFolder } from '../../../helpers/resources.js';
+import { type CleanupScope, endWithTest, temporaryFolder } from '../../../helpers/resources.js';
 
 const run = promisify(execFile);
 const server = 'https://127.0.0.1:6443';
@@ -28,7 +28,7 @@ export class ApiServer {
   }
 
   /** `within` is the prefix that runs a command in the network namespace. */
-  static async start(t: Ending, within: readonly string[]): Promise<ApiServer> {
+  static async start(t: CleanupScope, within: readonly string[]): Promise<ApiServer> {
     const folder = temporaryFolder(t, 'api');
     const api = new ApiServer(folder, within);
     writeCredentials(folder);

@@ -8,7 +8,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { type Ending, endWithTest } from '../../../helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../../helpers/resources.js';
 import { root } from '../../style/source-files.js';
 
 /** The parts of a pod that the fake kubelet reads. */
@@ -104,7 +104,7 @@ export class Container {
     return this.#child?.exitCode === null && this.#child.signalCode === null;
   }
 
-  start(t: Ending): void {
+  start(t: CleanupScope): void {
     this.#child = endWithTest(t, spawn(this.execScript, this.#pod.spec.containers[0].command));
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.on('data', (chunk) => {

@@ -7,7 +7,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:
 import { get } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { atEnd, type Ending, temporaryFolder } from '../../../helpers/resources.js';
+import { atEnd, type CleanupScope, temporaryFolder } from '../../../helpers/resources.js';
 import type { Hosts } from '../hosts.js';
 import type { ApiServer } from './api-server.js';
 import { Container, type MountedFiles, type Pod } from './container.js';
@@ -45,7 +45,7 @@ export class Kubelet {
   /** The pods whose machines are down. */
   readonly #down = new Set<string>();
   readonly #pods = new Map<string, RunningPod>();
-  readonly #test: Ending;
+  readonly #test: CleanupScope;
   readonly #api: ApiServer;
   readonly #namespace: string;
   readonly #hosts: Hosts;
@@ -55,7 +55,7 @@ export class Kubelet {
   /** When a pod last started terminating, or was removed. */
   #endedAtMs = 0;
 
-  constructor(t: Ending, api: ApiServer, namespace: string, hosts: Hosts, free: number[]) {
+  constructor(t: CleanupScope, api: ApiServer, namespace: string, hosts: Hosts, free: number[]) {
     this.#test = t;
     this.#api = api;
     this.#namespace = namespace;
@@ -69,10 +69,10 @@ export class Kubelet {
   /** Runs pods until the test ends. */
   start(): void {
     const containers: (() => Promise<unknown>)[] = [];
-    const ending = { after: (end: () => Promise<unknown>) => containers.push(end) };
+    const scope = { after: (end: () => Promise<unknown>) => containers.push(end) };
     const stop = new AbortController();
     const rounds = (async () => {
-      for (; !stop.signal.aborted; await pause(roundIntervalMs)) await this.#takeRound(ending);
+      for (; !stop.signal.aborted; await pause(roundIntervalMs)) await this.#takeRound(scope);
     })();
     atEnd(this.#test, async () => {
       stop.abort();
@@ -125,7 +125,7 @@ export class Kubelet {
     return JSON.parse(await this.#ask('GET', kind)).items;
   }
 
-  async #takeRound(ending: Ending): Promise<void> {
+  async #takeRound(scope: CleanupScope): Promise<void> {
     const pods = await this.#list<Pod>('pods');
     const [claims, files] = await Promise.all([
       this.#list('persistentvolumeclaims'),
@@ -136,7 +136,7 @@ export class Kubelet {
       else if (!pod.spec.nodeName) await this.#admit(pod, claims);
     }
     await this.#publishNames();
-    await Promise.all([...this.#pods.values()].map((pod) => this.#tend(pod, files, ending)));
+    await Promise.all([...this.#pods.values()].map((pod) => this.#tend(pod, files, scope)));
   }
 
   async #listFiles(): Promise<MountedFiles> {
@@ -196,7 +196,7 @@ export class Kubelet {
     this.#names = JSON.stringify(names);
   }
 
-  async #tend(running: RunningPod, files: MountedFiles, ending: Ending): Promise<void> {
+  async #tend(running: RunningPod, files: MountedFiles, scope: CleanupScope): Promise<void> {
     const { container, pod, volume, isEnding } = running;
     const { name } = pod.metadata;
     container.project(files);
@@ -205,7 +205,7 @@ export class Kubelet {
     const isDue = performance.now() >= running.startedAtMs + restartMsMin;
     if (!container.isRunning && !isEnding && !this.#down.has(name) && isDue) {
       running.startedAtMs = performance.now();
-      container.start(ending);
+      container.start(scope);
     }
     const isReady = !isEnding && (await probe(pod, this.addressOf(name))) && container.isRunning;
     if (isReady)

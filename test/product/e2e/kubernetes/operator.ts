@@ -6,7 +6,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { until } from '../../../helpers/leto.js';
-import { type Ending, temporaryFolder } from '../../../helpers/resources.js';
+import { type CleanupScope, temporaryFolder } from '../../../helpers/resources.js';
 import { readDocument } from '../../docs/documents.js';
 import { blocksOf, commandsOf } from '../../docs/markdown.js';
 import { root } from '../../style/source-files.js';
@@ -25,7 +25,7 @@ export class Operator {
   readonly folder: string;
 
   /** The pods run on all `hosts` but the first. */
-  constructor(t: Ending, api: ApiServer, namespace: string, hosts: Hosts) {
+  constructor(t: CleanupScope, api: ApiServer, namespace: string, hosts: Hosts) {
     this.kubelet = new Kubelet(t, api, namespace, hosts, hosts.numbers.slice(1));
     this.kubelet.start();
     this.folder = temporaryFolder(t, 'operator');

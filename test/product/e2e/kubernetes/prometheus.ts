@@ -4,7 +4,7 @@ import { execFile, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type Ending, endWithTest, temporaryFolder } from '../../../helpers/resources.js';
+import { type CleanupScope, endWithTest, temporaryFolder } from '../../../helpers/resources.js';
 import { blocksOfDocument, readDocument } from '../../docs/documents.js';
 
 const run = promisify(execFile);
@@ -27,7 +27,7 @@ export function publishedQueries(): string[] {
  * with the finite values of a query.
  */
 export function startPrometheus(
-  t: Ending,
+  t: CleanupScope,
   [program = '', ...within]: readonly string[],
   { password, address }: { readonly password: string; readonly address: string },
 ): (query: string) => Promise<number[]> {

@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { type Ending, endWithTest } from '../../../helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../../helpers/resources.js';
 import type { ClientRow, ClientTask } from './client-rows.js';
 
 /** Debian installs python3-redis for its own Python, which may not be the first on PATH. */
@@ -27,7 +27,7 @@ export interface RunningClient {
 }
 
 /** Starts the processes, and returns a function that starts a client in one of them. */
-export function startClientProcesses(t: Ending) {
+export function startClientProcesses(t: CleanupScope) {
   const clients = new Map<string, RunningClient>();
   const follow = (line: string) => {
     const [key = '', what, number = ''] = line.split(' ');

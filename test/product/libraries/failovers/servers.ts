@@ -7,7 +7,12 @@ import { spawn } from 'node:child_process';
 import { type StartOptions, startCluster } from '../../../../src/programs/library/index.js';
 import { until } from '../../../helpers/leto.js';
 import { reservePorts } from '../../../helpers/ports.js';
-import { atEnd, type Ending, endWithTest, temporaryFolder } from '../../../helpers/resources.js';
+import {
+  atEnd,
+  type CleanupScope,
+  endWithTest,
+  temporaryFolder,
+} from '../../../helpers/resources.js';
 import { redisCli } from '../../../helpers/tools.js';
 import type { ClientMode } from './client-rows.js';
 
@@ -25,14 +30,14 @@ export interface Setup {
   readonly server: 'leto-cluster' | 'Redis';
   readonly mode: ClientMode;
   readonly faults: readonly TableFault[];
-  start(t: Ending): Promise<FaultyServers>;
+  start(t: CleanupScope): Promise<FaultyServers>;
 }
 
 const failureTimeoutMs = 1000;
 /** Four clusters run at the same time, and frequent heartbeats would keep a small machine busy. */
 const heartbeatMs = 250;
 
-async function startEngine(t: Ending, options: StartOptions): Promise<FaultyServers> {
+async function startEngine(t: CleanupScope, options: StartOptions): Promise<FaultyServers> {
   const electionTimeoutMs = [failureTimeoutMs, 2 * failureTimeoutMs] as const;
   const timing = { electionTimeoutMs, ...(options.engine ? {} : { heartbeatMs }) };
   const cluster = await endWithTest(t, startCluster({ ...options, ...timing }));
@@ -56,7 +61,7 @@ async function startEngine(t: Ending, options: StartOptions): Promise<FaultyServ
  * Starts a Redis Cluster in which one master has two replicas and all but two slots. Two more
  * masters own one slot each, because a failover needs them as voters.
  */
-async function startRedisCluster(t: Ending): Promise<FaultyServers> {
+async function startRedisCluster(t: CleanupScope): Promise<FaultyServers> {
   const slots = [['2', '16383'], null, null, ['0', '0'], ['1', '1']];
   const first = await reservePorts(2 * slots.length);
   const ports = slots.map((_, at) => first + at);

@@ -1,7 +1,7 @@
 /** Measures, writes and reads the table of clients and faults in docs/guides/clients.md. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { Endings } from '../../../helpers/resources.js';
+import { Cleanups } from '../../../helpers/resources.js';
 import { type ClientRow, clientRows } from './client-rows.js';
 import { type Setup, setups, type TableFault, tableFaults } from './servers.js';
 import { type RecoveryTimeout, runTrials, type TableCell } from './trial.js';
@@ -44,9 +44,9 @@ export function documentedCell(row: ClientRow, setup: Setup, fault: TableFault) 
 export async function measureTable(recoveryTimeoutMs: RecoveryTimeout): Promise<string> {
   const measured: TableCell[] = [];
   for (const setup of setups) {
-    const endings = new Endings();
+    const cleanups = new Cleanups();
     measured.push(
-      ...(await runTrials(endings, setup, recoveryTimeoutMs).finally(() => endings.run())),
+      ...(await runTrials(cleanups, setup, recoveryTimeoutMs).finally(() => cleanups.run())),
     );
   }
   const lines = clientRows.flatMap((row) =>

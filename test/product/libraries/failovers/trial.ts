@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { connectTo } from '../../../helpers/load.js';
-import type { Ending } from '../../../helpers/resources.js';
+import type { CleanupScope } from '../../../helpers/resources.js';
 import { type RunningClient, startClientProcesses } from './client-processes.js';
 import { type ClientRow, clientRows } from './client-rows.js';
 import type { Setup, TableFault } from './servers.js';
@@ -27,7 +27,7 @@ export interface TableCell {
 
 /** Runs the faults concurrently, each on a separate set of servers. */
 export async function runTrials(
-  t: Ending,
+  t: CleanupScope,
   setup: Setup,
   recoveryTimeoutMs: RecoveryTimeout,
 ): Promise<TableCell[]> {
