@@ -4,13 +4,13 @@ import { leaderOf } from '../../src/core/control/index.js';
 import type { LocalCluster } from '../../src/engines/cluster/index.js';
 import { countRetry } from './retries.js';
 
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 const attemptsMax = 5;
 
 /** Resolves with the id of the leader, once it is not `before`; null waits for any leader. */
 export async function leaderAfter(cluster: LocalCluster, before: string | null): Promise<string> {
   const id = () => leaderOf(cluster.view())?.id ?? before;
-  await cluster.waitUntil(() => id() !== before, patienceMs, 'a leader');
+  await cluster.waitUntil(() => id() !== before, waitTimeoutMs, 'a leader');
   return id() ?? '';
 }
 
@@ -19,19 +19,19 @@ export async function leaderAfter(cluster: LocalCluster, before: string | null):
  * cause an election, so this makes several attempts: an election caused by `act` happens in every
  * one.
  */
-export async function keepsTerm(
+export async function assertNoElection(
   cluster: LocalCluster,
   act: (leaderPort: number) => Promise<void>,
 ): Promise<void> {
   for (let attempt = 1; ; attempt += 1) {
-    await cluster.waitForReady(patienceMs);
+    await cluster.waitForReady(waitTimeoutMs);
     const { term, leader, nodes } = cluster.status();
     const port = nodes.find(({ id }) => id === leader)?.respPort ?? 0;
     const failure = await act(port).then(
       () => null,
       (error: unknown) => ({ error }),
     );
-    await cluster.waitForReady(patienceMs);
+    await cluster.waitForReady(waitTimeoutMs);
     if (cluster.status().term === term) {
       if (failure) throw failure.error;
       return;

@@ -14,7 +14,7 @@ import { countRetry } from './retries.js';
 
 const letoFile = fileURLToPath(new URL('../../../bin/leto.js', import.meta.url));
 /** How long a test waits for something before it fails instead of hanging. */
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 /**
  * The pause between two checks of a condition, which leaves CPU time for the processes under test.
  */
@@ -75,7 +75,7 @@ export class LetoProcess {
   }
 
   /** Resolves when the log matches the pattern; rejects if the process exits first. */
-  async says(pattern: RegExp): Promise<void> {
+  async waitForLog(pattern: RegExp): Promise<void> {
     await until(() => pattern.test(this.log) || this.#child.exitCode !== null).catch(() => {
       throw new Error(`timed out waiting until leto says ${pattern}: ${this.log}`);
     });
@@ -215,7 +215,7 @@ export class LetoNodes {
   /** Starts a node that joins through the node `by`. */
   async join(number: number, by: number, ...args: string[]): Promise<LetoProcess> {
     const node = this.run(number, '-join', `:${this.respPort(by)}`, ...args);
-    await node.says(/has joined/);
+    await node.waitForLog(/has joined/);
     return node;
   }
 
@@ -235,8 +235,8 @@ export class LetoNodes {
   }
 
   /** Like `ask`, but retries the command during elections. */
-  askPatiently(number: number, ...words: [string, ...string[]]): Promise<unknown> {
-    return patiently(() => this.ask(number, ...words));
+  askWithRetry(number: number, ...words: [string, ...string[]]): Promise<unknown> {
+    return withRetry(() => this.ask(number, ...words));
   }
 
   /** Resolves with the numbers of the leader and of the two followers. */
@@ -265,7 +265,11 @@ export class LetoNodes {
   }
 
   /** Resolves when the node replies with `expected`. */
-  async answers(number: number, expected: unknown, ...words: [string, ...string[]]): Promise<void> {
+  async waitForReply(
+    number: number,
+    expected: unknown,
+    ...words: [string, ...string[]]
+  ): Promise<void> {
     await until(async () => (await this.ask(number, ...words).catch(() => null)) === expected);
   }
 }
@@ -296,7 +300,7 @@ async function askOn(client: Redis, [name, ...args]: [string, ...string[]]): Pro
 }
 
 export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + patienceMs;
+  const deadlineMs = performance.now() + waitTimeoutMs;
   while (!(await holds())) {
     if (performance.now() > deadlineMs) throw new Error(`timed out waiting until ${holds}`);
     await pause(pollIntervalMs);
@@ -308,7 +312,7 @@ export async function until(holds: () => boolean | Promise<boolean>): Promise<vo
  * Tests of `leto` processes need this because `leto` has no flag for a longer election timeout.
  */
 export async function retryUntil(reason: string, succeeds: () => Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + patienceMs;
+  const deadlineMs = performance.now() + waitTimeoutMs;
   while (!(await succeeds())) {
     if (performance.now() > deadlineMs) throw new Error(`gave up after retries: ${reason}`);
     countRetry(reason);
@@ -317,7 +321,7 @@ export async function retryUntil(reason: string, succeeds: () => Promise<boolean
 }
 
 /** Retries a command that is rejected during an election, as a user would. */
-export async function patiently<T>(ask: () => Promise<T>): Promise<T> {
+export async function withRetry<T>(ask: () => Promise<T>): Promise<T> {
   let answer: T | null = null;
   await retryUntil('a command was refused', async () => {
     try {

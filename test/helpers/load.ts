@@ -78,7 +78,7 @@ export class WriteLoad {
   /** Resolves when `count` more writes have been acknowledged. */
   async acknowledged(count: number): Promise<void> {
     const goal = this.tally.acknowledged.size + count;
-    while (this.tally.acknowledged.size < goal) await turn();
+    while (this.tally.acknowledged.size < goal) await shortPause();
   }
 
   async #write(writer: number): Promise<void> {
@@ -86,7 +86,7 @@ export class WriteLoad {
     while (this.#isOn) {
       const port = await this.#findLeader();
       if (port === null) {
-        await turn();
+        await shortPause();
         continue;
       }
       const client = openClient(port);
@@ -101,7 +101,7 @@ export class WriteLoad {
         sequence += 1;
         if (/not leader/.test(String(error))) this.tally.refused += 1;
         else this.tally.unknown += 1;
-        await turn();
+        await shortPause();
       } finally {
         client.disconnect();
       }
@@ -118,13 +118,13 @@ async function isOpen(client: Redis): Promise<boolean> {
     await client.connect();
     return true;
   } catch {
-    await turn();
+    await shortPause();
     return false;
   }
 }
 
 /** Resolves after 2 ms, so that other work can run before a condition is checked again. */
-export function turn(): Promise<void> {
+export function shortPause(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 2));
 }
 

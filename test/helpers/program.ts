@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { turn } from './load.js';
+import { shortPause } from './load.js';
 import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from './resources.js';
 
 export const programFile = fileURLToPath(new URL('../../../bin/leto-cluster.js', import.meta.url));
@@ -68,5 +68,5 @@ export class Program {
 }
 
 export async function fileAppears(file: string): Promise<void> {
-  while (!existsSync(file)) await turn();
+  while (!existsSync(file)) await shortPause();
 }

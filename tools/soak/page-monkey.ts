@@ -8,7 +8,7 @@ import type { Intent } from '../../src/core/control/index.js';
 import { LocalCluster } from '../../src/engines/cluster/index.js';
 import { withClient } from '../../src/programs/cli/cluster/show/web-page.js';
 import { WebServer } from '../../src/screens/web/index.js';
-import { turn } from '../../test/helpers/load.js';
+import { shortPause } from '../../test/helpers/load.js';
 import { Cleanups, endWithTest } from '../../test/helpers/resources.js';
 import { type Locator, openBrowser, type Page } from '../../test/screens/web/browser.js';
 
@@ -146,7 +146,7 @@ async function repairWithRetries(cluster: LocalCluster): Promise<void> {
       return;
     } catch (error) {
       if (performance.now() > endMs) throw error;
-      await turn();
+      await shortPause();
     }
   }
 }

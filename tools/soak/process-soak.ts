@@ -95,10 +95,10 @@ class ServerProcesses {
     await this.untilAllAreVoters();
     const number = prng.pick([2, 3]);
     await this.#kill(number);
-    await this.#nodes.answers(1, 'OK', 'leave', `id${number}`);
+    await this.#nodes.waitForReply(1, 'OK', 'leave', `id${number}`);
     await rm(join(this.#nodes.folder, `id${number}`), { recursive: true });
     const leader = await this.#nodes.leader(1);
-    await this.#start(number).says(/to join its cluster/);
+    await this.#start(number).waitForLog(/to join its cluster/);
     await pause(prng.below(joinGapMsMax));
     await Promise.all([this.#kill(number), this.#kill(leader)]);
     return 3;

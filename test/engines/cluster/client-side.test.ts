@@ -5,12 +5,12 @@ import { type TestContext, test } from 'node:test';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { endWithTest } from '../../helpers/resources.js';
-import { patienceMs, withClient } from './fault-cluster.js';
+import { waitTimeoutMs, withClient } from './fault-cluster.js';
 
 async function startReady(t: TestContext, hideValues: boolean): Promise<LocalCluster> {
   const options = { nodes: 1, hideValues, ...(await clusterPorts()) };
   const cluster = await endWithTest(t, LocalCluster.start(options));
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   return cluster;
 }
 
@@ -20,7 +20,7 @@ async function startReady(t: TestContext, hideValues: boolean): Promise<LocalClu
  */
 async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Promise<string[]> {
   const node = () => cluster.view().nodes[0];
-  await cluster.waitUntil(() => Boolean(node()?.store), patienceMs, 'the keys');
+  await cluster.waitUntil(() => Boolean(node()?.store), waitTimeoutMs, 'the keys');
   await withClient(cluster, 'n1', async (client) => {
     for (const [name = '', ...args] of [...lines, 'GET last'].map((line) => line.split(' '))) {
       await client.call(name, ...args);
@@ -29,7 +29,7 @@ async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Prom
   const notes = () => node()?.requests?.notes ?? [];
   const isLast = () =>
     notes().some(({ command, state }) => command === 'GET last' && state === 'done');
-  await cluster.waitUntil(isLast, patienceMs, 'the last reply');
+  await cluster.waitUntil(isLast, waitTimeoutMs, 'the last reply');
   return [
     ...notes()
       .slice(0, -1)
@@ -58,7 +58,7 @@ test('requests and keys are reported only while the cluster is watched, and pass
   ]);
   stop();
   const isCleared = () => cluster.view().nodes.every(({ requests, store }) => !requests && !store);
-  await cluster.waitUntil(isCleared, patienceMs, 'the end of the reports');
+  await cluster.waitUntil(isCleared, waitTimeoutMs, 'the end of the reports');
 });
 
 test('with hideValues, watchers see no values in requests, replies or keys', async (t) => {

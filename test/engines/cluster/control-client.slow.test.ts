@@ -3,11 +3,11 @@ import { before, test } from 'node:test';
 import { ControlServer, LocalCluster } from '../../../src/engines/cluster/index.js';
 import { unreadMax } from '../../../src/engines/cluster/socket/control-feed.js';
 import { socketPath } from '../../../src/engines/cluster/socket/home.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
-import { patienceMs } from './fault-cluster.js';
+import { waitTimeoutMs } from './fault-cluster.js';
 
 const name = 'remote';
 const file = fileScope();
@@ -22,11 +22,11 @@ before(async () => {
     LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()), name }),
   );
   await server.serve(cluster);
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
 });
 
 async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await turn();
+  while (!holds()) await shortPause();
 }
 
 test('a watch client that stops reading from the control socket is disconnected', async (t) => {
@@ -42,7 +42,7 @@ test('a watch client that stops reading from the control socket is disconnected'
   // Each round produces one view change and one event.
   for (let round = 0; round < unreadMax; round += 1) {
     await cluster.link('n1', 'n2', { delayMs: round % 2 });
-    if (round % 100 === 0) await turn();
+    if (round % 100 === 0) await shortPause();
   }
   socket.resume();
   await until(() => isCut);

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { ClusterView } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { othersThan, patienceMs } from './fault-cluster.js';
+import { othersThan, waitTimeoutMs } from './fault-cluster.js';
 
 /** Long enough that no election resets a timer before the test has seen it count down. */
 const electionTimeoutMs = [30_000, 40_000] as const;
@@ -39,6 +39,6 @@ for (const [name, cause] of Object.entries(causes)) {
       drawnMs = timer.timeoutMs;
       return lengths.add(timer.leftMs).size >= lengthsMin;
     };
-    await cluster.waitUntil(hasRunDown, patienceMs, 'the timer to run down');
+    await cluster.waitUntil(hasRunDown, waitTimeoutMs, 'the timer to run down');
   });
 }

@@ -8,7 +8,7 @@ import type { NodeTask } from '../../../src/node/runtime/worker.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
-import { patienceMs, writeToLeader } from './fault-cluster.js';
+import { waitTimeoutMs, writeToLeader } from './fault-cluster.js';
 
 const threads = {
   node: new URL('./fixture-worker.js', import.meta.url),
@@ -28,7 +28,7 @@ function n2(cluster: LocalCluster) {
 
 async function assertOthersServe(cluster: LocalCluster): Promise<void> {
   const others = (id: string | undefined) => id === 'n1' || id === 'n3';
-  await cluster.waitUntil((view) => others(leaderOf(view)?.id), patienceMs, 'a leader');
+  await cluster.waitUntil((view) => others(leaderOf(view)?.id), waitTimeoutMs, 'a leader');
   await writeToLeader(cluster, 'a', 'b');
 }
 
@@ -42,7 +42,7 @@ for (const { name, reason } of crashes) {
   test(`a node thread with the fault "${name}" is reported dead with the reason, and the others keep serving`, async () => {
     await using cluster = await startWithFault(name);
     const crash = () => cluster.view().events.find(({ event }) => event === 'crashed');
-    await cluster.waitUntil(() => crash() !== undefined, patienceMs, 'the crash');
+    await cluster.waitUntil(() => crash() !== undefined, waitTimeoutMs, 'the crash');
     const crashed = crash();
     assert.equal(n2(cluster).state, 'dead');
     assert.match(n2(cluster).error ?? '', reason);
@@ -66,14 +66,14 @@ test('a node that crashes while the main thread is busy is reported with its rea
     },
   );
   await using cluster = await startWithFault('throws');
-  await cluster.waitUntil(() => n2(cluster).state === 'dead', patienceMs, 'the crash');
+  await cluster.waitUntil(() => n2(cluster).state === 'dead', waitTimeoutMs, 'the crash');
   assert.match(n2(cluster).error ?? '', /TypeError: planted/);
 });
 
 test('pause() waits for a node that is stuck in a loop, and rejects once that node is killed', async () => {
   await using cluster = await startWithFault('spins-for-ever');
   const spins = () => cluster.view().events.some(({ text }) => text === 'n2 warns: spins');
-  await cluster.waitUntil(spins, patienceMs, 'n2 to spin');
+  await cluster.waitUntil(spins, waitTimeoutMs, 'n2 to spin');
   const pause = assert.rejects(cluster.pause('n2'), { code: 'LETO_NODE_STATE', message: /died/ });
   await assertOthersServe(cluster);
   assert.equal(n2(cluster).state, 'running');

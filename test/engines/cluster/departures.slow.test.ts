@@ -9,14 +9,14 @@ import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
-import { othersThan, patienceMs, withClient, write } from './fault-cluster.js';
+import { othersThan, waitTimeoutMs, withClient, write } from './fault-cluster.js';
 
 async function optionsFor(dataDir: string) {
   return { ...steadyTiming, ...(await clusterPorts()), dataDir };
 }
 
 async function assertN2Leaves(cluster: LocalCluster, dataDir: string): Promise<void> {
-  await cluster.waitUntil((view) => view.nodes.length === 2, patienceMs, 'two nodes');
+  await cluster.waitUntil((view) => view.nodes.length === 2, waitTimeoutMs, 'two nodes');
   const { nodes, former } = JSON.parse(readFileSync(join(dataDir, 'cluster.json'), 'utf8'));
   assert.deepEqual({ nodes, former }, { nodes: ['n1', 'n3'], former: ['n2'] });
 }
@@ -56,7 +56,7 @@ test('stop, kill and remove succeed at any point after a node has left with LEAV
   await cluster.waitForReady();
   await cluster.transfer('n1');
   const until = (holds: (node: NodeView | undefined) => boolean) => () =>
-    cluster.waitUntil(({ nodes }) => holds(nodes[2]), patienceMs, 'n3 to go');
+    cluster.waitUntil(({ nodes }) => holds(nodes[2]), waitTimeoutMs, 'n3 to go');
   const moments = [async () => {}, until((n3) => n3?.state !== 'running'), until((n3) => !n3)];
   for (const moment of moments) {
     for (const verbs of [['stop', 'remove'], ['kill', 'remove'], ['remove']] as const) {
@@ -75,7 +75,7 @@ test('kill works on a node that left with LEAVE and was added again', async () =
   await cluster.waitForReady();
   await cluster.transfer('n1');
   await withClient(cluster, 'n1', (client) => client.call('leave', 'n3'));
-  await cluster.waitUntil((view) => view.nodes.length === 2, patienceMs, 'two nodes');
+  await cluster.waitUntil((view) => view.nodes.length === 2, waitTimeoutMs, 'two nodes');
   await cluster.add();
   await cluster.kill('n3');
   assert.equal(cluster.view().nodes[2]?.state, 'dead');
@@ -90,6 +90,6 @@ test('a new node is shut down when its `add` is rejected', async () => {
   await cluster.kill('n2');
   await cluster.kill('n3');
   await assert.rejects(cluster.add(), /n2 and n3 are not answering/);
-  await cluster.waitUntil((view) => view.nodes.length === 3, patienceMs, 'three nodes');
+  await cluster.waitUntil((view) => view.nodes.length === 3, waitTimeoutMs, 'three nodes');
   assert.deepEqual(othersThan(cluster), ['n1', 'n2', 'n3']);
 });

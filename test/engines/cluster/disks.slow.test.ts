@@ -12,8 +12,8 @@ import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../../helpers/resources.js';
 import {
   type Cluster,
-  patienceMs,
   startCluster,
+  waitTimeoutMs,
   withClient,
   write,
 } from '../../product/releases/library-helpers.js';
@@ -37,7 +37,7 @@ async function withBusyPool(t: TestContext, task: () => Promise<void>): Promise<
 async function keysAfterRestart(cluster: Cluster): Promise<string[]> {
   await cluster.disk('n1', { type: 'ok' });
   await cluster.restart('n1');
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   return (await withClient(cluster, 'n1', (client) => client.keys('*'))).sort();
 }
 
@@ -52,7 +52,7 @@ for (const flush of [false, true]) {
       assert.ok(readdirSync(join(cluster.dataDir, 'n1', 'raft-log', 'segments')).length >= 20);
       assert.equal(snapshotIndex(), 0);
     });
-    await cluster.waitUntil(() => snapshotIndex() > 0, patienceMs, 'the snapshot');
+    await cluster.waitUntil(() => snapshotIndex() > 0, waitTimeoutMs, 'the snapshot');
     await cluster.kill('n1');
     assert.deepEqual(await keysAfterRestart(cluster), ['key']);
   });
@@ -73,7 +73,7 @@ for (const flush of [false, true]) {
     for (const type of ['full', 'failing'] as const) {
       await cluster.disk('n1', { type });
       await assert.rejects(write(cluster, 'n1', type, '1'));
-      await cluster.waitUntil(() => node()?.state === 'dead', patienceMs, 'the stop');
+      await cluster.waitUntil(() => node()?.state === 'dead', waitTimeoutMs, 'the stop');
       assert.match(node()?.error ?? '', /the disk failed a write/);
       assert.deepEqual(await keysAfterRestart(cluster), ['ok', 'slow']);
     }

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import type { Redis } from 'ioredis';
 import type { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { openClient, turn } from '../../helpers/load.js';
+import { openClient, shortPause } from '../../helpers/load.js';
 
-export const patienceMs = 60_000;
+export const waitTimeoutMs = 60_000;
 
 export function othersThan(cluster: LocalCluster, ...ids: readonly string[]): string[] {
   return cluster.status().nodes.flatMap(({ id }) => (ids.includes(id) ? [] : [id]));
@@ -38,11 +38,11 @@ export async function writeToLeader(cluster: LocalCluster, key: string, value: s
 
 /** Waits until all nodes have the same log and have applied it; fails when they never do. */
 export async function assertEqualLogs(cluster: LocalCluster): Promise<void> {
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   let logs = await logsOf(cluster);
-  const endMs = performance.now() + patienceMs;
+  const endMs = performance.now() + waitTimeoutMs;
   while (new Set(logs).size > 1 && performance.now() < endMs) {
-    await turn();
+    await shortPause();
     logs = await logsOf(cluster);
   }
   for (const log of logs) assert.equal(log, logs[0]);

@@ -6,7 +6,7 @@ import { leaderAfter } from '../../helpers/lasting-leader.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
-import { othersThan, patienceMs } from './fault-cluster.js';
+import { othersThan, waitTimeoutMs } from './fault-cluster.js';
 
 function stateOf(cluster: LocalCluster, id: string): string | undefined {
   return cluster.status().nodes.find((node) => node.id === id)?.state;
@@ -35,7 +35,7 @@ test('a membership change continues on the next leader when the old leader is pa
   const added = cluster.add({ learner: true });
   const isProposed = ({ nodes }: ClusterView) =>
     nodes.some(({ id, report }) => id === old && report?.learners.length === 1);
-  await cluster.waitUntil(isProposed, patienceMs, 'the change to be proposed');
+  await cluster.waitUntil(isProposed, waitTimeoutMs, 'the change to be proposed');
   await cluster.pause(old);
   await cluster.heal();
   assert.deepEqual(await added, { nodes: ['n4'] });

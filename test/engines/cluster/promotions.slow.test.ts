@@ -13,7 +13,7 @@ import { until } from '../../helpers/leto.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
-import { patienceMs } from './fault-cluster.js';
+import { waitTimeoutMs } from './fault-cluster.js';
 
 function createRunner(t: TestContext) {
   const dataDir = temporaryFolder(t, 'promotions');
@@ -29,13 +29,13 @@ function untilListed(cluster: LocalCluster, role: 'voters' | 'learners', id: str
     const report = leaderOf(view)?.report;
     return !!report?.[role].some((one) => one === id) && report.commitIndex === report.lastLogIndex;
   };
-  return cluster.waitUntil(isListed, patienceMs, `${id} in ${role}`);
+  return cluster.waitUntil(isListed, waitTimeoutMs, `${id} in ${role}`);
 }
 
 /** Begins an `add` whose node is cut off, so that it stays a learner. `failed` resolves when the `add` gives up. */
 async function beginAdd(cluster: LocalCluster, id: string) {
   const failed = assert.rejects(cluster.add());
-  await cluster.waitUntil(({ nodes }) => nodes.some((node) => node.id === id), patienceMs, id);
+  await cluster.waitUntil(({ nodes }) => nodes.some((node) => node.id === id), waitTimeoutMs, id);
   await cluster.isolate(id);
   await untilListed(cluster, 'learners', id);
   return { failed };
@@ -90,7 +90,7 @@ test('the next start rolls back an add() that was interrupted before it reached 
   const begun = { nodes: ['n1', 'n2', 'n3', 'n4'], joining: ['n4'], promoting: ['n4'] };
   writeFileSync(file, JSON.stringify({ ...record(), ...begun }));
   const second = await start();
-  await second.waitUntil(({ nodes }) => nodes.length === 3, patienceMs, 'three nodes');
+  await second.waitUntil(({ nodes }) => nodes.length === 3, waitTimeoutMs, 'three nodes');
   assert.ok(!('promoting' in record()));
   assert.deepEqual((await second.add()).nodes, ['n4']);
   assert.ok(!('promoting' in record()));
@@ -106,10 +106,10 @@ test('the next start completes a remove() that was interrupted by a close before
   // With the entry in two logs of three, every leader has it.
   const isStored = ({ nodes }: ClusterView) =>
     nodes.slice(0, 2).every(({ report }) => report?.voters.length === 2);
-  await first.waitUntil(isStored, patienceMs, 'the removal in two logs');
+  await first.waitUntil(isStored, waitTimeoutMs, 'the removal in two logs');
   await first.close();
   await failed;
   const second = await start();
-  await second.waitUntil(({ nodes }) => nodes.length === 2, patienceMs, 'two nodes');
+  await second.waitUntil(({ nodes }) => nodes.length === 2, waitTimeoutMs, 'two nodes');
   assert.deepEqual(record().former, ['n2']);
 });

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   leaderAfter,
-  patienceMs,
   startCluster,
-  writeAnyhow,
+  waitTimeoutMs,
+  writeWithRetry,
 } from '../../product/releases/library-helpers.js';
 
 test("two of three nodes elect a leader even if one's disk sync takes longer than the election timeout", async () => {
@@ -20,11 +20,11 @@ test('a leader whose disk hangs is replaced, and status reports its slow disk un
   const old = await leaderAfter(cluster, null);
   const node = () => cluster.status().nodes.find(({ id }) => id === old);
   await cluster.disk(old, { type: 'slow', delayMs: 60_000 });
-  await writeAnyhow(cluster, 'key', 'value');
-  await cluster.waitUntil(() => node()?.slowDisk === true, patienceMs, 'a slow disk');
+  await writeWithRetry(cluster, 'key', 'value');
+  await cluster.waitUntil(() => node()?.slowDisk === true, waitTimeoutMs, 'a slow disk');
   await leaderAfter(cluster, old);
   const metrics = await fetch(`http://127.0.0.1:${node()?.httpPort}/metrics`);
   assert.match(await metrics.text(), /^leto_disk_is_slow 1$/m);
   await cluster.disk(old, { type: 'ok' });
-  await cluster.waitUntil(() => !node()?.slowDisk, patienceMs, 'a healthy disk');
+  await cluster.waitUntil(() => !node()?.slowDisk, waitTimeoutMs, 'a healthy disk');
 });

@@ -13,7 +13,7 @@ import { steadyTimeouts } from '../../helpers/timing.js';
 import {
   assertEqualLogs,
   othersThan,
-  patienceMs,
+  waitTimeoutMs,
   withClient,
   writeToLeader,
 } from './fault-cluster.js';
@@ -42,7 +42,7 @@ async function readyCluster(
  */
 async function keepLeader(cluster: LocalCluster): Promise<string> {
   await cluster.speed(0.05);
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   return leaderAfter(cluster, null);
 }
 
@@ -52,7 +52,7 @@ async function keepLeader(cluster: LocalCluster): Promise<string> {
  */
 async function stopTime(cluster: LocalCluster): Promise<string> {
   await retryUntil('time stopped during an election', async () => {
-    await cluster.waitForReady(patienceMs);
+    await cluster.waitForReady(waitTimeoutMs);
     await cluster.speed(0);
     const { nodes } = cluster.status();
     const leader = nodes.find(({ role }) => role === 'leader');
@@ -140,7 +140,7 @@ for (const transport of transports) {
         isAnswered = true;
       });
       const waits = () => nextOf(cluster).endsWith('<- AppendEntries');
-      await cluster.waitUntil(waits, patienceMs, 'the write to wait at a follower');
+      await cluster.waitUntil(waits, waitTimeoutMs, 'the write to wait at a follower');
       assert.ok(!isAnswered);
       await stepUntil(cluster, () => nextOf(cluster) === `${leader} <- AppendEntriesReply`);
       assert.ok(!isAnswered);
@@ -189,7 +189,7 @@ async function assertLossSplits(
       countRetry('the vote did not split');
     }
     await Promise.all([cluster.heal(), cluster.resume('all'), cluster.restart('all')]);
-    await cluster.waitForReady(patienceMs);
+    await cluster.waitForReady(waitTimeoutMs);
   }
 }
 
@@ -245,7 +245,7 @@ test('the `timeout` action starts an election on a follower, and is rejected for
   const before = eventsOf(cluster, 'becamePreCandidate').length;
   await cluster.dispatch({ type: 'timeout', target: other });
   const hasAsked = () => eventsOf(cluster, 'becamePreCandidate').length > before;
-  await cluster.waitUntil(hasAsked, patienceMs, 'it to ask');
+  await cluster.waitUntil(hasAsked, waitTimeoutMs, 'it to ask');
   const timeout = cluster.dispatch({ type: 'timeout', target: await leaderAfter(cluster, null) });
   await assert.rejects(timeout, { code: 'LETO_NODE_STATE', message: /leads/ });
 });

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import type { Biography } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { withClient, write } from './fault-cluster.js';
@@ -24,7 +24,7 @@ async function waitForHistory(
   for (;;) {
     const history = await cluster.ask({ type: 'why', index, node: null });
     if (holds(history)) return history;
-    await turn();
+    await shortPause();
   }
 }
 

@@ -10,7 +10,7 @@ import { type TestContext, test } from 'node:test';
 import { gradeProgram } from '../../../src/lab/grader/index.js';
 import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.js';
 import { checkLab, type LabGrade, replayLab } from '../../../src/programs/library/lab.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { fileAppears, programFile } from '../../helpers/program.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { blocksOfDocument } from '../../product/docs/documents.js';
@@ -291,6 +291,6 @@ test('no grandchild process survives when a check is interrupted, killed or abor
     if (end === 'abort') stop.abort();
     else child?.kill(end);
     await ended;
-    while (pids.some(isRunning)) await turn();
+    while (pids.some(isRunning)) await shortPause();
   }
 });

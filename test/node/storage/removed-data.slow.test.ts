@@ -10,8 +10,8 @@ import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-s
 import { failCalls } from '../../helpers/failing-files.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import {
-  patienceMs,
   startCluster,
+  waitTimeoutMs,
   withClient,
   write,
 } from '../../product/releases/library-helpers.js';
@@ -75,10 +75,10 @@ test('a node whose data folder is moved stops with an error, and can restart onc
   const folder = join(cluster.dataDir, 'n1');
   renameSync(folder, `${folder}.old`);
   const node = () => cluster.view().nodes[0];
-  await cluster.waitUntil(() => node()?.state === 'dead', patienceMs, 'the stop');
+  await cluster.waitUntil(() => node()?.state === 'dead', waitTimeoutMs, 'the stop');
   assert.match(node()?.error ?? '', removed.message);
   renameSync(`${folder}.old`, folder);
   await cluster.restart('n1');
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   assert.equal(await withClient(cluster, 'n1', (client) => client.get('key')), 'kept');
 });

@@ -62,13 +62,13 @@ test('with deploy/leto.conf, the bootstrap node rejoins the cluster after losing
   assert.equal(await init.ended(), 0, init.log);
   for (const host of hosts.numbers) appendFileSync(at(`${host}.conf`), `cluster-id ${init.stdout}`);
   const [first, ...others] = hosts.numbers.map((host) => start(host));
-  for (const other of others) await other.says(/has joined/);
+  for (const other of others) await other.waitForLog(/has joined/);
   await ask('/set?key=balance&value=100', / 200$/);
 
   await first?.end('SIGKILL');
   rmSync(at('data1'), { recursive: true });
   const again = start(1);
-  await again.says(/has lost its data.*has joined/s);
+  await again.waitForLog(/has lost its data.*has joined/s);
   await ask('/get?key=balance', /^100 200$/);
 
   const leave = ['-h', hosts.address(1), '-p', '5379', 'leave', 'id1'];
@@ -88,7 +88,7 @@ test('/healthz and password-protected /metrics accept any Host header, except ov
     const flags = ['-id', 'id1', '-raftdir', join(folder, `${at}`), '-http', '0.0.0.0:4001', '-v'];
     return new LetoProcess(t, [...flags, '-insecure', ...protection], { within: hosts.on(at + 1) });
   });
-  for (const node of nodes) await node.says(/won the election/);
+  for (const node of nodes) await node.waitForLog(/won the election/);
   const statuses = async (host: number, address: string, name: string) => {
     const words = ['-o', '/dev/null', '-H', `Host: ${name}:4001`];
     const password = host === 2 ? ['-u', ':the-password-of-this-test'] : [];

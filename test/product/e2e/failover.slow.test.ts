@@ -10,7 +10,7 @@ import { clusterPorts } from '../../helpers/ports.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { testKilledLeaders, testKillOfAll } from './kills.js';
 
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 
 // With the product's default timing, followers notice a dead leader only by their election timeouts.
 testKilledLeaders('message-port', 20, {});
@@ -27,7 +27,7 @@ test('stopping leaders gracefully under load leaves no write with an unknown out
     await cluster.stop(leader);
     await load.acknowledged(20);
     await cluster.restart(leader);
-    await cluster.waitUntil(isReady, patienceMs, `${leader} to catch up`);
+    await cluster.waitUntil(isReady, waitTimeoutMs, `${leader} to catch up`);
   }
   const tally = await load.stop();
   assert.equal(tally.unknown, 0);

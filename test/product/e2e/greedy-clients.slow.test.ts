@@ -8,7 +8,7 @@ import { connect as connectByTls } from 'node:tls';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { Authority } from '../../helpers/certificates.js';
-import { keepsTerm } from '../../helpers/lasting-leader.js';
+import { assertNoElection } from '../../helpers/lasting-leader.js';
 import { leaderIn, WriteLoad } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
@@ -51,7 +51,7 @@ test('floods of pipelined commands and idle connections cause no election and no
   const load = new WriteLoad(leaderIn(cluster), 2);
   await load.acknowledged(100);
   const assertUndisturbedBy = (clientCount: number, use: (sockets: Socket[]) => Promise<unknown>) =>
-    keepsTerm(cluster, async (port) => {
+    assertNoElection(cluster, async (port) => {
       const { unknown, refused } = load.tally;
       const connecting = Array.from({ length: clientCount }, () => connectTo(port, t));
       const sockets = await Promise.all(connecting);
@@ -92,7 +92,7 @@ test('1,000 concurrent TLS handshakes cause no election', {
   const tls = await (await Authority.create(t)).identity('nodes');
   const cluster = await endWithTest(t, LocalCluster.start({ port: 0, tls }));
   const hello = await clientHello(t);
-  await keepsTerm(cluster, async (port) => {
+  await assertNoElection(cluster, async (port) => {
     const connecting = Array.from({ length: handshakes }, () => connectTo(port, t));
     const sockets = await Promise.all(connecting);
     const answers = sockets.map((socket) => once(socket, 'data'));

@@ -16,7 +16,7 @@ import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js
 import { Requester } from '../../../src/programs/check/requester.js';
 import { Workload } from '../../../src/programs/check/workload.js';
 import { LetoProcess, until } from '../../helpers/leto.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import { Hosts, withoutHosts } from './hosts.js';
 
@@ -25,7 +25,7 @@ const clientCount = 4;
 const keyCount = 6;
 /** This many answers under a fault show that the cluster serves clients. */
 const answersMin = 100;
-const patienceMs = 3000;
+const waitTimeoutMs = 3000;
 /** The nodes' clocks run at normal speed throughout. */
 const speeds = [{ fromNs: 0, speed: 1 }];
 const bounds = { configurationsMax: 2_000_000, isOverdue: () => false };
@@ -52,10 +52,10 @@ class LetoHosts {
     const folder = temporaryFolder(t, 'hosts');
     const nodes = new LetoHosts(t, await Hosts.create(t, 3), folder);
     atEnd(t, () => nodes.#end());
-    await nodes.#run(1).says(/won the election/);
+    await nodes.#run(1).waitForLog(/won the election/);
     // The second node joins through the first, and the third through the second.
     for (const host of [2, 3]) {
-      await nodes.#run(host, '-join', nodes.#listen(host - 1)).says(/has joined/);
+      await nodes.#run(host, '-join', nodes.#listen(host - 1)).waitForLog(/has joined/);
     }
     return nodes;
   }
@@ -66,7 +66,7 @@ class LetoHosts {
       const leaders = new Set(await Promise.all(hosts.map((host) => this.leaderKnownTo(host))));
       const [leader = null] = leaders;
       if (leaders.size === 1 && leader !== null && leader !== before) return leader;
-      await turn();
+      await shortPause();
     }
   }
 
@@ -85,11 +85,11 @@ class LetoHosts {
   /** Sends RAFT LEADER, and retries if the request times out on a busy machine. */
   async #askForLeader(address: Address): Promise<RespReply> {
     for (;;) {
-      const connection = await ClientConnection.open(address, patienceMs).catch(() => null);
+      const connection = await ClientConnection.open(address, waitTimeoutMs).catch(() => null);
       const reply = await connection?.ask(['RAFT', 'LEADER']).catch(() => null);
       connection?.close();
       if (reply) return reply;
-      await turn();
+      await shortPause();
     }
   }
 
@@ -135,14 +135,14 @@ class Load {
   /** Resolves when `count` more operations have been answered. */
   async answered(count: number): Promise<void> {
     const goal = this.recorder.tally.ok + count;
-    while (this.recorder.tally.ok < goal) await turn();
+    while (this.recorder.tally.ok < goal) await shortPause();
   }
 
   /** Stops the clients, then reads every key through every node. */
   async end(): Promise<void> {
     this.#ending.abort();
     await this.#clients;
-    const reader = new Requester(this.recorder, patienceMs);
+    const reader = new Requester(this.recorder, waitTimeoutMs);
     for (const address of this.#addresses) {
       for (const key of this.#workload.keys) await untilRead(reader, key, address);
     }

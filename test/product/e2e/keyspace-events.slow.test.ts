@@ -104,6 +104,6 @@ test('leto reads notify-keyspace-events from its settings file', async (t) => {
   const nodes = await LetoNodes.create(t);
   const file = join(nodes.folder, 'leto.conf');
   await writeFile(file, 'notify-keyspace-events "K$"\n');
-  await nodes.run(1, '-config', file).says(/id1 is running/);
+  await nodes.run(1, '-config', file).waitForLog(/id1 is running/);
   assert.equal(await eventFlagsAt(t, nodes.respPort(1)), '$K');
 });

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
-import { connectTo, turn } from '../../helpers/load.js';
+import { connectTo, shortPause } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program } from '../../helpers/program.js';
 import { fileScope } from '../../helpers/resources.js';
@@ -20,7 +20,7 @@ test('kill -9 of the whole program during writes loses no acknowledged write', a
   const leader = status.nodes.find(({ id }) => id === status.leader);
   const acknowledged: string[] = [];
   const writing = writeUntilGone(t, leader?.respPort ?? 0, acknowledged);
-  while (acknowledged.length < 500) await turn();
+  while (acknowledged.length < 500) await shortPause();
   child.kill('SIGKILL');
   await program.ended(child);
   await writing;

@@ -13,7 +13,7 @@ import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 
 export function testKilledLeaders(
   transport: TransportKind,
@@ -34,7 +34,7 @@ export function testKilledLeaders(
       await cluster.kill(leader);
       await load.acknowledged(20);
       await cluster.restart(leader);
-      await cluster.waitUntil(isReady, patienceMs, `${leader} to catch up`);
+      await cluster.waitUntil(isReady, waitTimeoutMs, `${leader} to catch up`);
     }
     const tally = await load.stop();
     assert.ok(tally.acknowledged.size >= rounds * 40);
@@ -54,7 +54,7 @@ export function testKillOfAll(transport: TransportKind): void {
     await load.acknowledged(200);
     await cluster.kill('all');
     await cluster.restart('all');
-    await cluster.waitUntil(isReady, patienceMs, 'a leader');
+    await cluster.waitUntil(isReady, waitTimeoutMs, 'a leader');
     await load.acknowledged(50);
     const tally = await load.stop();
     for (const { port } of cluster.addresses()) assert.deepEqual(await missingOn(port, tally), []);

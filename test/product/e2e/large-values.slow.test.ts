@@ -5,7 +5,7 @@ import { type TestContext, test } from 'node:test';
 import type { Redis } from 'ioredis';
 import type { TransportKind } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { keepsTerm } from '../../helpers/lasting-leader.js';
+import { assertNoElection } from '../../helpers/lasting-leader.js';
 import { leaderIn, openClient, WriteLoad } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 
@@ -27,7 +27,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     t.after(() => load.stop());
     await load.acknowledged(10);
     const value = Buffer.alloc(valueBytes, 'a 64 MiB value, ');
-    await keepsTerm(cluster, async (port) => {
+    await assertNoElection(cluster, async (port) => {
       const { unknown } = load.tally;
       const client = await connectedTo(port, t);
       const written = client.set('large', value).catch(String);

@@ -9,7 +9,7 @@ import { isOnPath } from '../../../src/node/platform/index.js';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { needsRedis, type TimedLessonEvent } from '../../../src/screens/lesson/index.js';
 import { retryUntil } from '../../helpers/leto.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { Program } from '../../helpers/program.js';
 import { fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
@@ -51,7 +51,7 @@ function startLesson(...words: readonly string[]) {
   });
   const says = async (text: RegExp) => {
     const mayCome = () => child.exitCode === null && !stdout.includes('"type":"trouble"');
-    while (!text.test(stdout) && mayCome()) await turn();
+    while (!text.test(stdout) && mayCome()) await shortPause();
     assert.match(stdout, text);
   };
   return { child, closed: program.ended(child), says, output: () => stdout };

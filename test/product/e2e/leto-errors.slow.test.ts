@@ -124,7 +124,7 @@ test('a node with a full disk exits with a one-line error, and the other two kee
   await nodes.leader(1);
   await nodes.join(2, 1);
   const third = nodes.run(3, '-join', `:${nodes.respPort(2)}`, '-raftdir', join(disk, 'data'));
-  await third.says(/has joined/);
+  await third.waitForLog(/has joined/);
   let isFull = false;
   const ended = third.ended().finally(() => {
     isFull = true;
@@ -142,7 +142,7 @@ test('a node with a full disk exits with a one-line error, and the other two kee
     /^leto: the disk failed a write to .*[Nn]o space left on device.*free some space/m,
   );
   await until(() => isWritten('on'));
-  await nodes.answers(2, 'on', 'get', 'a');
+  await nodes.waitForReply(2, 'on', 'get', 'a');
 });
 
 test('leto -h prints the usage, and an unknown flag exits with code 2 and a one-line error', async (t) => {
@@ -193,7 +193,7 @@ test('a leader with no live follower to hand over to exits with code 0 after one
     const leader = isFirst ? one : two;
     const ended = leader.end('SIGTERM');
     if (signalCount === 2) {
-      await leader.says(/is stopping/);
+      await leader.waitForLog(/is stopping/);
       await leader.end('SIGTERM');
     }
     assert.equal(await ended, 0);

@@ -17,9 +17,9 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
   await nodes.leader(1);
   for (const number of [2, 3]) {
     const joiner = nodes.run(number, '-join', `:${nodes.respPort(1)}`, ...http(nodes, number));
-    await joiner.says(/has joined/);
+    await joiner.waitForLog(/has joined/);
   }
-  await first.says(new RegExp(`HTTP at 127\\.0\\.0\\.1:${nodes.httpPort(1)}, peers at`));
+  await first.waitForLog(new RegExp(`HTTP at 127\\.0\\.0\\.1:${nodes.httpPort(1)}, peers at`));
   const request = { method: 'POST', body: 'one' };
   const text = 'raft.Server: Not current leader';
   await retryUntil('the leader changed', async () => {
@@ -65,7 +65,7 @@ test('a follower answers HTTP writes with 503 while the leader has no HTTP port,
   const first = nodes.run(1);
   await nodes.leader(1);
   const second = nodes.run(2, '-join', `:${nodes.respPort(1)}`, ...http(nodes, 2));
-  await second.says(/has joined/);
+  await second.waitForLog(/has joined/);
   const text =
     'raft.Server: Not current leader: the leader id1 serves no HTTP; start it with -http';
   await retryUntil('the leader changed', async () => {

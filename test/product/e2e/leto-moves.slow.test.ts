@@ -79,7 +79,7 @@ test('nodes that change ports before the new addresses are committed find each o
     await processes[number - 1]?.end('SIGTERM');
     // The next node may stop before any member has logged, or even received, this node's address.
     const hint = number === 1 ? [] : ['-join', `:${respPort(1)}`];
-    await run(number, ...hint).says(/is running/);
+    await run(number, ...hint).waitForLog(/is running/);
   }
   await holds();
   const raftPorts = numbers.map(raftPort);
@@ -100,7 +100,7 @@ test('a node that cannot reach any member logs the ids and addresses that it tri
   const { nodes, processes, run } = await threeToMove(t);
   await kill(processes);
   const alone = run(1);
-  await alone.says(/cannot reach /);
+  await alone.waitForLog(/cannot reach /);
   for (const number of [2, 3]) {
     assert.ok(alone.log.includes(`id${number} at 127.0.0.1:${nodes.raftPort(number)}`), alone.log);
   }
@@ -120,5 +120,5 @@ test('a rejected join leaves no data folder, so the node can retry with a differ
     /^leto: .* refused the join: ERR another member has that Raft address/m,
   );
   assert.ok(!existsSync(folder));
-  await tryToJoin(3).says(/has joined/);
+  await tryToJoin(3).waitForLog(/has joined/);
 });

@@ -6,7 +6,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { listen } from '../../../src/node/platform/index.js';
-import { LetoNodes, type LetoProcess, patiently, retryUntil, until } from '../../helpers/leto.js';
+import { LetoNodes, type LetoProcess, retryUntil, until, withRetry } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { steadyTimeouts } from '../../helpers/timing.js';
@@ -104,7 +104,7 @@ async function interruptJoin(t: TestContext) {
 }
 
 async function assertJoins(nodes: LetoNodes, number: number, process: LetoProcess): Promise<void> {
-  await process.says(/has joined/);
+  await process.waitForLog(/has joined/);
   await untilListed(nodes, number, 'voters', `id${number}`);
   assert.doesNotMatch(process.log, /has left/);
 }
@@ -127,10 +127,12 @@ for (const [how, flagsFor] of Object.entries(starts)) {
 test('a node finishes an interrupted join once the other members are back up', async (t) => {
   const { nodes, viaFirst, runVoters } = await interruptJoin(t);
   const alone = nodes.run(3);
-  await alone.says(/reaches no member: start it again with -join/);
+  await alone.waitForLog(/reaches no member: start it again with -join/);
   await alone.end('SIGINT');
   const again = nodes.run(3, ...viaFirst);
-  await again.says(/cannot confirm its membership, and keeps asking \S+ nothing listens there/);
+  await again.waitForLog(
+    /cannot confirm its membership, and keeps asking \S+ nothing listens there/,
+  );
   await runVoters();
   await assertJoins(nodes, 3, again);
 });
@@ -138,9 +140,9 @@ test('a node finishes an interrupted join once the other members are back up', a
 test('a node with an interrupted join refuses to continue it in a different cluster', async (t) => {
   const { nodes } = await interruptJoin(t);
   const again = nodes.run(3, '-join', `:${nodes.respPort(4)}`);
-  await again.says(/is running/);
+  await again.waitForLog(/is running/);
   nodes.run(4);
-  await again.says(/it belongs to another cluster/);
+  await again.waitForLog(/it belongs to another cluster/);
   assert.deepEqual(await fieldOf(nodes, 4, 'learners'), []);
 });
 
@@ -155,7 +157,7 @@ test('LEAVE cancels the join of a node that is still catching up', async (t) => 
   const { nodes, gate, viaFirst, runVoters } = await interruptJoin(t);
   await runVoters();
   const again = nodes.run(3, ...viaFirst, ...gate.flags);
-  await again.says(/is not a voter yet/);
+  await again.waitForLog(/is not a voter yet/);
   await retryUntil('the JOIN came after the LEAVE', async () => {
     await nodes.command(1, 'leave', 'id3');
     const isAdded = async () =>
@@ -210,29 +212,29 @@ test('a node that was removed while it was down logs its removal, and JOIN adds 
   await nodes.command(1, 'leave', 'id3');
   const advice = new RegExp(`has left the cluster.* JOIN ${host}:${nodes.raftPort(3)} id3 `);
   const withFlag = nodes.run(3, ...viaFirst);
-  await withFlag.says(advice);
+  await withFlag.waitForLog(advice);
   await withFlag.end('SIGTERM');
   const again = nodes.run(3);
-  await again.says(advice);
+  await again.waitForLog(advice);
   assert.deepEqual(await fieldOf(nodes, 1, 'voters'), ['id1', 'id2']);
   await nodes.command(1, 'join', `:${nodes.raftPort(3)}`, 'id3');
-  await again.says(/has joined/);
+  await again.waitForLog(/has joined/);
   assert.equal(again.log.match(/has left/g)?.length, 1);
 });
 
 test('a node that knows it was removed rejoins when restarted with -cluster-id, but not with -join alone', async (t) => {
   const { nodes, get, viaFirst } = await startVoters(t, 2);
   await nodes.command(1, 'leave', 'id2');
-  await get(2).says(/has left/);
+  await get(2).waitForLog(/has left/);
   await get(2).end('SIGTERM');
   const again = nodes.run(2, ...viaFirst);
-  await again.says(/has left/);
+  await again.waitForLog(/has left/);
   await again.end('SIGTERM');
   const clusterId = `${await fieldOf(nodes, 1, 'clusterId')}`;
   const named = nodes.run(2, ...viaFirst, '-cluster-id', clusterId);
   await assertJoins(nodes, 2, named);
   await nodes.command(1, 'leave', 'id2');
-  await named.says(/has left/);
+  await named.waitForLog(/has left/);
 });
 
 test('a node that was removed and added again while it was down becomes a voter', async (t) => {
@@ -254,7 +256,7 @@ test('a removed node with the wrong password logs why it cannot confirm its memb
   await nodes.command(1, 'leave', 'id3');
   const file = join(nodes.folder, 'password');
   await writeFile(file, 'not that of the others', { mode: 0o600 });
-  await nodes.run(3, '-password-file', file).says(/cannot confirm its membership.*AUTH/);
+  await nodes.run(3, '-password-file', file).waitForLog(/cannot confirm its membership.*AUTH/);
 });
 
 test('a --cluster member that was removed while it was down logs its removal after a restart', async (t) => {
@@ -264,6 +266,6 @@ test('a --cluster member that was removed while it was down logs its removal aft
   const [, , third] = [run(1), run(2), run(3)];
   await nodes.serveHttp(1, 2, 3);
   await third.end('SIGTERM');
-  assert.equal(await patiently(() => nodes.ask(1, 'leave', '3')), 'OK');
-  await run(3).says(/3 has left the cluster/);
+  assert.equal(await withRetry(() => nodes.ask(1, 'leave', '3')), 'OK');
+  await run(3).waitForLog(/3 has left the cluster/);
 });

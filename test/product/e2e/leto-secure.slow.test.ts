@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import { Authority } from '../../helpers/certificates.js';
-import { LetoNodes, patiently, until } from '../../helpers/leto.js';
+import { LetoNodes, until, withRetry } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { askByTls, lacksTls } from '../../helpers/redis-cli.js';
 import { temporaryFolder } from '../../helpers/resources.js';
@@ -27,7 +27,7 @@ async function three(nodes: LetoNodes) {
 
 async function replicates(nodes: LetoNodes): Promise<void> {
   await nodes.command(1, 'set', 'a', '1');
-  for (const number of [1, 2, 3]) await nodes.answers(number, '1', 'get', 'a');
+  for (const number of [1, 2, 3]) await nodes.waitForReply(number, '1', 'get', 'a');
 }
 
 const secret = 'a secret of this test';
@@ -112,8 +112,8 @@ test(
     const ask = (number: number, ...words: string[]) =>
       askByTls(files, nodes.respPort(number), ...words);
     const set = async () => ask(await nodes.leader(1), 'set', 'foo', 'bar');
-    assert.equal(await patiently(set), 'OK');
-    assert.equal(await patiently(() => ask(3, 'get', 'foo')), 'bar');
+    assert.equal(await withRetry(set), 'OK');
+    assert.equal(await withRetry(() => ask(3, 'get', 'foo')), 'bar');
     const port = nodes.respPort(1);
     const stranger = run('redis-cli', ['--tls', '--cacert', files.ca, '-p', String(port), 'ping']);
     const answer = await stranger.then(

@@ -42,7 +42,7 @@ test('SIGHUP reloads certificates, password and log level without dropping conne
     );
   await Promise.all([use(before), put('password', 'first'), config()]);
   const node = nodes.run(1, '-config', at('leto.conf'), '-v=false');
-  await node.says(/id1 is running/);
+  await node.waitForLog(/id1 is running/);
 
   const tls = { ...client, checkServerIdentity: () => undefined };
   const open = connectTo(t, nodes.respPort(1), { password: 'first', tls });
@@ -58,20 +58,20 @@ test('SIGHUP reloads certificates, password and log level without dropping conne
 
   await Promise.all([use(after), put('password', 'second'), config('trace', 'insecure')]);
   node.signal('SIGHUP');
-  await node.says(/id1 has read its certificates, password and log level again/);
+  await node.waitForLog(/id1 has read its certificates, password and log level again/);
   assert.deepEqual(await names(), ['after']);
   assert.equal(await open.ping(), 'PONG');
-  await node.says(/"msg":"[^"]*ping/i);
+  await node.waitForLog(/"msg":"[^"]*ping/i);
   await assert.rejects(open.auth('first'), /WRONGPASS/);
   assert.equal(await open.auth('second'), 'OK');
 
   await config('follower proxy', 'master-name shop');
   node.signal('SIGHUP');
-  await node.says(/id1 must be restarted to change its follower mode, the master's name/);
+  await node.waitForLog(/id1 must be restarted to change its follower mode, the master's name/);
 
   await config('listn :1');
   node.signal('SIGHUP');
-  await node.says(
+  await node.waitForLog(
     /id1 keeps its settings: \S+leto\.conf:6: there is no setting listn; the nearest/,
   );
   assert.equal(await open.auth('second'), 'OK');

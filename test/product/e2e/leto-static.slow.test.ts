@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { LetoNodes, LetoProcess, patiently } from '../../helpers/leto.js';
+import { LetoNodes, LetoProcess, withRetry } from '../../helpers/leto.js';
 
 /** Starts all three members. Each one waits until the others are running. */
 async function startAll(t: TestContext) {
@@ -13,9 +13,9 @@ async function startAll(t: TestContext) {
   for (const number of [3, 1, 2]) {
     const process = nodes.runStatic(number);
     processes.set(number, process);
-    await process.says(/has no data in .* with the same --cluster/);
+    await process.waitForLog(/has no data in .* with the same --cluster/);
   }
-  for (const process of processes.values()) await process.says(/ is running: /);
+  for (const process of processes.values()) await process.waitForLog(/ is running: /);
   await nodes.serveHttp(1, 2, 3);
   const get = (number: number) => processes.get(number) as LetoProcess;
   return { nodes, get };
@@ -55,9 +55,9 @@ test('a member that lost its data folder refuses to start, and rejoins after LEA
   const [, port = ''] = refusal.exec(emptied.log) ?? assert.fail(emptied.log);
   assert.deepEqual((await readdir(nodes.folder)).sort(), ['node-1', 'node-3']);
 
-  assert.equal(await patiently(() => nodes.askAt(Number(port), 'leave', '2')), 'OK');
+  assert.equal(await withRetry(() => nodes.askAt(Number(port), 'leave', '2')), 'OK');
   const back = nodes.runStatic(2, '-join', `:${port}`);
-  await back.says(/2 has joined/);
+  await back.waitForLog(/2 has joined/);
   assert.equal((await nodes.http(2, '/get?key=b')).text, '2');
   assert.equal(await back.end('SIGTERM'), 0);
   nodes.runStatic(2);
@@ -73,7 +73,7 @@ test('leto refuses data from a different --cluster list, and SIGINT stops a memb
   assert.equal(await wrong.ended(), 1);
   assert.match(wrong.log, /^leto: .*node-1 holds data of another cluster than --cluster; /m);
   const waiting = nodes.runStatic(1, ...other, '-raftdir', 'elsewhere');
-  await waiting.says(/has no data in \S+elsewhere yet/);
+  await waiting.waitForLog(/has no data in \S+elsewhere yet/);
   assert.equal(await waiting.end('SIGINT'), 0);
 });
 

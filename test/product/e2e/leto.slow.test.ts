@@ -15,25 +15,25 @@ test('after all nodes are killed, they restart with their data, with or without 
   nodes.run(2, '-join', `:${nodes.respPort(3)}`);
   nodes.run(3);
   for (const number of [1, 2, 3]) {
-    await nodes.answers(number, keys.length, 'dbsize');
-    assert.deepEqual(await nodes.askPatiently(number, 'mget', ...keys), keys);
+    await nodes.waitForReply(number, keys.length, 'dbsize');
+    assert.deepEqual(await nodes.askWithRetry(number, 'mget', ...keys), keys);
   }
 });
 
 test('LEAVE removes a follower or the leader, JOIN adds a node back, and repeating either is harmless', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);
   const address = `127.0.0.1:${nodes.raftPort(3)}`;
-  assert.equal(await nodes.askPatiently(2, 'join', address, 'id3'), 'OK');
-  assert.equal(await nodes.askPatiently(2, 'leave', 'id3'), 'OK');
-  await third.says(/id3 has left the cluster/);
+  assert.equal(await nodes.askWithRetry(2, 'join', address, 'id3'), 'OK');
+  assert.equal(await nodes.askWithRetry(2, 'leave', 'id3'), 'OK');
+  await third.waitForLog(/id3 has left the cluster/);
   await nodes.command(1, 'set', 'a', '1');
-  assert.equal(await nodes.askPatiently(2, 'join', address, 'id3'), 'OK');
-  await nodes.answers(3, '1', 'get', 'a');
+  assert.equal(await nodes.askWithRetry(2, 'join', address, 'id3'), 'OK');
+  await nodes.waitForReply(3, '1', 'get', 'a');
 
   const [leader, one, two] = await nodes.roles();
-  assert.equal(await nodes.askPatiently(leader, 'leave', `id${leader}`), 'OK');
-  await [first, second, third][leader - 1]?.says(/has left the cluster/);
-  await nodes.answers(one, 'OK', 'leave', `id${leader}`);
+  assert.equal(await nodes.askWithRetry(leader, 'leave', `id${leader}`), 'OK');
+  await [first, second, third][leader - 1]?.waitForLog(/has left the cluster/);
+  await nodes.waitForReply(one, 'OK', 'leave', `id${leader}`);
   const status = (await nodes.ask(await nodes.leader(one), 'raft', 'status')) as unknown[];
   assert.deepEqual(status[status.indexOf('voters') + 1], [`id${one}`, `id${two}`]);
 });
@@ -46,7 +46,7 @@ test('a node that joins after a snapshot receives the existing data', async (t) 
   assert.equal(await nodes.ask(1, 'snapshot'), 'OK');
   assert.equal(await nodes.ask(1, 'snapshot'), 'nothing new to snapshot');
   await nodes.join(2, 1);
-  await nodes.answers(2, '1', 'get', 'a');
+  await nodes.waitForReply(2, '1', 'get', 'a');
 });
 
 test('a member cannot rejoin with an empty data folder, but can restart on other ports with its data', async (t) => {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { keepsTerm } from '../../helpers/lasting-leader.js';
+import { assertNoElection } from '../../helpers/lasting-leader.js';
 import { openClient } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 
@@ -12,7 +12,7 @@ const membersPerCommand = 10_000;
 
 test('slow commands on sorted sets of 100,000 members cause no election', async (t) => {
   const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
-  await keepsTerm(cluster, async (port) => {
+  await assertNoElection(cluster, async (port) => {
     const client = endWithTest(t, openClient(port));
     await client.connect();
     await client.flushall();

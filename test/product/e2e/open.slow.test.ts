@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program, programFile } from '../../helpers/program.js';
 import { type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.js';
@@ -48,7 +48,7 @@ async function untilPrinted(child: ChildProcess, text: RegExp): Promise<string> 
   child.once('close', () => {
     isClosed = true;
   });
-  while (!text.test(printed) && !isClosed) await turn();
+  while (!text.test(printed) && !isClosed) await shortPause();
   assert.match(printed, text);
   return printed;
 }

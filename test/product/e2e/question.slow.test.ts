@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
 import { ControlClient } from '../../../src/engines/cluster/index.js';
-import { connectTo, turn } from '../../helpers/load.js';
+import { connectTo, shortPause } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
 import { endWithTest, fileScope } from '../../helpers/resources.js';
@@ -46,7 +46,7 @@ before(async () => {
   const client = await endWithTest(file, ControlClient.connect('default'));
   const seen = await client.watch();
   const until = async (holds: (view: ClusterView) => boolean) => {
-    while (!holds(seen.view())) await turn();
+    while (!holds(seen.view())) await shortPause();
   };
   // Any node may win the first election.
   if (leaderOf(seen.view())?.id !== 'n1') await client.dispatch({ type: 'transfer', target: 'n1' });

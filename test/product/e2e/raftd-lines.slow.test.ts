@@ -23,7 +23,7 @@ async function terminals(t: TestContext) {
     atEnd(t, () => node.end('SIGKILL'));
     return node;
   };
-  const says = (node: LetoProcess, text: string) => node.says(new RegExp(own(text)));
+  const says = (node: LetoProcess, text: string) => node.waitForLog(new RegExp(own(text)));
   const answers = (url: string, text: string, options: RequestInit = {}) =>
     until(async () => {
       const reply = await fetch(own(`http://${url}`), options).catch(() => null);
@@ -38,9 +38,9 @@ test('three nodes join by HTTP addresses, and restart without -join in another o
   await says(second, 'cannot join through localhost:4001 yet, .*: nothing listens there');
   const first = leto('-p 4001 node.1');
   await says(first, 'node-4001 is running: clients at .*:4101, HTTP at .*:4001, peers at .*:4201');
-  await second.says(/has joined/);
+  await second.waitForLog(/has joined/);
   const third = leto('-p 4003 -join http://localhost:4002 node.3');
-  await third.says(/has joined/);
+  await third.waitForLog(/has joined/);
   await answers('localhost:4001/db/foo', '', { method: 'POST', body: 'bar' });
 
   const mistaken = leto('-p 4004 -join localhost:4201 node.4');
@@ -50,8 +50,8 @@ test('three nodes join by HTTP addresses, and restart without -join in another o
 
   await Promise.all([first, second, third].map((node) => node.end('SIGKILL')));
   assert.equal(await leto('-verify node.2').ended(), 0);
-  await leto('-p 4003 node.3').says(/is running/);
-  await leto('-p 4002 node.2').says(/is running/);
+  await leto('-p 4003 node.3').waitForLog(/is running/);
+  await leto('-p 4002 node.2').waitForLog(/is running/);
   await answers('localhost:4002/db/foo', 'bar');
   await says(leto('-p 4004 node.1'), 'node-4001 is running: .* HTTP at .*:4004');
   await answers('localhost:4004/db/foo', 'bar');
@@ -65,7 +65,7 @@ test("joining through an HTTP address requires the cluster's password and TLS se
   const tls = ['-tls-cert', cert, '-tls-key', key, '-tls-ca', ca];
   await writeFile(join(cwd, 'right'), 'ses:åme\n', { mode: 0o600 });
   await writeFile(join(cwd, 'wrong'), 'barley\n', { mode: 0o600 });
-  await leto('-p 4001 -password-file right node.1', ...tls).says(/is running/);
+  await leto('-p 4001 -password-file right node.1', ...tls).waitForLog(/is running/);
 
   for (const password of ['', ' -password-file wrong']) {
     const node = leto(`-p 4002 -join localhost:4001 node.2${password}`, ...tls);
@@ -73,11 +73,13 @@ test("joining through an HTTP address requires the cluster's password and TLS se
     assert.match(node.log, /give its client password with -password-file/);
   }
   const plain = leto('-p 4002 -join localhost:4001 -password-file right node.2');
-  await plain.says(/if it uses TLS, give -tls-cert/);
+  await plain.waitForLog(/if it uses TLS, give -tls-cert/);
   await plain.end('SIGTERM');
-  await leto('-p 4002 -join localhost:4201 node.2', ...tls).says(/is the Raft port of a node/);
+  await leto('-p 4002 -join localhost:4201 node.2', ...tls).waitForLog(
+    /is the Raft port of a node/,
+  );
 
   const joiner = leto('-p 4002 -join http://localhost:4001 -password-file right node.2', ...tls);
-  await joiner.says(/has joined/);
+  await joiner.waitForLog(/has joined/);
   assert.doesNotMatch(joiner.log, /ses:åme/);
 });

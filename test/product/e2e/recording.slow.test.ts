@@ -6,7 +6,7 @@ import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { ClusterEvent, Status } from '../../../src/core/control/index.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { holdPort, reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program, programFile } from '../../helpers/program.js';
 import { fileScope } from '../../helpers/resources.js';
@@ -73,7 +73,7 @@ test('a killed program leaves a readable recording', options, async () => {
   const up = program.start('up', '--headless', '-p', port, '--record', cut, '--ready-file', ready);
   await fileAppears(ready);
   assert.equal((await program.run('kill', 'n1')).code, 0);
-  while (!(await readFile(cut, 'utf8')).includes('"killed"')) await turn();
+  while (!(await readFile(cut, 'utf8')).includes('"killed"')) await shortPause();
   up.kill('SIGKILL');
   await program.ended(up);
   const { length } = await readFile(cut);

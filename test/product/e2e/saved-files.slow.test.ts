@@ -33,7 +33,7 @@ test('nodes whose password and secret files use different encodings form a worki
   const first = nodes.run(1, ...filesIn(t, 'UTF-8'), '-http', `:${nodes.httpPort(1)}`);
   await nodes.leader(1);
   const second = nodes.run(2, ...filesIn(t, utf16), '-join', `:${nodes.httpPort(1)}`);
-  await second.says(/has joined/);
+  await second.waitForLog(/has joined/);
   const third = await nodes.join(3, 2, ...filesIn(t, 'UTF-8 with a mark'));
   for (const number of [2, 3]) assert.equal(await nodes.ask(number, 'set', 'a', `${number}`), 'OK');
   assert.equal(await nodes.ask(3, 'auth', `\ufeff${password}`), 'OK');
@@ -82,8 +82,8 @@ test('leto keeps using a data folder whose name an earlier release read with a t
   await nodes.command(1, 'set', 'a', 'kept');
   await old.end('SIGTERM');
   const node = new LetoProcess(t, args, { cwd });
-  await node.says(/WARNING: leto\.conf:4: using .* # my keys.*, which already exists/);
-  await nodes.answers(1, 'kept', 'get', 'a');
+  await node.waitForLog(/WARNING: leto\.conf:4: using .* # my keys.*, which already exists/);
+  await nodes.waitForReply(1, 'kept', 'get', 'a');
   await node.end('SIGTERM');
 });
 

@@ -42,7 +42,7 @@ test('with one of two nodes dead, writes fail instead of hanging, and succeed on
   // If an election happened just before the kill, the node may briefly redirect to the dead leader.
   assert.match(String(byResp), /^(UNCERTAIN|not leader)/);
   assert.ok([307, 503, 504].includes(byHttp.status), String(byHttp.status));
-  await nodes.answers(leader, 'not leader', 'set', 'a', '3');
+  await nodes.waitForReply(leader, 'not leader', 'set', 'a', '3');
   assert.equal((await fetch(`${url}/set?key=a&value=3`)).status, 503);
   assert.equal((await fetch(`${url}/get?key=a`)).status, 503);
   assert.equal((await fetch(`${url}/get?key=a&relaxed=true`)).status, 200);

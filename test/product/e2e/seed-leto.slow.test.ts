@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import type { Redis } from 'ioredis';
-import { LetoNodes, LetoProcess, patiently, retryUntil, until } from '../../helpers/leto.js';
+import { LetoNodes, LetoProcess, retryUntil, until, withRetry } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { missing, redisCli } from '../../helpers/tools.js';
@@ -22,8 +22,8 @@ test(
     const { nodes, first, second, third } = await LetoNodes.three(t);
     const cli = (number: number, ...words: string[]) => redisCli(nodes.respPort(number), ...words);
     const atLeader = (...words: string[]) =>
-      patiently(async () => cli(await nodes.leader(1), ...words));
-    const get = (number: number) => patiently(() => cli(number, 'get', 'foo'));
+      withRetry(async () => cli(await nodes.leader(1), ...words));
+    const get = (number: number) => withRetry(() => cli(number, 'get', 'foo'));
     assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
     for (const number of [1, 2, 3]) assert.equal(await get(number), 'bar');
     // A repeated DELETE may find no key the second time.
@@ -39,12 +39,12 @@ test(
     });
     assert.equal(await cli(1, 'snapshot'), 'OK');
 
-    assert.equal(await patiently(() => cli(2, 'leave', 'id3')), 'OK');
-    await third.says(/id3 has left the cluster/);
+    assert.equal(await withRetry(() => cli(2, 'leave', 'id3')), 'OK');
+    await third.waitForLog(/id3 has left the cluster/);
     assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
     const address = `:${nodes.raftPort(3)}`;
-    assert.equal(await patiently(() => cli(2, 'join', address, 'id3')), 'OK');
-    await nodes.answers(3, 'bar', 'get', 'foo');
+    assert.equal(await withRetry(() => cli(2, 'join', address, 'id3')), 'OK');
+    await nodes.waitForReply(3, 'bar', 'get', 'foo');
 
     const [leader, follower] = await nodes.roles();
     const ending = [first, second, third][leader - 1] as LetoProcess;
@@ -55,9 +55,9 @@ test(
     );
     await until(async () => (await nodes.leader(follower)) !== leader);
     const set = async () => cli(await nodes.leader(follower), 'set', 'foo', 'baz');
-    assert.equal(await patiently(() => set().catch(() => 'not leader')), 'OK');
+    assert.equal(await withRetry(() => set().catch(() => 'not leader')), 'OK');
     nodes.run(leader);
-    await nodes.answers(leader, 'baz', 'get', 'foo');
+    await nodes.waitForReply(leader, 'baz', 'get', 'foo');
   },
 );
 
@@ -107,7 +107,7 @@ async function connectToAll(t: TestContext, nodes: LetoNodes) {
   const [one] = clients as [Redis, Redis, Redis];
   await Promise.all(clients.map((client) => client.connect()));
   const answerTo = <T>(ask: () => Promise<T>) =>
-    patiently(() => ask().catch((error: Error) => error.message));
+    withRetry(() => ask().catch((error: Error) => error.message));
   const atLeader = <T>(ask: (leader: Redis) => Promise<T>) =>
     answerTo(async () => ask(clients[(await nodes.leader(1)) - 1] as Redis));
   return { clients, one, answerTo, atLeader };
@@ -179,7 +179,7 @@ test('leto does not have the known problems of the original Leto', async (t) => 
       await assert.rejects(one.call('nonsense', secret), /unknown command/);
       await first.end('SIGTERM');
       const again = nodes.run(1, '-trace');
-      await nodes.answers(1, secret, 'get', 'door');
+      await nodes.waitForReply(1, secret, 'get', 'door');
       for (const client of clients) client.disconnect();
       await again.end('SIGTERM');
       for (const { log, stdout } of [first, again]) {
@@ -193,7 +193,7 @@ test('leto does not have the known problems of the original Leto', async (t) => 
 test('a deleted key stays deleted on a node that catches up from a snapshot', async (t) => {
   const { nodes, third } = await LetoNodes.three(t);
   await nodes.command(1, 'set', 'deleted', 'old');
-  await nodes.answers(3, 'old', 'get', 'deleted');
+  await nodes.waitForReply(3, 'old', 'get', 'deleted');
   await third.end('SIGKILL');
   await nodes.command(1, 'del', 'deleted');
   // Write more than the leader keeps of its log before a snapshot for lagging nodes.
@@ -202,17 +202,17 @@ test('a deleted key stays deleted on a node that catches up from a snapshot', as
   }
   // Either node may be the leader when the third comes back, so both need a snapshot.
   for (const number of [1, 2]) {
-    await nodes.answers(number, 9, 'dbsize');
+    await nodes.waitForReply(number, 9, 'dbsize');
     // After this many writes, the node may already have taken a snapshot automatically.
     await retryUntil('a snapshot was refused', async () =>
       /^(OK|nothing new)/.test(`${await nodes.ask(number, 'snapshot')}`),
     );
   }
   const back = nodes.run(3, '-debug');
-  await back.says(/id3 installed id[12]'s snapshot/);
-  await nodes.answers(3, 1024 * 1024, 'strlen', 'large8');
-  assert.equal(await nodes.askPatiently(3, 'get', 'deleted'), null);
-  assert.equal(await nodes.askPatiently(3, 'dbsize'), 9);
+  await back.waitForLog(/id3 installed id[12]'s snapshot/);
+  await nodes.waitForReply(3, 1024 * 1024, 'strlen', 'large8');
+  assert.equal(await nodes.askWithRetry(3, 'get', 'deleted'), null);
+  assert.equal(await nodes.askWithRetry(3, 'dbsize'), 9);
 });
 
 test('SIGTERM and SIGINT stop leto gracefully without losing data', async (t) => {

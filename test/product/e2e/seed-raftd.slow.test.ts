@@ -25,7 +25,7 @@ async function three(t: TestContext) {
   for (const number of [2, 3]) {
     const joiner = run(number, '-join', `:${nodes.respPort(number - 1)}`);
     processes.push(joiner);
-    await joiner.says(/has joined/);
+    await joiner.waitForLog(/has joined/);
   }
   return { nodes, run, processes, urls: [1, 2, 3].map((number) => urlOf(nodes, number)) };
 }

@@ -10,7 +10,7 @@ import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 const once = encodeRequest(['RAFT', 'SESSION', 'shop-7', '1']) + encodeRequest(['INCR', 'orders']);
 
 test('with RAFT SESSION, an INCR retried after a lost reply and a failover is applied once (6.3)', async (t) => {
@@ -23,14 +23,14 @@ test('with RAFT SESSION, an INCR retried after a lost reply and a failover is ap
   socket.write(once, 'latin1');
   await cluster.waitUntil(
     (view) => view.nodes.every(({ report }) => (report?.commitIndex ?? 0) > before),
-    patienceMs,
+    waitTimeoutMs,
     'the INCR to be committed everywhere',
   );
   // The leader may have replied by now, but this client has not read the reply.
   socket.resetAndDestroy();
 
   await cluster.kill(leader.id);
-  await cluster.waitUntil((view) => leaderOf(view) !== null, patienceMs, 'the next leader');
+  await cluster.waitUntil((view) => leaderOf(view) !== null, waitTimeoutMs, 'the next leader');
   const client = connectTo(t, leaderOf(cluster.view())?.respPort ?? 0);
   await client.connect();
   for (let repeated = 0; repeated < 3; repeated += 1) {

@@ -7,7 +7,7 @@ import { type TestContext, test } from 'node:test';
 import type { NodeStatus, Status } from '../../../src/core/control/index.js';
 import { ControlClient } from '../../../src/engines/cluster/index.js';
 import { until } from '../../helpers/leto.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
 import { endWithTest, fileScope } from '../../helpers/resources.js';
@@ -52,7 +52,7 @@ async function readBackBeyond(terminal: Terminal, count: number): Promise<void> 
   for (;;) {
     const shown = acknowledgedOn(await terminal.shows(/acknowledged, all read back/));
     if (shown > count) return;
-    await turn();
+    await shortPause();
   }
 }
 
@@ -185,7 +185,7 @@ test(
     process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
     const client = await endWithTest(t, ControlClient.connect('default'));
     const seen = await client.watch();
-    while (!seen.view().nodes.some(({ report }) => report?.keys === 1)) await turn();
+    while (!seen.view().nodes.some(({ report }) => report?.keys === 1)) await shortPause();
     terminal.keys('q');
     await terminal.shows(/1 key will be lost \(y\/N\)/);
     terminal.keys('q');

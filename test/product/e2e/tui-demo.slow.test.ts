@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { type MessageNote, termOf } from '../../../src/core/control/index.js';
 import { retryUntil } from '../../helpers/leto.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { Program } from '../../helpers/program.js';
 import { fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
@@ -111,7 +111,7 @@ async function stepTo(type: MessageNote['type']): Promise<void> {
   const line = new RegExp(`next +n\\d → n\\d +${type} `);
   while (!line.test(tui.terminal.screen())) {
     const [next] = tui.view().held;
-    if (next?.type === 'message' && next.message.type === type) await turn();
+    if (next?.type === 'message' && next.message.type === type) await shortPause();
     else await step();
   }
 }

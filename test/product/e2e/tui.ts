@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { type ClusterView, isReady, leaderOf } from '../../../src/core/control/index.js';
 import { ControlClient } from '../../../src/engines/cluster/index.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { type Program, programFile } from '../../helpers/program.js';
 import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
@@ -70,7 +70,7 @@ export class TuiDriver {
 
   /** Resolves when the cluster view satisfies the condition. */
   async until(holds: (view: ClusterView) => boolean): Promise<void> {
-    while (!holds(this.view())) await turn();
+    while (!holds(this.view())) await shortPause();
   }
 
   untilReady(): Promise<void> {
@@ -93,7 +93,7 @@ export class TuiDriver {
       if (refusal.test(await this.terminal.shows(outcome))) return false;
       // The screen alone cannot distinguish this action from an identical earlier one.
       if (this.view().lastAct !== before) return true;
-      await turn();
+      await shortPause();
     }
   }
 

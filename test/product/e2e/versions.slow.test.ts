@@ -21,10 +21,10 @@ test('a node starts from the snapshot, log and membership written by version 0.1
   assert.ok(Number(await nodes.ask(1, 'ttl', 'temporary')) > 0);
   assert.equal(await nodes.ask(1, 'lpush', 'list', 'new'), 1);
   await nodes.join(2, 1);
-  await nodes.answers(2, 'hello world', 'get', 'greeting');
+  await nodes.waitForReply(2, 'hello world', 'get', 'greeting');
   await node.end('SIGTERM');
 
   const restored = nodes.run(3, '-restore', join(nodes.folder, 'backup'));
-  await restored.says(/id3 is running/);
-  await nodes.answers(3, 'hello world', 'get', 'greeting');
+  await restored.waitForLog(/id3 is running/);
+  await nodes.waitForReply(3, 'hello world', 'get', 'greeting');
 });

@@ -10,7 +10,7 @@ import { Redis } from 'ioredis';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
 import { retryUntil } from '../../helpers/leto.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 
 /** More in-flight writes than a node forwards at a time, so that some are always queued. */
@@ -37,7 +37,7 @@ class Writer {
   /** Resolves when `count` more writes have been answered. */
   async answered(count: number): Promise<void> {
     const goal = this.#outcomes.length - this.#openCount + count;
-    while (this.#outcomes.length - this.#openCount < goal) await turn();
+    while (this.#outcomes.length - this.#openCount < goal) await shortPause();
   }
 
   /** Stops writing, and checks the contents of the list. */
@@ -60,7 +60,7 @@ class Writer {
   }
 
   async #write(): Promise<void> {
-    for (; this.#isOn || this.#openCount > 0; await turn())
+    for (; this.#isOn || this.#openCount > 0; await shortPause())
       while (this.#isOn && this.#openCount < openMax) void this.#push();
   }
 

@@ -9,7 +9,7 @@ import { RedisStore } from 'connect-redis';
 import express from 'express';
 import session from 'express-session';
 import { RateLimiterRedis } from 'rate-limiter-flexible';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import type { CleanupScope } from '../../helpers/resources.js';
 import { closeAtEnd, connect, connectNodeRedis, host, serve } from './target.js';
 
@@ -93,7 +93,7 @@ export class Shop {
     const { figures } = this;
     const endMs = performance.now() + packingMsMax;
     while (this.#confirmed.some((order) => !this.#packed.has(order)) && performance.now() < endMs)
-      await turn();
+      await shortPause();
     figures.lost += this.#confirmed.filter((order) => !this.#packed.has(order)).length;
     figures.twice += [...this.#packed.values()].filter((count) => count > 1).length;
     return figures;
@@ -118,7 +118,7 @@ export class Shop {
       } catch {
         failed += 1;
         this.figures.failed += 1;
-        await turn();
+        await shortPause();
       }
     }
     const points = (await this.#limiter.get(customer))?.consumedPoints ?? 0;

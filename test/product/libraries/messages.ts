@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { createAdapter } from '@socket.io/redis-adapter';
 import { Server } from 'socket.io';
 import { io } from 'socket.io-client';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
 import {
   closeAtEnd,
@@ -34,12 +34,12 @@ async function enterRoom(t: CleanupScope, target: Target) {
 export const socketIo: Program = async (t, target) => {
   const rooms = await Promise.all([enterRoom(t, target), enterRoom(t, target)]);
   const haveHeard = async (count: number) => {
-    while (rooms.some(({ heard }) => heard.length < count)) await turn();
+    while (rooms.some(({ heard }) => heard.length < count)) await shortPause();
   };
   const [first, second] = rooms;
   // fetchSockets rejects if the other server does not answer within 5 s.
   const socketsSeen = () => first.server.in('news').fetchSockets();
-  while ((await socketsSeen().catch(() => [])).length < 2) await turn();
+  while ((await socketsSeen().catch(() => [])).length < 2) await shortPause();
   first.server.to('news').emit('headline', 'one');
   second.server.to('news').emit('headline', 'two');
   await haveHeard(2);

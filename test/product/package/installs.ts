@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import type { Status } from '../../../src/core/control/index.js';
-import { patiently, until } from '../../helpers/leto.js';
+import { until, withRetry } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { atEnd, fileScope, temporaryFolder } from '../../helpers/resources.js';
@@ -82,8 +82,8 @@ async function setAndGet(t: TestContext, port: number) {
       () => false,
     ),
   );
-  await patiently(() => client.set('greeting', 'hello'));
-  assert.equal(await patiently(() => client.get('greeting')), 'hello');
+  await withRetry(() => client.set('greeting', 'hello'));
+  assert.equal(await withRetry(() => client.get('greeting')), 'hello');
   return client;
 }
 

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import type * as library from '../../../src/programs/library/index.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
-import { type Cluster, leto, patienceMs, startCluster } from './library-helpers.js';
+import { type Cluster, leto, startCluster, waitTimeoutMs } from './library-helpers.js';
 
 const { ControlClient, ControlServer } = leto;
 
@@ -19,7 +19,7 @@ before(async () => {
   server = await ControlServer.take(name, () => {});
   cluster = await startCluster({ ...steadyTiming, port: 0, name });
   await server.serve(cluster);
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
 });
 atEnd(scope, async () => {
   await cluster.close();
@@ -27,7 +27,7 @@ atEnd(scope, async () => {
 });
 
 async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await turn();
+  while (!holds()) await shortPause();
 }
 
 test("the view watched through ControlClient follows the cluster's own view", async (t) => {
@@ -49,7 +49,7 @@ test("the view watched through ControlClient follows the cluster's own view", as
     cluster.view().events.slice(0, distant.view().events.length),
   );
   await client.dispatch({ type: 'heal' });
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   await until(() => distant.view().events.length === cluster.view().events.length);
   assert.deepEqual(distant.view().events, cluster.view().events);
   assert.ok(changes > 0);

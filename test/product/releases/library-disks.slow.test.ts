@@ -7,16 +7,16 @@ import {
   assertEqualLogs,
   type Cluster,
   leaderAfter,
-  patienceMs,
   startCluster,
+  waitTimeoutMs,
   withClient,
   write,
-  writeAnyhow,
+  writeWithRetry,
 } from './library-helpers.js';
 
 function untilDead(cluster: Cluster, id: string): Promise<void> {
   const isDead = () => cluster.status().nodes.some((n) => n.id === id && n.state === 'dead');
-  return cluster.waitUntil(isDead, patienceMs, `${id} to crash`);
+  return cluster.waitUntil(isDead, waitTimeoutMs, `${id} to crash`);
 }
 
 for (const { type, says } of [
@@ -28,12 +28,12 @@ for (const { type, says } of [
     await cluster.waitForReady();
     const broken = 'n2';
     await cluster.disk(broken, { type });
-    await writeAnyhow(cluster, 'first', 'value');
+    await writeWithRetry(cluster, 'first', 'value');
     await untilDead(cluster, broken);
     assert.match(cluster.status().nodes[1]?.error ?? '', says);
     // The node may crash before it starts serving clients, or right after.
     await cluster.restart(broken).catch(() => {});
-    await writeAnyhow(cluster, 'second', 'value');
+    await writeWithRetry(cluster, 'second', 'value');
     await untilDead(cluster, broken);
     await cluster.disk(broken, { type: 'ok' });
     await cluster.restart(broken);
@@ -48,7 +48,7 @@ test('a cluster with slow disks elects a leader and commits writes', async () =>
   const old = await leaderAfter(cluster, null);
   await cluster.kill(old);
   await leaderAfter(cluster, old);
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeWithRetry(cluster, 'key', 'value');
   await cluster.restart(old);
   await assertEqualLogs(cluster);
 });
@@ -79,7 +79,7 @@ test('a node that lost entries to a faked fsync gets them back from the next lea
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'lying' });
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeWithRetry(cluster, 'key', 'value');
   // Wait for all nodes to have the write. Otherwise a node without it could elect a leader together
   // with the node that lost it.
   await assertEqualLogs(cluster);

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { leto, patienceMs, startCluster } from './library-helpers.js';
+import { leto, startCluster, waitTimeoutMs } from './library-helpers.js';
 
 test('startCluster accepts all options of the first release, and dispatch() notifies listeners', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
@@ -27,7 +27,7 @@ test('startCluster accepts all options of the first release, and dispatch() noti
   cluster.onChange(() => heard.add('change'));
   cluster.watch((change) => change.type === 'event' && heard.add(`later ${change.later}`));
   assert.equal(await cluster.dispatch({ type: 'kill', target: 'n1' }), undefined);
-  await cluster.waitUntil(() => heard.has('killed'), patienceMs, 'the kill');
+  await cluster.waitUntil(() => heard.has('killed'), waitTimeoutMs, 'the kill');
   assert.ok(heard.has('change') && heard.has('later 0'));
 });
 
@@ -39,7 +39,7 @@ test('a cluster served by ControlServer stays listed in the home folder until fo
   const server = await leto.ControlServer.take('old', () => void server.release(true));
   await server.serve(cluster);
   const client = await endWithTest(t, leto.ControlClient.connect('old'));
-  const status = await client.waitForReady(patienceMs).finally(() => client.down());
+  const status = await client.waitForReady(waitTimeoutMs).finally(() => client.down());
   assert.equal(status.leader, 'n1');
   await cluster.close();
 

@@ -8,15 +8,15 @@ import {
   type Cluster,
   leaderAfter,
   othersThan,
-  patienceMs,
   startCluster,
+  waitTimeoutMs,
   withClient,
   write,
 } from './library-helpers.js';
 
 async function startReady(nodes = 3): Promise<Cluster> {
   const cluster = await startCluster({ ...steadyTiming, nodes, port: 0 });
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   return cluster;
 }
 
@@ -28,14 +28,14 @@ test('watch() reports message traffic until it is stopped, including that of a r
   const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
   const hasTraffic = (id: string) => cluster.view().rates.some(({ from }) => from === id);
-  await cluster.waitUntil(() => hasTraffic(leader) && hasTraffic(other), patienceMs, 'traffic');
+  await cluster.waitUntil(() => hasTraffic(leader) && hasTraffic(other), waitTimeoutMs, 'traffic');
   const { notes } = cluster.view();
   assert.ok(notes.some(({ from, type }) => from === leader && type === 'AppendEntries'));
   assert.ok(notes.every(({ isLost }) => !isLost));
   await cluster.kill(other);
   assert.ok(!hasTraffic(other), 'a dead node sends nothing');
   await cluster.restart(other);
-  await cluster.waitUntil(() => hasTraffic(other), patienceMs, 'traffic after the restart');
+  await cluster.waitUntil(() => hasTraffic(other), waitTimeoutMs, 'traffic after the restart');
   assert.ok(seen.includes('traffic') && seen.includes('node') && seen.includes('event'));
   stop();
   stop();
@@ -53,7 +53,7 @@ test('watch() reports messages on a cut link as lost', async () => {
   await cluster.cut(leader, other, { oneWay: true });
   const isLost = () =>
     cluster.view().notes.some((note) => note.isLost && note.from === leader && note.to === other);
-  await cluster.waitUntil(isLost, patienceMs, 'a lost message');
+  await cluster.waitUntil(isLost, waitTimeoutMs, 'a lost message');
   stop();
 });
 
@@ -63,7 +63,7 @@ test('with two watchers, traffic reporting continues until the last one stops', 
   first();
   await cluster.add({ learner: true });
   const hasTraffic = () => cluster.view().rates.length > 0;
-  await cluster.waitUntil(hasTraffic, patienceMs, 'traffic');
+  await cluster.waitUntil(hasTraffic, waitTimeoutMs, 'traffic');
   second();
   assert.ok(!hasTraffic());
 });
@@ -76,7 +76,7 @@ test('while watched, nodes report their fsync latency and followers their electi
       const isLeader = id === leaderOf(cluster.view())?.id;
       return report?.syncMsP99 && (report.electionTimer === null) === isLeader;
     });
-  await cluster.waitUntil(shows, patienceMs, 'election timers');
+  await cluster.waitUntil(shows, waitTimeoutMs, 'election timers');
   stop();
 });
 

@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import type { Redis } from 'ioredis';
 import { leaderOf } from '../../../src/core/control/index.js';
 import type * as library from '../../../src/programs/library/index.js';
-import { openClient, turn } from '../../helpers/load.js';
+import { openClient, shortPause } from '../../helpers/load.js';
 import { countRetry } from '../../helpers/retries.js';
 
 /** The types come from the source, because the tests do not build the package's declarations. */
@@ -17,18 +17,18 @@ export const leto: typeof library = createRequire(import.meta.url)('leto-cluster
 export const { startCluster } = leto;
 export type Cluster = library.Cluster;
 
-export const patienceMs = 60_000;
+export const waitTimeoutMs = 60_000;
 
 /** Resolves with the leader's id once it differs from `before`. */
 export async function leaderAfter(cluster: Cluster, before: string | null): Promise<string> {
   const id = () => leaderOf(cluster.view())?.id ?? before;
-  await cluster.waitUntil(() => id() !== before, patienceMs, 'a leader');
+  await cluster.waitUntil(() => id() !== before, waitTimeoutMs, 'a leader');
   return id() ?? '';
 }
 
 export async function untilRole(cluster: Cluster, id: string, ...roles: string[]): Promise<void> {
   const role = () => cluster.status().nodes.find((node) => node.id === id)?.role ?? '';
-  await cluster.waitUntil(() => roles.includes(role()), patienceMs, `${id} to be ${roles}`);
+  await cluster.waitUntil(() => roles.includes(role()), waitTimeoutMs, `${id} to be ${roles}`);
 }
 
 export function othersThan(cluster: Cluster, ...ids: readonly string[]): string[] {
@@ -58,7 +58,7 @@ export async function write(cluster: Cluster, id: string, key: string, value: st
 /**
  * Writes to the current leader, and retries until it succeeds, because links may be slow or lossy.
  */
-export async function writeAnyhow(cluster: Cluster, key: string, value: string): Promise<void> {
+export async function writeWithRetry(cluster: Cluster, key: string, value: string): Promise<void> {
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
     try {
       await write(cluster, await leaderAfter(cluster, null), key, value);
@@ -66,7 +66,7 @@ export async function writeAnyhow(cluster: Cluster, key: string, value: string):
     } catch (error) {
       if (error instanceof assert.AssertionError) throw error;
       countRetry('a write was refused');
-      await turn();
+      await shortPause();
     }
   }
   assert.fail(`${key} is never written`);
@@ -76,10 +76,10 @@ const attemptsMax = 2000;
 
 /** Asserts that all nodes eventually have the same log, fully committed and applied. */
 export async function assertEqualLogs(cluster: Cluster): Promise<void> {
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   let logs = await logsOf(cluster);
   for (let attempt = 0; attempt < attemptsMax && new Set(logs).size > 1; attempt += 1) {
-    await turn();
+    await shortPause();
     logs = await logsOf(cluster);
   }
   for (const log of logs) assert.equal(log, logs[0]);

@@ -13,7 +13,7 @@ import {
   untilRole,
   withClient,
   write,
-  writeAnyhow,
+  writeWithRetry,
 } from './library-helpers.js';
 
 /** Matches the errors that a write may get instead of OK. */
@@ -99,7 +99,7 @@ async function cutLinkToFollower(cluster: Cluster): Promise<void> {
   const [deaf = ''] = othersThan(cluster, leader);
   await cluster.cut(leader, deaf, { oneWay: true });
   await untilRole(cluster, deaf, 'preCandidate');
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeWithRetry(cluster, 'key', 'value');
   assert.equal(cluster.status().links.length, 1);
 }
 
@@ -122,7 +122,7 @@ async function electOver(cluster: Cluster, fault: Parameters<Cluster['link']>[2]
   const old = await leaderAfter(cluster, null);
   await cluster.kill(old);
   await leaderAfter(cluster, old);
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeWithRetry(cluster, 'key', 'value');
   await cluster.restart(old);
   await assertEqualLogs(cluster);
 }

@@ -12,8 +12,8 @@ import {
   type Cluster,
   leaderAfter,
   othersThan,
-  patienceMs,
   startCluster,
+  waitTimeoutMs,
   withClient,
 } from './library-helpers.js';
 
@@ -94,7 +94,7 @@ for (const transport of transports) {
         isAnswered = true;
       });
       const waits = () => nextOf(cluster).endsWith('<- AppendEntries');
-      await cluster.waitUntil(waits, patienceMs, 'the write to wait at a follower');
+      await cluster.waitUntil(waits, waitTimeoutMs, 'the write to wait at a follower');
       assert.ok(!isAnswered);
       await stepUntil(cluster, () => nextOf(cluster) === `${leader} <- AppendEntriesReply`);
       assert.ok(!isAnswered);
@@ -163,7 +163,7 @@ test('a pending align() is cancelled when leadership is transferred', async () =
   await cluster.align();
   const [next = ''] = othersThan(cluster, old);
   await cluster.transfer(next);
-  await cluster.waitUntil((view) => leaderOf(view)?.id === next, patienceMs, 'the next leader');
+  await cluster.waitUntil((view) => leaderOf(view)?.id === next, waitTimeoutMs, 'the next leader');
   await cluster.pause(old);
   await cluster.resume(old);
   await assertEqualLogs(cluster);
@@ -181,7 +181,7 @@ test('a node restarted while time is stopped holds incoming messages until step(
   const report = () => cluster.view().nodes.find(({ id }) => id === other)?.report;
   assert.equal(report()?.leader, null);
   await cluster.step();
-  await cluster.waitUntil(() => report()?.leader === old, patienceMs, 'it to follow');
+  await cluster.waitUntil(() => report()?.leader === old, waitTimeoutMs, 'it to follow');
   await cluster.speed(0.5);
   await assertEqualLogs(cluster);
 });

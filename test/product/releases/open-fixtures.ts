@@ -59,7 +59,7 @@ type Use = (port: number) => Promise<void>;
 async function withLeto(t: TestContext, flags: readonly string[], use: Use): Promise<void> {
   const nodes = await LetoNodes.create(t);
   const node = nodes.run(1, ...flags);
-  await node.says(/id1 is running/);
+  await node.waitForLog(/id1 is running/);
   await use(nodes.respPort(await nodes.leader(1)));
   assert.equal(await node.end('SIGTERM'), 0, node.log);
 }

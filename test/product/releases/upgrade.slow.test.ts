@@ -29,7 +29,9 @@ class MixedCluster {
     cluster.run(1, 'old');
     await cluster.nodes.leader(1);
     for (const number of [2, 3])
-      await cluster.run(number, 'old', '-join', `:${cluster.nodes.respPort(1)}`).says(/has joined/);
+      await cluster
+        .run(number, 'old', '-join', `:${cluster.nodes.respPort(1)}`)
+        .waitForLog(/has joined/);
     return cluster;
   }
 
@@ -50,7 +52,7 @@ class MixedCluster {
   async replace(number: number, version: 'old' | 'new'): Promise<void> {
     await this.stop(number);
     this.run(number, version);
-    await this.nodes.answers(number, 0, 'exists', 'no such key');
+    await this.nodes.waitForReply(number, 0, 'exists', 'no such key');
   }
 
   async lead(number: number): Promise<void> {
@@ -121,17 +123,17 @@ test('a node upgraded from release 7d4de23 converts its data only once a majorit
   await nodes.command(1, 'set', 'greeting', 'hello');
   await cluster.stop(3);
   const early = cluster.run(3, 'new');
-  await early.says(/id3 has data of an older version .* stop the others \(id1, id2\)/);
-  await early.says(/cannot connect to id1: it speaks another protocol version/);
+  await early.waitForLog(/id3 has data of an older version .* stop the others \(id1, id2\)/);
+  await early.waitForLog(/cannot connect to id1: it speaks another protocol version/);
   await cluster.replace(3, 'old');
-  await nodes.answers(3, 'hello', 'get', 'greeting');
+  await nodes.waitForReply(3, 'hello', 'get', 'greeting');
 
   for (const number of numbers) await cluster.stop(number);
-  await cluster.run(1, 'new').says(/has data of an older version/);
+  await cluster.run(1, 'new').waitForLog(/has data of an older version/);
   cluster.run(2, 'new');
-  await nodes.answers(1, 'hello', 'get', 'greeting');
+  await nodes.waitForReply(1, 'hello', 'get', 'greeting');
   cluster.run(3, 'new');
-  await nodes.answers(3, 'hello', 'get', 'greeting');
+  await nodes.waitForReply(3, 'hello', 'get', 'greeting');
 });
 
 test('a node upgraded from release 7d4de23 converts its data and rejoins after all other voters were replaced', async (t) => {
@@ -144,5 +146,5 @@ test('a node upgraded from release 7d4de23 converts its data and rejoins after a
   for (const number of [1, 2]) await nodes.command(4, 'leave', `id${number}`);
   for (const number of [1, 2]) await cluster.stop(number);
   cluster.run(3, 'new');
-  await nodes.answers(3, 'hello', 'get', 'greeting');
+  await nodes.waitForReply(3, 'hello', 'get', 'greeting');
 });

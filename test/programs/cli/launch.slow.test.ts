@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoProcess, patiently, until } from '../../helpers/leto.js';
+import { LetoProcess, until, withRetry } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
@@ -85,7 +85,7 @@ test('a SIGHUP during startup does not kill leto, and triggers a reload afterwar
   const addresses = ['-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
   const within = ['env', 'NODE_OPTIONS=--require ./hang-up.cjs'];
   const node = new LetoProcess(t, ['-id', 'n1', '-raftdir', 'data', ...addresses], { cwd, within });
-  await node.says(/has read its certificates, password and log level again/);
+  await node.waitForLog(/has read its certificates, password and log level again/);
   const client = connectTo(t, port);
   await until(() =>
     client.connect().then(
@@ -93,6 +93,6 @@ test('a SIGHUP during startup does not kill leto, and triggers a reload afterwar
       () => false,
     ),
   );
-  assert.equal(await patiently(() => client.set('a', 'b')), 'OK');
+  assert.equal(await withRetry(() => client.set('a', 'b')), 'OK');
   assert.equal(await node.end('SIGTERM'), 0);
 });

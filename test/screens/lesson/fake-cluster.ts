@@ -10,7 +10,7 @@ import type {
   StudentAction,
 } from '../../../src/screens/lesson/index.js';
 import { clusterView } from '../../core/control/fixtures.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 
 /** A cluster whose view and replies are set by the test. Every node holds the same values. */
 export class FakeCluster implements LessonCluster {
@@ -56,7 +56,7 @@ export class FakeCluster implements LessonCluster {
   }
 
   untilChange(): Promise<void> {
-    return turn();
+    return shortPause();
   }
 
   /** Simulates replacing the cluster with a new, empty one. */
@@ -106,12 +106,12 @@ export class FakeLessonUi implements LessonUi {
   /** Resolves once the given step, or its evidence, has been shown `times` times. */
   async shows(type: 'step' | 'evidence', number: number, times = 1): Promise<void> {
     const matches = (event: LessonEvent) => event.type === type && event.number === number;
-    while (this.events.filter(matches).length < times) await turn();
+    while (this.events.filter(matches).length < times) await shortPause();
   }
 
   /** Resolves once `lines()` contains the given line. */
   async says(line: string): Promise<void> {
-    while (!this.lines().includes(line)) await turn();
+    while (!this.lines().includes(line)) await shortPause();
   }
 
   /** Returns one line per event, such as `step 1: command`, `did ...` or `student 1: evidence`. */

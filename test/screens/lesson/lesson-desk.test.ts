@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type DeskState, LessonDesk, parseLesson } from '../../../src/screens/lesson/index.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { FakeCluster } from './fake-cluster.js';
 
 const step = `## Read a value
@@ -27,7 +27,7 @@ function open() {
   const cluster = new FakeCluster();
   const desk = new LessonDesk({ lessons, cluster, pace: null });
   const shows = async (predicate: (state: DeskState) => boolean) => {
-    while (!predicate(desk.state())) await turn();
+    while (!predicate(desk.state())) await shortPause();
   };
   const goKeyDoes = (text: string) =>
     shows(({ card }) => card?.actions[0]?.text === text && !card.actions[0].isHeld);

@@ -22,7 +22,7 @@ import {
 import { guidePage } from '../../../src/screens/tui/panels/guide.js';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { clusterView } from '../../core/control/fixtures.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { FakeCluster } from './fake-cluster.js';
 import { quiz } from './quiz.js';
@@ -36,11 +36,11 @@ function open(t: TestContext) {
     for (;;) {
       const { card } = desk.state();
       if (card?.number === number && card.phase === phase) return card;
-      await turn();
+      await shortPause();
     }
   };
   const go = async (number: number, phase: LessonCard['phase']) => {
-    while (desk.state().card?.actions[0]?.isHeld) await turn();
+    while (desk.state().card?.actions[0]?.isHeld) await shortPause();
     desk.take({ type: 'ask', request: 'go' });
     return shows(number, phase);
   };

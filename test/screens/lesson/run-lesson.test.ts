@@ -12,7 +12,7 @@ import { parseActionLine } from '../../../src/screens/lesson/parse-actions.js';
 import { expectedReply } from '../../../src/screens/lesson/replies.js';
 import { exampleClusterEvent } from '../../core/control/example-events.js';
 import { clusterView, leaderReport, nodeView } from '../../core/control/fixtures.js';
-import { turn } from '../../helpers/load.js';
+import { shortPause } from '../../helpers/load.js';
 import { FakeCluster, FakeLessonUi } from './fake-cluster.js';
 
 const stepTimeoutMs = 60_000;
@@ -116,7 +116,7 @@ test('performing step 2 early does not complete step 1, but counts once step 2 i
   await ui.shows('step', 1);
   cluster.values.b = '2';
   cluster.values.a = 'another value';
-  await turn();
+  await shortPause();
   assert.ok(!ui.lines().some((line) => line.startsWith('student')));
   cluster.values.a = '1';
   assert.equal((await run).type, 'done');
@@ -235,7 +235,7 @@ test('after Ctrl-C no further action of a step is performed', async () => {
   const options = { ...auto, signal: stopping.signal };
   const outcome = await runLesson(lessonOf(setStep('a', '1', { actions })), cluster, ui, options);
   assert.equal(outcome.type, 'stopped');
-  await turn();
+  await shortPause();
   assert.equal(cluster.dispatched.length, 1);
   assert.equal(ui.lines().at(-1), 'stopped');
 });
@@ -261,7 +261,7 @@ test('a step whose commands need a leader is not shown until there is one', asyn
   const withoutLeader = clusterView(nodeView('n1'));
   cluster.currentView = withoutLeader;
   const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, auto);
-  await turn();
+  await shortPause();
   assert.deepEqual(ui.lines(), ['fake']);
   cluster.currentView = clusterView(nodeView('n1'), nodeView('n3', { report: leaderReport() }));
   assert.equal((await run).type, 'done');
@@ -368,7 +368,7 @@ test('with pausesAfterSteps, the next step is not shown until the student asks f
   await ui.shows('step', 1);
   ui.press();
   await ui.shows('evidence', 1);
-  await turn();
+  await shortPause();
   assert.ok(!ui.lines().some((line) => line.startsWith('step 2')));
   ui.press();
   await ui.shows('step', 2);
