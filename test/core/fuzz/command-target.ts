@@ -5,14 +5,14 @@
 
 import { Prng } from '../../../src/core/base/index.js';
 import { transactionWordsMax } from '../../../src/core/kv/index.js';
+import { formsByName } from './command-forms.js';
 import {
-  CommandDrawer,
+  CommandGenerator,
   firstCommands,
   inScript,
   inTransaction,
   type Scale,
-} from './command-drawer.js';
-import { formsByName } from './command-forms.js';
+} from './command-generator.js';
 import type { FuzzTarget, Words } from './fuzz-target.js';
 
 interface Sizes extends Scale {
@@ -77,7 +77,7 @@ function repeatedInTransaction(commands: readonly Words[], loops: number): Words
 function drawCase(seed: number, sizesToPick: readonly Sizes[]): Words[] {
   const prng = new Prng(seed);
   const sizes = prng.pick(sizesToPick);
-  const drawer = new CommandDrawer(prng, sizes);
+  const generator = new CommandGenerator(prng, sizes);
   const [kind, ...filling] = prng.pick(largeKeys(sizes));
   const fitting = [...formsByName]
     .filter(
@@ -85,7 +85,7 @@ function drawCase(seed: number, sizesToPick: readonly Sizes[]): Words[] {
     )
     .map(([name]) => name)
     .filter((name) => !name.startsWith('flush'));
-  const draw = () => (prng.chance(0.8) ? drawer.draw(prng.pick(fitting)) : drawer.draw());
+  const draw = () => (prng.chance(0.8) ? generator.draw(prng.pick(fitting)) : generator.draw());
   const drawn = Array.from({ length: commandsPerCase }, () => {
     const words = draw();
     const way = prng.pick(['alone', 'script', 'transaction']);

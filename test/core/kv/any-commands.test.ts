@@ -16,8 +16,8 @@ import {
 } from '../../../src/core/kv/index.js';
 import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
 import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
-import { CommandDrawer, firstCommands, inTransaction } from '../fuzz/command-drawer.js';
 import { formsByName } from '../fuzz/command-forms.js';
+import { CommandGenerator, firstCommands, inTransaction } from '../fuzz/command-generator.js';
 import { describeWords, type Words } from '../fuzz/fuzz-target.js';
 import { slicesOf, stateOf } from './machine-state.js';
 import { dated, run } from './transcript.js';
@@ -38,7 +38,7 @@ interface Call {
 
 function* callsOf(seed: number, ruleSet: number): Generator<Call, never> {
   const prng = new Prng(seed);
-  const drawer = new CommandDrawer(prng);
+  const generator = new CommandGenerator(prng);
   for (const words of firstCommands(prng))
     yield { words, metadata: { ...dated, ruleSet }, database: 0 };
   for (let [serial, logTimeMs] = [1, 0]; ; serial += 1) {
@@ -49,7 +49,7 @@ function* callsOf(seed: number, ruleSet: number): Generator<Call, never> {
     const name = prng.pick(names);
     // Skip most flushes and swaps, or most commands of a case would find no keys.
     if (/^(flush|swapdb)/.test(name) && prng.chance(0.7)) continue;
-    const words = drawer.draw(name);
+    const words = generator.draw(name);
     const isWrapped = !name.startsWith('transaction') && prng.chance(0.3);
     yield {
       words: isWrapped ? inTransaction([words]) : words,

@@ -9,7 +9,7 @@ import { valueBytesMax } from '../../../src/core/base/index.js';
 import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
 import { StateMachine } from '../../../src/core/kv/index.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
-import { inTransaction } from '../fuzz/command-drawer.js';
+import { inTransaction } from '../fuzz/command-generator.js';
 import { forgedCounters } from '../fuzz/command-words.js';
 import type { Words } from '../fuzz/fuzz-target.js';
 import { restore, slicesOf, stateOf } from './machine-state.js';

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.js';
 import { fc } from '../../helpers/fast-check.js';
-import { eventsOf } from './heard-events.js';
+import { eventsOf } from './keyspace-events.js';
 import { restore, slicesOf } from './machine-state.js';
 import { MachineClient, run, show } from './transcript.js';
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allCommands, allRuleSets, KeyEvents } from '../../../src/core/kv/index.js';
 import { eventCases } from './event-cases.js';
-import { eventsOf } from './heard-events.js';
+import { eventsOf } from './keyspace-events.js';
 import { MachineClient, passTime } from './transcript.js';
 
 test('each write command emits the same keyspace events as Redis, in the same order', () => {

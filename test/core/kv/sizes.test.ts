@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { assertPresent } from '../../../src/core/base/index.js';
 import { sizeVisits } from '../../../src/core/kv/costs/estimated-visits.js';
 import { allRuleSets, findCommand, StateMachine } from '../../../src/core/kv/index.js';
-import { inScript, inTransaction } from '../fuzz/command-drawer.js';
+import { inScript, inTransaction } from '../fuzz/command-generator.js';
 import type { Words } from '../fuzz/fuzz-target.js';
 import { usedHeapBytes } from './heap.js';
 import { restore, slicesOf } from './machine-state.js';

@@ -11,7 +11,7 @@ import { planCluster } from '../../../src/core/control/index.js';
 import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
 import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, imageOf, withData } from '../../node/storage/fixtures.js';
+import { dataOptions, fileListing, withData } from '../../node/storage/fixtures.js';
 
 const damages: Record<string, (text: string) => string | null> = {
   removed: () => null,
@@ -35,13 +35,13 @@ test('a damaged cluster.json is rejected with an error that contains valid repla
     const text = damage(readFileSync(file, 'utf8'));
     if (text === null) rmSync(file);
     else writeFileSync(file, text);
-    const before = imageOf(dataDir);
+    const before = fileListing(dataDir);
     const message = await open().then(
       () => '',
       (error: Error) => error.message,
     );
     assert.ok(message.includes(file), `${what}: ${message}`);
-    assert.deepEqual(imageOf(dataDir), before);
+    assert.deepEqual(fileListing(dataDir), before);
     // The user may write it with PowerShell, or with the smart quotes of TextEdit.
     const line = message.slice(message.indexOf('{'));
     const typed = `\ufeff${line.replace(/"([^"]*)"/g, '“$1”')}\r\n`;

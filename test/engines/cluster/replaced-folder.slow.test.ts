@@ -14,7 +14,7 @@ import { until } from '../../helpers/leto.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
-import { imageOf } from '../../node/storage/fixtures.js';
+import { fileListing } from '../../node/storage/fixtures.js';
 import { replacements } from '../../node/storage/replacements.js';
 
 const foreign = { code: 'LETO_DATA_FOREIGN', message: /was deleted, moved or replaced/ };
@@ -41,9 +41,9 @@ for (const [how, replace] of Object.entries(replacements)) {
   test(`closing a cluster does not modify an older copy of its data that was ${how}`, async (t) => {
     const { cluster, dataDir, copy } = await killedWithCopy(t);
     replace(copy, dataDir);
-    const image = imageOf(dataDir);
+    const image = fileListing(dataDir);
     await cluster.close();
-    assert.deepEqual(imageOf(dataDir), image);
+    assert.deepEqual(fileListing(dataDir), image);
     await verifyFolder(join(dataDir, 'n1'));
   });
 
@@ -64,11 +64,11 @@ for (const [how, replace] of Object.entries(replacements)) {
     cpSync(dataDir, copy, { recursive: true });
     await folder.markComplete();
     replace(copy, dataDir);
-    const image = imageOf(dataDir);
+    const image = fileListing(dataDir);
     await assert.rejects(folder.removeNode(id), foreign);
     await assert.rejects(folder.discardNode(id), foreign);
     await assert.rejects(folder.discardIfNew(), foreign);
-    assert.deepEqual(imageOf(dataDir), image);
+    assert.deepEqual(fileListing(dataDir), image);
   });
 }
 

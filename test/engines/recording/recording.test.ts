@@ -7,7 +7,7 @@ import { type ClusterView, foldTelemetry } from '../../../src/core/control/index
 import type { RecordingLine } from '../../../src/engines/recording/format.js';
 import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
 import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
-import { savedForms } from '../../helpers/saved-forms.js';
+import { textEncodings } from '../../helpers/text-encodings.js';
 import {
   commitOf,
   eventAt,
@@ -190,8 +190,8 @@ test('a recording reads the same in any text encoding or line ending, and with b
   const text = textOf([beginning, eventLine(20, 'n2', 'killed')]);
   const path = fileWith(context, text);
   for (const [form, bytes] of [
-    ...savedForms(text),
-    ...savedForms(`\n${text.replace('\n', '\n\n')}`),
+    ...textEncodings(text),
+    ...textEncodings(`\n${text.replace('\n', '\n\n')}`),
   ]) {
     writeFileSync(path, bytes);
     const recording = openRecording(path);
@@ -206,7 +206,7 @@ test('a recording reads the same in any text encoding or line ending, and with b
 test('in a UTF-16 recording, newline bytes that span two characters do not end a line', (context) => {
   const text = textOf([beginning]).replace('{', '{"note":"\u0a15\u0100\u0a15",');
   const path = fileWith(context, text);
-  for (const [form, bytes] of savedForms(text)) {
+  for (const [form, bytes] of textEncodings(text)) {
     writeFileSync(path, bytes);
     const recording = openRecording(path);
     assert.deepEqual(recording.eventTimesMs, [0, 1, 2], form);

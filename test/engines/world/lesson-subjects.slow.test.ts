@@ -7,12 +7,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { type Slide, slideOf } from '../../../src/screens/picture/index.js';
-import { takeLesson } from './lesson-class.js';
+import { runLessonAsClass } from './simulated-class.js';
 
 /** Runs a lesson, and returns a function that finds a step's slide by the step's title. */
 async function slidesOf(name: string, signal: AbortSignal) {
   const lesson = findLesson(name);
-  const { directed } = await takeLesson(lesson, signal);
+  const { directed } = await runLessonAsClass(lesson, signal);
   const starts = [...new Set(directed.map(({ direction }) => direction.start))];
   return (title: string, when: 'asked' | 'done' = 'done'): Slide => {
     const start = starts[lesson.steps.findIndex((step) => step.title === title)];
@@ -90,7 +90,7 @@ test('the lease lesson shows two leases overlapping only after one clock has jum
 test("while the lease lesson replays an election, it does not show the next leader's lease early", async ({
   signal,
 }) => {
-  const { directed } = await takeLesson(findLesson('lease'), signal);
+  const { directed } = await runLessonAsClass(findLesson('lease'), signal);
   const at = directed.findIndex(({ direction }) =>
     direction.past?.leases.spans.some(({ term }) => term === 2),
   );

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { replayWorld } from '../../../src/engines/world/index.js';
 import { type LessonEvent, parseLesson } from '../../../src/screens/lesson/index.js';
 import { momentOf } from '../../product/releases/world-moment.js';
-import { takeLesson } from './lesson-class.js';
+import { runLessonAsClass } from './simulated-class.js';
 
 function lessonOf(...steps: readonly (readonly string[])[]) {
   const texts = steps.map(
@@ -24,7 +24,9 @@ const write = ['do: n1> set a 1', 'until: `SET a 1` is committed', 'answer: So.'
 test('time stops at the event that completes a lesson step, so a candidate is still there after a long pause', async ({
   signal,
 }) => {
-  const { world } = await takeLesson(lessonOf(campaign, []), signal, { talkMs: () => 300_000 });
+  const { world } = await runLessonAsClass(lessonOf(campaign, []), signal, {
+    talkMs: () => 300_000,
+  });
   const roles = world.view.nodes.slice(1).map(({ report }) => report?.role);
   assert.deepEqual(roles.sort(), ['candidate', 'follower']);
   assert.equal(world.view.speed, 0);
@@ -39,7 +41,7 @@ test('time resumes only after the student has done all actions of a lesson step'
     'until: there is a new leader',
     'answer: So.',
   ]);
-  const { events, evidence } = await takeLesson(lesson, signal, {
+  const { events, evidence } = await runLessonAsClass(lesson, signal, {
     types: true,
     talkMs: () => 60_000,
   });
@@ -59,7 +61,7 @@ test('hidden lesson steps run without being shown, and only steps with an answer
     'question: Why?',
     'answer: Because.',
   ]);
-  const { events, world } = await takeLesson(lesson, signal);
+  const { events, world } = await runLessonAsClass(lesson, signal);
   const announced = events.flatMap((event) =>
     event.type === 'step' ? event.title : event.type === 'evidence' ? event.answer : [],
   );
@@ -77,7 +79,7 @@ test('a lesson step whose condition cannot be met fails with the condition and t
     'until: There is a leader',
     'answer: So.',
   ]);
-  await assert.rejects(takeLesson(lesson, signal), {
+  await assert.rejects(runLessonAsClass(lesson, signal), {
     message:
       /n1 and n2 are dead, and 1 of 3 nodes is no majority; the step waits for "There is a leader"$/,
   });
@@ -87,7 +89,7 @@ test('a lesson step still stops at its event if the student has set time running
   signal,
 }) => {
   const deviation = ({ type }: LessonEvent) => (type === 'step' ? 'speed 1' : null);
-  const { evidence } = await takeLesson(lessonOf(campaign), signal, { deviation });
+  const { evidence } = await runLessonAsClass(lessonOf(campaign), signal, { deviation });
   assert.match(evidence.join(), /^RequestVote on its way/);
 });
 
@@ -96,7 +98,9 @@ test('a hidden lesson step gets a new cluster if the student has broken the old 
 }) => {
   const hidden = ['play: hidden', 'do: n1> set b 2', 'until: `SET b 2` is applied on all nodes'];
   const deviation = ({ type }: LessonEvent) => (type === 'evidence' ? 'kill n3' : null);
-  const { outcome, events } = await takeLesson(lessonOf(write, hidden, []), signal, { deviation });
+  const { outcome, events } = await runLessonAsClass(lessonOf(write, hidden, []), signal, {
+    deviation,
+  });
   assert.equal(outcome.type, 'done');
   assert.equal(events.filter(({ type }) => type === 'newCluster').length, 1);
 });
@@ -104,7 +108,7 @@ test('a hidden lesson step gets a new cluster if the student has broken the old 
 test('replaying the saved actions of a lesson reaches the same cluster state', async ({
   signal,
 }) => {
-  const { world } = await takeLesson(lessonOf(write, campaign), signal);
+  const { world } = await runLessonAsClass(lessonOf(write, campaign), signal);
   assert.equal(world.recipe.version, 5);
   assert.deepEqual(
     momentOf(replayWorld(JSON.parse(JSON.stringify(world.recipe)))),
@@ -129,7 +133,7 @@ test("a step's `first:` fault is injected before its question, unless the studen
   const early = (event: LessonEvent) =>
     event.type === 'step' && event.number === 1 ? 'kill n1' : null;
   for (const habits of [{}, { deviation: early }]) {
-    const { directed, events, outcome } = await takeLesson(lesson, signal, habits);
+    const { directed, events, outcome } = await runLessonAsClass(lesson, signal, habits);
     const roles = directed
       .at(-2)
       ?.view.nodes.map(({ state, report }) => state === 'dead' || report?.role);

@@ -11,7 +11,7 @@ import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-fil
 import { needsRedis, parseLesson } from '../../../src/screens/lesson/index.js';
 import { type Direction, slideOf } from '../../../src/screens/picture/index.js';
 import { fixtureText } from '../../product/releases/format-fixtures.js';
-import { takeLesson } from './lesson-class.js';
+import { runLessonAsClass } from './simulated-class.js';
 
 const talkMsMax = 5 * 60_000;
 
@@ -24,19 +24,19 @@ for (const [at, lesson] of readLessons()
   test(`the ${lesson.name} lesson gives the same results after long pauses, and when opened at its last step`, async ({
     signal,
   }) => {
-    const quick = await takeLesson(lesson, signal);
+    const quick = await runLessonAsClass(lesson, signal);
     assert.equal(quick.outcome.type, 'done', JSON.stringify(quick.events.slice(-3)));
     const early = quick.events.filter((event) => event.type === 'step' && event.isComplete);
     assert.deepEqual(early, [], 'complete before anything was done');
     assert.deepEqual(quick.directed.flatMap(danglingPointers), []);
-    const slow = await takeLesson(lesson, signal, { talkMs });
+    const slow = await runLessonAsClass(lesson, signal, { talkMs });
     assert.deepEqual([slow.evidence, slow.outcome], [quick.evidence, quick.outcome]);
-    const last = await takeLesson(lesson, signal, { firstStep: lesson.steps.length });
+    const last = await runLessonAsClass(lesson, signal, { firstStep: lesson.steps.length });
     assert.deepEqual(last.world.view.nodes.map(logOf), quick.world.view.nodes.map(logOf));
   });
 
   test(`the ${lesson.name} lesson can be completed by typing its commands`, async ({ signal }) => {
-    const { outcome, events } = await takeLesson(lesson, signal, { talkMs, types: true });
+    const { outcome, events } = await runLessonAsClass(lesson, signal, { talkMs, types: true });
     assert.equal(outcome.type, 'done', JSON.stringify(events.slice(-3)));
   });
 }
@@ -55,7 +55,7 @@ for (const [version, commit, name = 'figure-8'] of [
   }) => {
     const lesson = parseLesson(fixtureText(commit, `lesson-${name}.md`), 'old.md', 'old');
     assert.equal(lesson.controlsTime, version >= 2);
-    assert.equal((await takeLesson(lesson, signal)).outcome.type, 'done');
+    assert.equal((await runLessonAsClass(lesson, signal)).outcome.type, 'done');
   });
 }
 

@@ -7,7 +7,7 @@ import { type TestContext, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { readTextFile } from '../../../src/node/platform/index.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { savedForms } from '../../helpers/saved-forms.js';
+import { textEncodings } from '../../helpers/text-encodings.js';
 
 const kind = { label: 'the lesson', bytesMax: 1024 ** 2, code: 'LETO_FILE_UNREADABLE' } as const;
 
@@ -19,7 +19,7 @@ function fileWith(t: TestContext, content: string | Buffer, name = 'file'): stri
 
 test('readTextFile returns the same text for every supported encoding and line ending', (t) => {
   const text = '# Wahl für 5 €\n\n- say: 選挙 😀 \ufffd\n';
-  for (const [form, bytes] of savedForms(text))
+  for (const [form, bytes] of textEncodings(text))
     assert.equal(readTextFile(fileWith(t, bytes), kind).trimEnd(), text.trimEnd(), form);
   for (const same of ['', '# a stray\0 byte'])
     assert.equal(readTextFile(fileWith(t, same), kind), same);

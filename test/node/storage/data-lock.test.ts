@@ -32,7 +32,7 @@ import {
 } from '../../../src/node/storage/index.js';
 import { openDatabase } from '../../../src/node/storage/leveldb/database.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, entries, hardState, imageOf, logWrite, withData } from './fixtures.js';
+import { dataOptions, entries, fileListing, hardState, logWrite, withData } from './fixtures.js';
 import { isLevelLocked } from './level-lock.js';
 import { startWriter } from './start-writer.js';
 
@@ -139,10 +139,10 @@ test('another process is locked out even after the LevelDB LOCK file is read or 
     const lock = join(folder, 'raft-log', 'LOCK');
     readFileSync(lock);
     rmSync(lock);
-    const before = imageOf(folder);
+    const before = fileListing(folder);
     const [code] = await once(startWriter(t, dataOptions(folder), { silent: true }), 'exit');
     assert.equal(code, 1);
-    assert.deepEqual(imageOf(folder), before);
+    assert.deepEqual(fileListing(folder), before);
   });
 });
 

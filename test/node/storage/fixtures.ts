@@ -151,7 +151,7 @@ function namesIn(folder: string): string {
 }
 
 /** Lists each file with its time, mode, size and digest. */
-export function imageOf(folder: string): string[] {
+export function fileListing(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .map(({ parentPath, path, name }) => join(parentPath ?? path, name))
     .sort()

@@ -19,8 +19,8 @@ import {
   chunksOf,
   dataOptions,
   entries,
+  fileListing,
   hardState,
-  imageOf,
   logWrite,
   markIn,
   point,
@@ -144,9 +144,9 @@ for (const [what, setVersion] of Object.entries(versionChanges)) {
   test(`${what} with a newer format version is reported as newer and left unchanged`, async (t) => {
     const folder = await writeData(t);
     await setVersion(folder, true);
-    const before = imageOf(folder);
+    const before = fileListing(folder);
     for (const read of readers) await assert.rejects(read(t, folder), newer);
-    assert.deepEqual(imageOf(folder), before);
+    assert.deepEqual(fileListing(folder), before);
   });
 
   test(`${what} with a corrupted version field is reported as damaged`, async (t) => {
@@ -167,9 +167,9 @@ test('offline verify and backup reject a snapshot, entry or rule set from a newe
     await writeData(t, emptySnapshot, { data: withRuleSet }),
   ];
   for (const folder of folders) {
-    const before = imageOf(folder);
+    const before = fileListing(folder);
     for (const read of offlineReaders) await assert.rejects(read(t, folder), newer);
-    assert.deepEqual(imageOf(folder), before);
+    assert.deepEqual(fileListing(folder), before);
   }
 });
 
@@ -192,11 +192,11 @@ for (const [what, [snapshot, setVersion, error]] of Object.entries(backups)) {
     for (const chunk of chunksOf([snapshot])) await writer.add(chunk);
     await writer.finish();
     setVersion(path);
-    const before = imageOf(folder);
+    const before = fileListing(folder);
     await assert.rejects(
       restoreBackup(path, () => [dataOptions(join(folder, 'n1'))]),
       error,
     );
-    assert.deepEqual(imageOf(folder), before);
+    assert.deepEqual(fileListing(folder), before);
   });
 }

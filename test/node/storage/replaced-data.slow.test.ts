@@ -16,8 +16,8 @@ import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import {
   dataOptions,
   entries,
+  fileListing,
   hardState,
-  imageOf,
   logWrite,
   point,
   segmentIn,
@@ -41,7 +41,7 @@ async function openWithCopy(t: TestContext, replace: (copy: string, folder: stri
   atEnd(t, () => data.close({ keepsIdentity: true }));
   const putBack = () => {
     replace(copy, folder);
-    return imageOf(folder);
+    return fileListing(folder);
   };
   return { folder, data, putBack };
 }
@@ -64,7 +64,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     const image = putBack();
     assert.throws(() => data.checkInPlace(), replaced);
     await data.close();
-    assert.deepEqual(imageOf(folder), image);
+    assert.deepEqual(fileListing(folder), image);
     await verifyFolder(folder);
   });
 
@@ -75,7 +75,7 @@ for (const [how, replace] of Object.entries(replacements)) {
       const image = putBack();
       await assert.rejects(write(data.store), replaced);
       await data.close();
-      assert.deepEqual(imageOf(folder), image);
+      assert.deepEqual(fileListing(folder), image);
     });
   }
 
@@ -86,7 +86,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     assert.equal(existsSync(segmentIn(folder, 2)), false);
     const image = putBack();
     await data.close();
-    assert.deepEqual(imageOf(folder), image);
+    assert.deepEqual(fileListing(folder), image);
   });
 
   for (const end of ['flush', 'discardUnsynced', 'close'] as const) {
@@ -98,7 +98,7 @@ for (const [how, replace] of Object.entries(replacements)) {
       const image = putBack();
       if (end !== 'close') await assert.rejects(data.store[end](), replaced);
       await data.close();
-      assert.deepEqual(imageOf(folder), image);
+      assert.deepEqual(fileListing(folder), image);
     });
   }
 }

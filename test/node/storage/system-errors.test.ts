@@ -13,7 +13,7 @@ import { toDataError } from '../../../src/node/storage/data-errors.js';
 import { deleteUnusedData, verifyFolder, whileUnused } from '../../../src/node/storage/index.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, entries, hardState, imageOf, logWrite, withData } from './fixtures.js';
+import { dataOptions, entries, fileListing, hardState, logWrite, withData } from './fixtures.js';
 
 const written = entries(1, 2, 1);
 
@@ -51,7 +51,7 @@ test('only LevelDB corruption errors are reported as LETO_DATA_DAMAGED', () => {
 
 test('a temporary read error is not reported as damage, and the data loads once it clears', async (t) => {
   const folder = await usedFolder(t);
-  const before = imageOf(folder);
+  const before = fileListing(folder);
   for (const [call, code, path] of [
     ['readFile', 'EBUSY', /node\.json$/],
     ['readFile', 'EIO', /CURRENT$/],
@@ -69,7 +69,7 @@ test('a temporary read error is not reported as damage, and the data loads once 
     });
     failing.end();
   }
-  assert.deepEqual(imageOf(folder), before);
+  assert.deepEqual(fileListing(folder), before);
   assert.deepEqual(await entriesIn(folder), written);
 });
 

@@ -11,8 +11,8 @@ import { temporaryFolder } from '../../helpers/resources.js';
 import {
   dataOptions,
   entries,
+  fileListing,
   hardState,
-  imageOf,
   logWrite,
   point,
   replaceFields,
@@ -38,9 +38,9 @@ async function writeData(t: TestContext): Promise<string> {
 
 test('verifyFolder describes valid data without changing any file', async (t) => {
   const folder = await writeData(t);
-  const before = imageOf(folder);
+  const before = fileListing(folder);
   const { identity, configuration, ...data } = await verifyFolder(folder);
-  assert.deepEqual(imageOf(folder), before);
+  assert.deepEqual(fileListing(folder), before);
   assert.equal(identity.nodeId, dataOptions(folder).nodeId);
   assert.deepEqual(data.hardState, hardState(2, 'n3'));
   assert.equal(data.snapshot.lastIncluded.index, 4);
@@ -77,9 +77,9 @@ for (const [what, damage, message] of damages) {
   test(`verifyFolder reports a folder ${what} as damaged and leaves it unchanged`, async (t) => {
     const folder = await writeData(t);
     damage(folder);
-    const before = imageOf(folder);
+    const before = fileListing(folder);
     await assert.rejects(verifyFolder(folder), { code: 'LETO_DATA_DAMAGED', message });
-    assert.deepEqual(imageOf(folder), before);
+    assert.deepEqual(fileListing(folder), before);
   });
 }
 

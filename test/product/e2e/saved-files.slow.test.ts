@@ -13,7 +13,7 @@ import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { savedForms } from '../../helpers/saved-forms.js';
+import { textEncodings } from '../../helpers/text-encodings.js';
 import { releaseBuild } from '../releases/release-build.js';
 
 const password = 'sesame';
@@ -23,7 +23,7 @@ const utf16 = 'UTF-16 LE with a mark';
 function filesIn(t: TestContext, form: string): string[] {
   const folder = temporaryFolder(t);
   return Object.entries({ password, secret: 'a secret of this test' }).flatMap(([name, text]) => {
-    writeFileSync(join(folder, name), savedForms(`${text}\n`).get(form) ?? '', { mode: 0o600 });
+    writeFileSync(join(folder, name), textEncodings(`${text}\n`).get(form) ?? '', { mode: 0o600 });
     return [`-${name}-file`, join(folder, name)];
   });
 }

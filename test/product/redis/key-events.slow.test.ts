@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.js';
 import { eventCases } from '../../core/kv/event-cases.js';
-import { eventsOf, eventText } from '../../core/kv/heard-events.js';
+import { eventsOf, eventText } from '../../core/kv/keyspace-events.js';
 import { MachineClient } from '../../core/kv/transcript.js';
 import { fc } from '../../helpers/fast-check.js';
 import { missing } from '../../helpers/tools.js';

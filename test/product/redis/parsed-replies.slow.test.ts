@@ -11,8 +11,8 @@ import { Prng } from '../../../src/core/base/index.js';
 import { followerModes } from '../../../src/core/control/index.js';
 import { findCommand } from '../../../src/core/kv/index.js';
 import { startCluster } from '../../../src/programs/library/index.js';
-import { CommandDrawer } from '../../core/fuzz/command-drawer.js';
 import { formsByName } from '../../core/fuzz/command-forms.js';
+import { CommandGenerator } from '../../core/fuzz/command-generator.js';
 import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
@@ -212,10 +212,10 @@ for (const mode of followerModes.filter((each) => each !== 'proxy')) {
     skip,
   }, async (t) => {
     const { ours, theirs } = await connectBoth(t, mode);
-    const drawer = new CommandDrawer(new Prng(1));
+    const generator = new CommandGenerator(new Prng(1));
     const drawn = [...formsByName.keys()]
       .filter((name) => findCommand(name)?.since !== undefined)
-      .flatMap((name) => [drawer.draw(name), drawer.draw(name), drawer.draw(name)])
+      .flatMap((name) => [generator.draw(name), generator.draw(name), generator.draw(name)])
       .filter(([name = '', ...args]) => name !== 'xread' || !args.includes('block'))
       // These modes redirect every script that may write.
       .filter(([name]) => mode === 'readonly' || (name !== 'eval' && name !== 'evalsha'));

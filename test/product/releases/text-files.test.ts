@@ -12,7 +12,7 @@ import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-fi
 import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
 import { type Lesson, parseLesson } from '../../../src/screens/lesson/index.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { savedForms } from '../../helpers/saved-forms.js';
+import { textEncodings } from '../../helpers/text-encodings.js';
 import { readHistory } from '../../programs/check/read-history.js';
 import { fixtureText, newerError } from './format-fixtures.js';
 
@@ -100,7 +100,7 @@ test('saved benchmark results are read in any text encoding, and new ones are ap
   const text = fixtureText('eeee35a', 'figures.jsonl');
   const file = fileWith(t, '');
   const next = { ...JSON.parse(text), throughput: [] };
-  for (const [form, bytes] of savedForms(text)) {
+  for (const [form, bytes] of textEncodings(text)) {
     writeFileSync(file, bytes);
     for (const expected of [JSON.parse(text), next]) {
       const saved = await SavedFigures.open(file);

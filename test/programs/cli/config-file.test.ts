@@ -8,7 +8,7 @@ import { type TestContext, test } from 'node:test';
 import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
 import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { savedForms } from '../../helpers/saved-forms.js';
+import { textEncodings } from '../../helpers/text-encodings.js';
 
 /** Returns the settings that result from a command line and a settings file with this text. */
 function read(
@@ -112,7 +112,7 @@ test('addresses keep their colons and semicolons, and boolean settings accept ye
 });
 
 test('a settings file parses the same in any text encoding', (t) => {
-  for (const [form, bytes] of savedForms('id id1\n# für alle\nraftdir “Bücher”\n'))
+  for (const [form, bytes] of textEncodings('id id1\n# für alle\nraftdir “Bücher”\n'))
     assert.deepEqual(read(t, bytes), { id: 'id1', raftdir: 'Bücher' }, form);
 });
 

@@ -8,7 +8,7 @@ import { type TestContext, test } from 'node:test';
 import { isOpenToOthers } from '../../../src/node/platform/index.js';
 import { readPassword, readSecret } from '../../../src/programs/cli/shell/secret-files.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { savedForms } from '../../helpers/saved-forms.js';
+import { textEncodings } from '../../helpers/text-encodings.js';
 
 async function fileWith(t: TestContext, text: string | Buffer, mode = 0o600): Promise<string> {
   const folder = temporaryFolder(t, 'secret');
@@ -97,7 +97,7 @@ test('an anonymous pipe counts as private regardless of its permission bits', ()
 });
 
 test('in any encoding, a secret file is accepted both as raw UTF-8 and as its decoded text', async (t) => {
-  for (const [form, bytes] of savedForms(`${secret}\n`)) {
+  for (const [form, bytes] of textEncodings(`${secret}\n`)) {
     const file = await fileWith(t, bytes);
     const literal = bytes.toString('utf8');
     for (const [read, value] of [

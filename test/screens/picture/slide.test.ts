@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseLesson } from '../../../src/screens/lesson/index.js';
 import { type Slide, slideOf } from '../../../src/screens/picture/index.js';
-import { takeLesson } from '../../engines/world/lesson-class.js';
+import { runLessonAsClass } from '../../engines/world/simulated-class.js';
 
 const head = '# T\n\nT.\n\n- version: 3\n- cluster: --no-pre-vote --no-check-quorum\n';
 
@@ -14,7 +14,7 @@ const head = '# T\n\nT.\n\n- version: 3\n- cluster: --no-pre-vote --no-check-quo
  */
 async function run(signal: AbortSignal, ...steps: string[][]) {
   const texts = steps.map((items) => `\n## S\n\nS.\n\n- ${items.join('\n- ')}\n`);
-  const { outcome, directed, world } = await takeLesson(
+  const { outcome, directed, world } = await runLessonAsClass(
     parseLesson(head + texts.join(''), 't', 't'),
     signal,
   );

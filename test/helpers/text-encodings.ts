@@ -3,7 +3,7 @@
 /**
  * Takes a text with `\n` line endings and returns its bytes in each form, keyed by the form's name.
  */
-export function savedForms(text: string): ReadonlyMap<string, Buffer> {
+export function textEncodings(text: string): ReadonlyMap<string, Buffer> {
   const crlf = text.replaceAll('\n', '\r\n');
   const utf16 = (content: string) => Buffer.from(content, 'utf16le');
   return new Map([

@@ -62,7 +62,7 @@ export function inTransaction(commands: readonly Words[]): Words {
   return ['transaction', '0', ...commands.flatMap((words) => [`${words.length}`, ...words])];
 }
 
-export class CommandDrawer {
+export class CommandGenerator {
   readonly #prng: Prng;
   readonly #scale: Scale;
   /** The words and bytes that the current call may still use. */

@@ -29,7 +29,11 @@ interface ClassOptions {
   readonly deviation?: (event: LessonEvent) => string | null;
 }
 
-export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: ClassOptions = {}) {
+export async function runLessonAsClass(
+  lesson: Lesson,
+  signal: AbortSignal,
+  habits: ClassOptions = {},
+) {
   let world = createWorld();
   const studentActions: StudentAction[] = [];
   const cluster = new SimulatedLessonCluster({
