@@ -161,7 +161,7 @@ export class Cluster<M extends Member = Node> {
 }
 
 /** Returns a new node, which has an empty disk and knows no members. */
-export function newcomer(id: NodeId, options: Partial<RaftOptions> = {}): Node {
+export function emptyNode(id: NodeId, options: Partial<RaftOptions> = {}): Node {
   return new Node({ id, voters: [], options });
 }
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clusterOf, newcomer } from './cluster.js';
+import { clusterOf, emptyNode } from './cluster.js';
 import { change, leader, refusalOf } from './members.js';
 import { appendEntriesReply, ofType, preVote, preVoteReply, rejection } from './messages.js';
 import { Node, n1, n2, n3, n4 } from './node.js';
@@ -73,7 +73,7 @@ test('a learner cannot be promoted until it has replied and lags by at most prom
 test('a disconnected learner does not make the leader step down, and a connected one does not help it commit (4.2.1)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
-  cluster.join(newcomer(n4));
+  cluster.join(emptyNode(n4));
   change(cluster, { type: 'addLearner', id: n4 });
   cluster.isolate(n4);
   cluster.advance(3000);
@@ -88,7 +88,7 @@ test('a disconnected learner does not make the leader step down, and a connected
 test('a learner never starts an election, however long it is disconnected (4.2.1)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
-  cluster.join(newcomer(n4));
+  cluster.join(emptyNode(n4));
   change(cluster, { type: 'addLearner', id: n4 });
   cluster.isolate(n4);
   cluster.advance(5000);
@@ -97,7 +97,7 @@ test('a learner never starts an election, however long it is disconnected (4.2.1
 });
 
 test('a server that does not know the members does not campaign (4.2.1)', () => {
-  const node = newcomer(n4);
+  const node = emptyNode(n4);
   node.wait(5000);
   assert.deepEqual(node.run(), []);
   assert.equal(node.state.currentTerm, 0);

@@ -8,7 +8,7 @@ import type {
   NodeId,
   Term,
 } from '../../../src/core/raft/index.js';
-import { type Cluster, newcomer } from './cluster.js';
+import { type Cluster, emptyNode } from './cluster.js';
 import { appendEntriesReply } from './messages.js';
 import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.js';
 
@@ -38,7 +38,7 @@ export function change(cluster: Cluster, ...changes: readonly MembershipChange[]
 
 /** Adds a new node as a learner, then promotes it. */
 export function addVoter(cluster: Cluster, id: NodeId): void {
-  if (!cluster.members.some((member) => member.id === id)) cluster.join(newcomer(id));
+  if (!cluster.members.some((member) => member.id === id)) cluster.join(emptyNode(id));
   change(cluster, { type: 'addLearner', id }, { type: 'promote', id });
 }
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeConfiguration, type LogIndex, nodeId } from '../../../src/core/raft/index.js';
-import { clusterOf, newcomer } from './cluster.js';
+import { clusterOf, emptyNode } from './cluster.js';
 import { addVoter, change, configurationEntry, leader, refusalOf } from './members.js';
 import { appendEntries, appendEntriesReply } from './messages.js';
 import { entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
@@ -131,7 +131,7 @@ test('when two successive leaders change the membership during a partition, only
   // n1. If n2 did not have to commit its no-op first, there could be two disjoint majorities: n2
   // and n3 out of three servers, and n1, n4 and n5 out of five.
   const cluster = clusterOf(4);
-  cluster.join(newcomer(n5));
+  cluster.join(emptyNode(n5));
   cluster.elect(n1);
   cluster.advance(100);
   cluster.isolate(n1);
@@ -212,7 +212,7 @@ test('a leader whose own removal has just committed refuses further membership c
 });
 
 test('a joining server takes no snapshot until it has received a configuration (5.1)', () => {
-  const node = newcomer(n4);
+  const node = emptyNode(n4);
   node.step(appendEntries(n1, n4, 1, { entries: entriesOf([1, 1]), commit: 2 }));
   node.run();
   assert.ok(!node.raft.maySnapshot, 'it would name nobody');

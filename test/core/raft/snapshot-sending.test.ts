@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Cluster, clusterOf, clusterWith, newcomer } from './cluster.js';
+import { type Cluster, clusterOf, clusterWith, emptyNode } from './cluster.js';
 import {
   appendEntriesReply,
   installSnapshotReply,
@@ -335,7 +335,7 @@ test('a server that joins after log compaction receives the snapshot and the cur
   const cluster = withOneBehind();
   cluster.heal();
   cluster.advance(1500);
-  cluster.join(newcomer(n4));
+  cluster.join(emptyNode(n4));
   cluster.leader.raft.proposeChange({ type: 'addLearner', id: n4 });
   cluster.advance(500);
   const joined = cluster.member(n4);

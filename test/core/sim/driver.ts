@@ -70,7 +70,7 @@ export class Driver {
 
   takeTurn(node: SimNode, replica: Replica): void {
     const { nowMs } = this.#world;
-    const isDisturbed = node.clock.hasNews;
+    const isDisturbed = node.clock.wasDisturbed;
     node.clock.update(replica, nowMs);
     const inputs = node.takeInbox();
     const { workTakesTime } = this.#world;

@@ -18,7 +18,7 @@ export interface NodeClock {
   /** The last date that was passed to the replica, in ms since 1970. */
   readonly lastDateMs: number;
   /** True when the replica will learn at its next turn that time was disturbed. */
-  readonly hasNews: boolean;
+  readonly wasDisturbed: boolean;
   /** Called when the node's election timer is forced. */
   countChange(): void;
 }
@@ -29,7 +29,7 @@ export interface NodeClock {
  * the clock's starting offset.
  */
 export class PrivateClock implements NodeClock {
-  readonly hasNews = false;
+  readonly wasDisturbed = false;
   lastDateMs = startDateMs;
   readonly #bornAtMs: number;
   #startMs: number;
@@ -81,7 +81,7 @@ export class SharedClock implements NodeClock {
     });
   }
 
-  get hasNews(): boolean {
+  get wasDisturbed(): boolean {
     return this.#reader.hasNews;
   }
 

@@ -40,7 +40,7 @@ export class Leases {
       if (!raft?.leadership || raft.currentTerm >= term) continue;
       // This node will learn that the clock was disturbed, and drop its lease, before it serves a
       // read.
-      if (node.clock.hasNews) continue;
+      if (node.clock.wasDisturbed) continue;
       if (!hasLease(raft, node.clock.at(nowMs))) continue;
       violate(
         'lease-reads',
