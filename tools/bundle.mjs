@@ -22,7 +22,10 @@ const { 'for-users': isForUsers, into = '.' } = parseArgs({
   options: { 'for-users': { type: 'boolean' }, into: { type: 'string' } },
 }).values;
 
-/** package.json sets `sideEffects: false`, so esbuild would drop this file. */
+/**
+ * An esbuild plugin that keeps map-stacks.ts in the bundle. That file is included only for its side effects, and
+ * package.json sets `sideEffects: false`, so esbuild would otherwise drop it.
+ */
 const keepMapStacks = {
   name: 'keep map-stacks.ts',
   setup: ({ onResolve }) =>
@@ -32,8 +35,8 @@ const keepMapStacks = {
     })),
 };
 /**
- * Options for code that has a process or thread to itself. The library does not use them, because
- * it must not change the stack traces of the application that loads it.
+ * Build options that make stack traces point to the TypeScript source, for code that runs in its own process or thread.
+ * The library does not use them, because it must not change the stack traces of the application that loads it.
  */
 const mappedStacks = isForUsers
   ? {}
@@ -97,8 +100,8 @@ const commonJs = {
 };
 
 /**
- * V8 collects no coverage for code loaded from its code cache. So when coverage is on, this banner
- * makes a thread load `bundle` as an ordinary module.
+ * Returns the code to put at the top of a thread's entry file. When test coverage is on, it loads `bundle` as an
+ * ordinary module, because V8 collects no coverage for code loaded from its code cache.
  */
 function cachedWorkerBanner(bundle) {
   const uncached = `if (process.env.NODE_V8_COVERAGE) return void (module.exports = require('./${bundle}'));`;
@@ -231,7 +234,7 @@ async function write(options) {
 await Promise.all(
   [...programs, ...threads, modules, labModule, library, libraryEntry, page, labPage].map(write),
 );
-// Mark these folders as CommonJS. The thread bundles keep the .js names by which the programs find
-// them.
+// Mark these folders as CommonJS with a package.json. The thread bundles in them cannot be renamed to .cjs, because the
+// programs look for them by their .js names.
 for (const folder of ['node', 'storage'])
   writeIfChanged(join(into, 'dist/app', folder, 'package.json'), '{ "type": "commonjs" }\n');

@@ -1,6 +1,6 @@
 /**
- * Installs the packages of `test` or of a tool, and links them into dist. Usage: `node
- * tools/install.mjs test`.
+ * Installs the npm packages of a folder that has its own package.json (`test`, or a tool's folder), and links them into
+ * dist. Usage: `node tools/install.mjs test`.
  */
 
 import { existsSync, mkdirSync, symlinkSync } from 'node:fs';

@@ -59,8 +59,8 @@ function prepare() {
   if (env.npm_config_ignore_scripts === 'true') return;
   undoGlobalLink();
   const isDependency = env.npm_package_resolved !== undefined;
-  // After `npm ci` or `npx` in a clone, the programs are only run. After any other install, the
-  // package may also be imported, so it needs type declarations.
+  // After `npm ci`, `npm install` or `npx` in a clone, the programs are run but never imported, so type declarations
+  // can be skipped. After any other install, the package may also be imported and needs them.
   const isOnlyRun =
     !isTemporaryClone &&
     (env.npm_command === 'exec' || (/^(ci|install)$/.test(env.npm_command) && !isDependency));

@@ -1,6 +1,6 @@
 /**
- * Writes the tarball for users: `npm run pack -- [folder]`, for which npm first runs `prepack`. It packs a copy, whose
- * package.json lacks what only an install from git needs. docs/internals/design.md says why.
+ * Writes the tarball for users: `npm run pack -- [folder]`. npm runs `prepack` first. This script packs a copy of the
+ * package, whose package.json omits the parts that only an install from git needs. docs/internals/design.md says why.
  */
 
 import { execFileSync } from 'node:child_process';
@@ -22,7 +22,8 @@ function pack(flags, cwd) {
 mkdirSync(destination, { recursive: true });
 const staging = mkdtempSync(join('dist', 'package-'));
 try {
-  // The tests pack without `prepack`, while dist/app has the build for a clone. So only its declarations are copied.
+  // Build the bundles afresh, and copy only the type declarations from dist/app. The tests run this script without
+  // `prepack`, so dist/app may hold the development build.
   execFileSync(process.execPath, ['tools/bundle.mjs', '--for-users', '--into', staging]);
   for (const { path } of pack('--dry-run').files) {
     if (path.startsWith('dist/app/') && !/\.d\.c?ts$/.test(path)) continue;

@@ -5,13 +5,14 @@ import { once } from 'node:events';
 import { constants } from 'node:os';
 import { nextChange } from './next-change.mjs';
 
-// A step is a script for Node with its arguments. The last step of a tool also gets the user's.
+// Each step is the path of a Node script, followed by its arguments. The user's arguments are appended to a tool's last
+// step.
 const build = ['tools/transpile.mjs', 'tools/bundle.mjs'];
 const buildWithTestPackages = [...build, 'tools/install.mjs test'];
 const usageExitCode = 2;
 const vitepress = 'tools/site/node_modules/vitepress/bin/vitepress.js';
 
-/** These have an npm script of the same name. */
+/** The steps of the commands that have their own npm script, such as `npm test`. */
 const scripts = {
   test: [...build, 'dist/test/runner/run-tests.js'],
   docs: [...build, 'dist/tools/reference/write-pages.js'],
@@ -69,7 +70,8 @@ const tools = {
     steps: [
       ...buildWithTestPackages,
       'tools/install.mjs tools/pictures',
-      // The tests lack the renderer's packages, and so cannot check its types.
+      // Check this tool's types here. The tests cannot, because the packages that it renders with are not installed for
+      // them.
       'node_modules/@typescript/native/bin/tsc --project tools/pictures',
       'dist/tools/pictures/run-pictures.js',
     ],
@@ -127,7 +129,10 @@ function runOnce(steps, args) {
   return runSteps(steps, args, run.signal);
 }
 
-/** Starts over after each change, also in the middle of a run, until a signal comes or the arguments are refused. */
+/**
+ * Runs the steps again after each file change, interrupting a run that is in progress. Stops when the process gets a
+ * signal or the tool rejects its arguments.
+ */
 async function runWatching(steps, args) {
   let run;
   let exitCode;

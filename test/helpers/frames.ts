@@ -22,7 +22,10 @@ interface Running extends NodeView {
   readonly report: NodeReport;
 }
 
-/** The log grid is checked in three layouts: on a phone, on a wide screen, and scrolled back. */
+/**
+ * The grid that shows all nodes' logs is checked in three layouts: on a phone, on a wide screen, and scrolled back to
+ * older entries.
+ */
 const screens = [
   { room: { narrow: 8, wide: 2 }, focus: null },
   { room: { narrow: 32, wide: 16 }, focus: null },
@@ -107,7 +110,7 @@ export function findImpossibleInGrid(grid: LogGrid): string | null {
 
 const termIn = (cell: LogCell | undefined) => (cell?.type === 'held' ? cell.term : null);
 
-/** The parts of a log in their order. */
+/** The states that a log entry can be shown in, in the order in which they must appear along a log. */
 const parts = ['compacted', 'committed', 'uncommitted', 'missing'] as const;
 
 function partOf(cell: LogCell): (typeof parts)[number] {
@@ -136,8 +139,8 @@ function impossibleRow({ columns }: LogGrid, { node, cells }: LogRow): string | 
 }
 
 /**
- * Checks Log Matching (3.5): two logs that share an entry are equal up to that entry. Also checks
- * that the first index at which they differ is visible.
+ * Checks Log Matching (dissertation 3.5): two logs that share an entry are equal up to that entry. Also checks that the
+ * grid shows the first index at which they differ.
  */
 function impossiblePair({ columns, divergence }: LogGrid, a: LogRow, b: LogRow): string | null {
   const isKnown = (at: number) => termIn(a.cells[at]) !== null && termIn(b.cells[at]) !== null;
@@ -176,8 +179,8 @@ function impossibleOrder(events: readonly ClusterEvent[]): string | null {
 }
 
 /**
- * Describes an event whose cause is missing from the earlier events. Skips the check once the
- * oldest events have been dropped.
+ * Returns an error text if the event that must precede `event` is missing from `before`, or else null. Skips the check
+ * once the oldest events have been dropped.
  */
 function impossibleEffect(event: ClusterEvent, before: readonly ClusterEvent[]): string | null {
   if (before[0]?.order !== 1) return null;
@@ -188,7 +191,7 @@ function impossibleEffect(event: ClusterEvent, before: readonly ClusterEvent[]):
   return before.some(isCause) ? null : `no ${cause.event} of ${cause.node} before: ${event.text}`;
 }
 
-/** Returns what must have happened, in the same term, for the event to happen. */
+/** Returns the event that must precede `event` in the same term, such as becoming a candidate before becoming leader. */
 function causeOf(event: ClusterEvent): { readonly node: unknown; readonly event: string } | null {
   switch (event.event) {
     case 'votedFor':

@@ -5,7 +5,10 @@
 
 import assert from 'node:assert/strict';
 
-/** Asserts that `actual` deeply equals `golden`. Passing `advice` to `assert` itself would hide the difference. */
+/**
+ * Asserts that `actual` deeply equals `golden`, and appends `advice` to the diff on failure. Passing `advice` as the
+ * assertion's message would hide the diff.
+ */
 export function assertGolden<T>(actual: T, golden: T, advice: string): void {
   try {
     assert.deepEqual(actual, golden);
@@ -14,7 +17,7 @@ export function assertGolden<T>(actual: T, golden: T, advice: string): void {
   }
 }
 
-/** Returns the advice for a golden that `command` rewrites. */
+/** Returns the failure hint for a golden file that can be regenerated with `command`. */
 export function acceptWith(command: string): string {
   return `If the change is intended, run this and review the diff: ${command}`;
 }

@@ -14,8 +14,8 @@ export function assertNoControls(output: string): void {
 }
 
 /**
- * Asserts that no line outside code has unescaped Markdown or HTML. Reports only use code spans
- * with single backticks.
+ * Asserts that no text outside code blocks and code spans has unescaped Markdown or HTML. It only recognizes code spans
+ * with single backticks, because the generated reports use no others.
  */
 export function assertInertMarkdown(markdown: string): void {
   assertNoControls(markdown);

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 const run = promisify(execFile);
 
 export interface HttpReply {
-  /** 0 when there was no answer. */
+  /** The HTTP status code, or 0 if there was no response. */
   readonly status: number;
   readonly body: string;
 }

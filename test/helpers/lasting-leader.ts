@@ -7,7 +7,7 @@ import { countRetry } from './retries.js';
 const waitTimeoutMs = 60_000;
 const attemptsMax = 5;
 
-/** Resolves with the id of the leader, once it is not `before`; null waits for any leader. */
+/** Resolves with the id of the leader once a node other than `before` leads. If `before` is null, any leader will do. */
 export async function leaderAfter(cluster: LocalCluster, before: string | null): Promise<string> {
   const id = () => leaderOf(cluster.view())?.id ?? before;
   await cluster.waitUntil(() => id() !== before, waitTimeoutMs, 'a leader');

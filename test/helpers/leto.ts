@@ -90,8 +90,8 @@ interface Access {
 }
 
 /**
- * Up to five nodes as in Leto's README: id1 serves Redis clients at the first port, HTTP five ports
- * above it, and peers ten ports above it.
+ * Runs up to five `leto` processes, set up as in the README of the original Leto project. Node id1 serves Redis clients
+ * on the first port, HTTP five ports above it, and peers ten ports above it.
  */
 export class LetoNodes {
   readonly folder: string;
@@ -166,7 +166,10 @@ export class LetoNodes {
     return this.#start([...own, ...ports, '-v', ...this.#access.flags, ...args], { program });
   }
 
-  /** Starts a member of a static cluster of three, as goraft's kvapi does. */
+  /**
+   * Starts one member of a fixed three-node cluster, with the `--node` and `--cluster` flags that `leto` adopts from
+   * goraft's kvapi program.
+   */
   runStatic(number: number, ...args: string[]): LetoProcess {
     const list = [1, 2, 3].map((member) => `${member},:${this.raftPort(member)}`).join(';');
     const own = ['--node', `${number}`, '--cluster', list, '--http', `:${this.httpPort(number)}`];
@@ -188,8 +191,8 @@ export class LetoNodes {
   }
 
   /**
-   * Resolves when the HTTP port of each node serves linearizable reads. A test calls it after it has started or
-   * killed nodes, so that the election which it caused is not counted as retries.
+   * Resolves when the HTTP port of each node serves linearizable reads. Call it after starting or killing nodes, so
+   * that later requests do not run into the resulting election and get counted as retries.
    */
   async serveHttp(...numbers: number[]): Promise<void> {
     for (const number of numbers) {

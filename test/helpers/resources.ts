@@ -14,14 +14,14 @@ import { join } from 'node:path';
 import { after } from 'node:test';
 import type { MessageChannel, Worker } from 'node:worker_threads';
 
-/** Accepts functions to run at the end, as a test context does. */
+/** Anything that can register cleanup functions, such as a test context. */
 export interface CleanupScope {
   after(end: () => Promise<unknown>): void;
 }
 
 const cleanupsByScope = new WeakMap<CleanupScope, (() => unknown)[]>();
 
-/** Cleans up after the test, in reverse order of the calls; `t.after` does not reverse it. */
+/** Registers `end` to run after the test. Unlike with `t.after`, the functions run in reverse order of registration. */
 export function atEnd(t: CleanupScope, end: () => unknown): void {
   const known = cleanupsByScope.get(t);
   if (known) {
@@ -45,8 +45,8 @@ type Resource =
   | { close(): unknown };
 
 /**
- * Closes `resource` when the test ends, however it ends, and returns it. A promise that rejects has
- * nothing to close.
+ * Returns `resource`, and closes it when the test ends, whether it passes or fails. If `resource` is a promise that
+ * rejects, nothing is closed.
  *
  * @example const server = endWithTest(t, createServer());
  */
@@ -98,7 +98,7 @@ export function fileScope(): CleanupScope {
 /** Creates a folder that is removed when the test ends. */
 export function temporaryFolder(t: CleanupScope, name = 'test', parent = tmpdir()): string {
   const folder = mkdtempSync(join(parent, `leto-${name}-`));
-  // Windows releases the files of a process that was killed a little later.
+  // Retry the removal, because Windows keeps the files of a killed process locked for a short time.
   atEnd(t, () => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
   return folder;
 }

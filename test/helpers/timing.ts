@@ -12,12 +12,12 @@
 export const steadyTimeouts = { electionTimeoutMs: [1000, 2000] } as const;
 
 /**
- * Options for `startCluster` and `LocalCluster.start`. A killed leader is still replaced
- * immediately.
+ * Options for `startCluster` and `LocalCluster.start` with long election timeouts. Fast failover is on, so a killed
+ * leader is replaced without waiting for a timeout.
  */
 export const steadyTiming = { ...steadyTimeouts, failover: 'fast' } as const;
 
-/** The same timing as flags for `leto-cluster up`. */
+/** The options in `steadyTiming`, as flags for `leto-cluster up`. */
 export const steadyFlags = [
   ...['--election-timeout', steadyTiming.electionTimeoutMs.join('-')],
   ...['--failover', steadyTiming.failover],

@@ -13,7 +13,7 @@ export const tiers = ['quick', 'slow', 'nightly'] as const;
 
 export type Tier = (typeof tiers)[number];
 
-/** These folders use no sockets, threads or files. */
+/** The tests in these folders use no sockets, threads or files. */
 const pureFolders = [
   ...['base', 'codec', 'telemetry', 'lesson', 'scenarios', 'control', 'lua', 'raft', 'resp'],
   ...['replica', 'world', 'kv'],
@@ -41,7 +41,10 @@ export function tierOf(file: string): Tier {
   return tiers.find((tier) => file.endsWith(`.${tier}.test.ts`)) ?? 'quick';
 }
 
-/** Returns `raft` for `core/raft/election.test.ts`. No two groups have a folder of the same name. */
+/**
+ * Returns `raft` for `core/raft/election.test.ts`. The name is unambiguous, because no two top-level test folders have
+ * a subfolder of the same name.
+ */
 function folderOf(file: string): string {
   return posix.basename(posix.dirname(file));
 }
@@ -118,7 +121,7 @@ function pathOf(name: string): string {
     .replace(/\/$/, '');
 }
 
-/** A name may leave out the group: `raft/log` means `core/raft/log`. */
+/** Adds the top-level test folder to a name that leaves it out: `raft/log` becomes `core/raft/log`. */
 function withGroup(all: readonly string[], path: string): string {
   const file = all.find((each) => folderOf(each) === path.split('/')[0]);
   return file ? posix.join(file, '../..', path) : path;

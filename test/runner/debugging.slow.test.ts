@@ -140,21 +140,25 @@ test(
   },
 );
 
-test('with --inspect-thread, a debugger attaches to the thread that stops', options, async (t) => {
-  const code = `import { Worker } from 'node:worker_threads';
+test(
+  'with --inspect-thread, a debugger can attach to a worker thread and pause at its debugger statement',
+  options,
+  async (t) => {
+    const code = `import { Worker } from 'node:worker_threads';
     test('a', () => void new Worker('(function inThread() { debugger; })()', { eval: true }));`;
-  const run = start(t, project(t, { 'e2e/a': code }), ['--inspect-thread=0']);
-  const [url] = await run.printed(/ws:\S+/);
-  await run.printed(/Thread \d+ has stopped\. Attach with "node inspect 127\.0\.0\.1:\d+"/);
-  const { inspector, socket } = await Inspector.connect(t, url);
-  const paused = once(inspector, 'Debugger.paused');
-  await inspector.ask('Debugger.enable');
-  await inspector.ask('Runtime.runIfWaitingForDebugger');
-  assert.equal((await paused)[0].callFrames[0].functionName, 'inThread');
-  await inspector.ask('Debugger.resume');
-  socket.close();
-  assert.equal((await run.ended).code, 0);
-});
+    const run = start(t, project(t, { 'e2e/a': code }), ['--inspect-thread=0']);
+    const [url] = await run.printed(/ws:\S+/);
+    await run.printed(/Thread \d+ has stopped\. Attach with "node inspect 127\.0\.0\.1:\d+"/);
+    const { inspector, socket } = await Inspector.connect(t, url);
+    const paused = once(inspector, 'Debugger.paused');
+    await inspector.ask('Debugger.enable');
+    await inspector.ask('Runtime.runIfWaitingForDebugger');
+    assert.equal((await paused)[0].callFrames[0].functionName, 'inThread');
+    await inspector.ask('Debugger.resume');
+    socket.close();
+    assert.equal((await run.ended).code, 0);
+  },
+);
 
 test('stack traces in node and disk threads point to the TypeScript source', options, async (t) => {
   const folder = project(t, { 'e2e/a': startsCluster });

@@ -1,4 +1,4 @@
-/** The options that the runner shares with `node --test`, on small projects. */
+/** Tests the options that our test runner shares with `node --test`, by running it on small projects. */
 
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ const animals = {
   'e2e/d': "test('a fish', { only: process.execArgv.includes('--test-only') }, () => {});",
 };
 
-/** Returns the exit code, and the line of each file without its time. */
+/** Runs the test runner, and returns its exit code and the result line of each test file, without the duration. */
 async function verdicts(t: TestContext, folder: string, ...args: string[]) {
   const { code, output } = await start(t, folder, args).ended;
   const lines = [...output.matchAll(/^\d\/\d (\w+) .* test\/(\S+)\.test\.ts (.*)/gm)];
@@ -64,7 +64,7 @@ test("tests inherit the user's NODE_OPTIONS, and their output is shown", async (
   assert.equal(code, 0);
 });
 
-test('a failure in product/releases prints advice to fix the code and not the fixtures', async (t) => {
+test('when a test in product/releases fails, the runner advises fixing the code instead of rewriting the fixtures', async (t) => {
   const folder = project(t, { 'product/releases/a': "test('a', () => { throw new Error(); });" });
   assert.match((await start(t, folder).ended).output, /Fix the code, and never rewrite/);
 });

@@ -13,7 +13,10 @@ export interface Options {
   readonly hasCoverage: boolean;
   /** Node's flags that filter tests. */
   readonly filterFlags: readonly string[];
-  /** False if a filter could leave out the empty test that separates the files of a process. */
+  /**
+   * Whether several test files may run in one process. An empty test marks where each file begins, so this is false if
+   * a filter could leave that test out.
+   */
   readonly sharesProcesses: boolean;
   /** The flags and environment that test processes need for debugging; null without a debugger. */
   readonly debugging: { readonly nodeFlags: string[]; readonly env: NodeJS.ProcessEnv } | null;

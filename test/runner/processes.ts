@@ -92,7 +92,7 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
   if (waiting.length > 0) await runFiles(waiting, rules, report);
 }
 
-/** Runs a script for Node with its arguments. It counts as one test. */
+/** Runs a Node script, where `line` is its path and arguments. The report counts it as one test. */
 export async function runScript(line: string, report: Report): Promise<void> {
   const run = new FileRun(report, line, null);
   const child = start(process.execPath, line.split(' '), { stdio: ['ignore', 'pipe', 'pipe'] });

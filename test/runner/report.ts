@@ -6,8 +6,8 @@ import type { Result } from './reporter.js';
 const slowestCount = 10;
 
 /**
- * These tests check data and interfaces of published releases. The API surface tests are excluded
- * because they print their own advice.
+ * Matches the test files that check the data and interfaces of published releases. When one fails, the runner prints
+ * `frozenAdvice`. The API surface tests are excluded because they print their own advice.
  */
 const frozenTests =
   /^test\/(product\/releases\/(?!surface)|node\/storage\/upgrade\.|product\/e2e\/(versions|converted-files)\.)/;

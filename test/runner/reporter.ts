@@ -11,8 +11,8 @@ export type Message =
   | Result
   | { readonly type: 'began'; readonly title: string }
   | { readonly type: 'note'; readonly text: string }
-  // The test process sends the next two messages directly, so they can overtake the reporter's
-  // messages.
+  // The test process sends `importing` and `retry` directly instead of through the reporter, so they can arrive before
+  // earlier messages from the reporter.
   | { readonly type: 'importing'; readonly at: number }
   | { readonly type: 'retry'; readonly reason: string }
   | { readonly type: 'next-file' }

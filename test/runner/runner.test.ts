@@ -10,7 +10,7 @@ import { runFiles } from './processes.js';
 import { Report } from './report.js';
 import { passes, project, start } from './small-project.js';
 
-test('chooseFiles accepts folder and file names in several spellings, and suggests the nearest name for a typo', () => {
+test('chooseFiles finds test files by folder or by full or partial path, and suggests the nearest name for a typo', () => {
   const all = [
     'core/raft/log.test.ts',
     'core/raft/long.slow.test.ts',
@@ -34,7 +34,7 @@ test('chooseFiles accepts folder and file names in several spellings, and sugges
   assert.throws(() => chooseFiles(all, ['acl'], ['quick']), /nearest: product\/redis\/acl,/);
 });
 
-test('the runner runs only the requested tiers and prints one line per file', async (t) => {
+test('the runner runs the quick test files by default, and the slow or nightly ones only with --slow or --nightly', async (t) => {
   const files = {
     'raft/a': passes,
     'raft/b': passes + passes,
@@ -60,7 +60,7 @@ test('the runner runs only the requested tiers and prints one line per file', as
   assert.deepEqual(await ran('--slow', '--nightly'), [slow, nightly, install]);
 });
 
-test('no slow test runs when its packages cannot be installed', async (t) => {
+test('no slow test runs if the npm packages that the slow tests need cannot be installed', async (t) => {
   const folder = project(t, { 'e2e/a.slow': passes }, "throw new Error('no network');");
   const { code, output } = await start(t, folder, ['--slow']).ended;
   assert.match(output, /Error: no network.*\n0 retries\n0 passed, 1 failed, 0 skipped\n$/s);
@@ -89,8 +89,8 @@ test('a test file that fails, crashes, exits early or has no tests is reported a
   assert.equal(code, 1);
 });
 
-test('a skipped test counts as a failure in the quick tier, and under CI also in the slow tier', async (t) => {
-  // This is the input for the runner under test: every way in which a test may be left out.
+test('a skipped quick test always counts as a failure, and a skipped slow test does so only under CI', async (t) => {
+  // This test file is the input for the runner under test. It uses every way to skip a test.
   const skips = `test('a', { skip: 'no tool' }, () => {}); test('b', (t) => t.skip());
     test('c', { todo: 'input for the runner, which must report it' });
     describe('d', { skip: true }, () => { ${passes} }); // Skipped on purpose, for the same reason.

@@ -11,7 +11,10 @@ import { endWithTest, temporaryFolder } from '../helpers/resources.js';
 const runner = fileURLToPath(new URL('run-tests.js', import.meta.url));
 export const passes = "test('passes', () => {});";
 
-/** Writes a project with these test files, whose code may use `test` and `describe`, and this script for installing. */
+/**
+ * Writes a temporary project and returns its folder. `files` maps test file names to code that may use `test` and
+ * `describe`. `install` is the code of the project's tools/install.mjs.
+ */
 export function project(t: TestContext, files: Record<string, string>, install = ''): string {
   const folder = temporaryFolder(t);
   const write = (path: string, text: string) => {

@@ -10,7 +10,7 @@ import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } 
 import type { PeerSettings } from './settings.js';
 import { comparison, type FigureRow, formatFigure, inRounds } from './tables.js';
 
-/** `leader()` writes one extra key, which must be subtracted from key counts. */
+/** Finding a server's leader with `leader()` writes one extra key, which must be subtracted from key counts. */
 const probeKeys = 1;
 const alone = { clients: 1, pipeline: 1 };
 const pipelined = { clients: 50, pipeline: 16 };
@@ -57,7 +57,8 @@ export async function firstSection(settings: PeerSettings): Promise<string> {
   const load = { ...smallSets(settings), ...alone, count: Math.min(1000, ...settings.keys) };
   const redis = await startRedis(settings);
   const peers = [...redis, ...givenServers(settings)];
-  // This also warms up the load generator.
+  // Warming up the other servers also warms up the load generator, so that its own startup does not slow the
+  // measurement of a cold cluster.
   for (const peer of peers) await warmUp(peer, 'set', settings);
   let cluster: OwnServer;
   const cold = async () => {
@@ -129,7 +130,7 @@ async function restartTable(
     return { perSecond, memoryMiB: server.memoryMiB(), diskMiB: server.diskMiB() };
   });
   const restarted = await inRounds(rounds, servers, async (server) => {
-    // Without new writes, a later restart would have nothing to replay.
+    // Write before each restart. Otherwise only the first restart would have log entries to replay.
     await server.load({ ...load, seconds: seconds / 2 });
     const times = await server.restart();
     const found = integerIn(await server.ask('DBSIZE')) - probeKeys;

@@ -53,6 +53,6 @@ function killGroup({ pid }: ChildProcess): void {
   try {
     if (pid !== undefined) process.kill(-pid, 'SIGKILL');
   } catch {
-    // The group has no process left.
+    // Ignore the error, which means that every process in the group has already ended.
   }
 }

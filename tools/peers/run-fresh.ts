@@ -86,7 +86,8 @@ async function test(): Promise<object> {
   await store.write('after', '2');
   const failoverMs = performance.now() - killedMs;
   const values = `${await store.read('before')} ${await store.read('after')}`;
-  // Redis does not promise that an acknowledged write survives a failover.
+  // Redis Sentinel is exempt from this check, because it does not promise that an acknowledged write survives a
+  // failover.
   if (values !== '1 2' && job.system !== 'sentinel') throw new Error(`the test read ${values}`);
   notePeaks();
   await store.close();

@@ -7,7 +7,7 @@ import { keysMax } from './load.js';
 
 export interface PeerSettings {
   readonly only?: readonly string[];
-  /** If this is not set, each section uses its own default. */
+  /** How often each measurement is repeated. If this is not set, each section of the benchmark uses its own default. */
   readonly rounds?: number;
   readonly seconds: number;
   readonly keys: readonly number[];

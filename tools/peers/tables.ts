@@ -46,8 +46,8 @@ function medianOf(values: readonly number[]): number {
 }
 
 /**
- * Returns a dash if a ratio makes no sense. A figure that is a difference, such as the memory still
- * held, can be zero or negative.
+ * Formats `ours / other`, or returns a dash if `other` is not positive or `ours` is negative. That can happen when a
+ * figure is the difference between two measurements.
  */
 function ratioOf(ours: number, other: number): string {
   return other > 0 && ours >= 0 ? (ours / other).toFixed(2) : '-';

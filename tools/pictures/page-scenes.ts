@@ -12,7 +12,7 @@ export interface PageScene {
   /** A GIF shows all of `play`, and a PNG shows only the final state. */
   readonly file: string;
   readonly fragment: string;
-  /** Sets the scene, before the recording begins. */
+  /** Brings the page into its starting state before the recording begins. */
   readonly prepare?: (page: Page) => Promise<void>;
   readonly play?: (page: Page) => Promise<void>;
 }

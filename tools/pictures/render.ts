@@ -9,7 +9,10 @@ import type { Frame, Scene } from './recorder.js';
 const { resolve } = createRequire(import.meta.url);
 
 const font = 'DejaVu Sans Mono';
-/** Makes 80 columns a little wider than a README, so that the picture is never enlarged. */
+/**
+ * At this font size, 80 columns are a little wider than a rendered README, so a browser never has to enlarge the
+ * picture.
+ */
 const fontSize = 20;
 const margin = 20;
 const theme = { background: '#14161b', foreground: '#d8dbe0' };

@@ -78,7 +78,10 @@ export class Profiler {
     return 'jobCount' in load ? this.#underJobs(load, begin) : this.#underCell(load, begin);
   }
 
-  /** Adding jobs and completing them are different work, so a measurement covers one whole run. */
+  /**
+   * Takes a measurement over one whole BullMQ run. Part of a run would not be representative, because adding jobs and
+   * completing them are different kinds of work.
+   */
   async #underJobs<T>(load: JobLoad, begin: () => Promise<() => Promise<T>>): Promise<Measured<T>> {
     const end = await begin();
     const commandsBefore = await this.#commandsProcessed();

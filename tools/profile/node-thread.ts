@@ -1,6 +1,6 @@
 /**
- * Wraps a node's thread so that its probe knows the node's id. The supervisor loads this file by
- * URL.
+ * Wraps the entry point of a node's thread so that the profiler (probe.ts) can name the thread after the node. The
+ * cluster's supervisor loads this file by URL.
  */
 
 import { type NodeTask, runNode as runRealNode } from '../../src/node/runtime/worker.js';

@@ -151,7 +151,7 @@ function countCalls(): void {
   const { writeSync } = fs;
   fs.writeSync = ((...args: Parameters<typeof writeSync>) => {
     const written = writeSync(...args);
-    // Do not count the zeros that preallocate a segment as written data.
+    // Do not count writes that consist only of zeros, because they only preallocate a log segment file.
     const data: unknown = args[1];
     if (!(data instanceof Uint8Array) || data.some(Boolean)) calls.writtenBytes += written;
     return written;

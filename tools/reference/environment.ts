@@ -2,7 +2,7 @@
 
 import { table } from './markdown.js';
 
-/** The variables with one purpose, and what they do. */
+/** A table row: the environment variables that share one purpose, and a description of what they do. */
 type Row = readonly [names: readonly string[], description: string];
 
 const files: readonly Row[] = [

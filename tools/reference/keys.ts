@@ -1,4 +1,4 @@
-/** Generates docs/reference/keys.md from the table of keys that both screens use. */
+/** Generates docs/reference/keys.md from the table of key bindings that the terminal UI and the web page share. */
 
 import { type KeyBinding, keyBindings, keyTopicTitles } from '../../src/core/control/index.js';
 import { sentence, table } from './markdown.js';

@@ -9,7 +9,7 @@ import { limitsPage } from './limits.js';
 import { upOptionsPage } from './up-options.js';
 import { verbsPage } from './verbs.js';
 
-/** Each returns the Markdown of the page with its name. */
+/** Maps the name of each page to a function that returns the page's Markdown. */
 const generators: Readonly<Record<string, () => string | Promise<string>>> = {
   commands: commandsPage,
   environment: environmentPage,

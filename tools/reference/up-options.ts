@@ -1,4 +1,7 @@
-/** Generates the page of the options of `up` from its help and from their names in `startCluster`. */
+/**
+ * Generates the page that lists the options of `leto-cluster up`, from the command's help and the names of the matching
+ * `startCluster` options.
+ */
 
 import { Command, type Option } from 'commander';
 import {
@@ -10,7 +13,7 @@ import { addGlobalOptions } from '../../src/programs/cli/cluster/verbs/verb.js';
 import { table } from './markdown.js';
 import { optionCells } from './option-rows.js';
 
-/** `startCluster` takes the contents of the files that these flags name. */
+/** Maps each flag that names a file to the `startCluster` option that takes the file's contents. */
 const fileOptions: Partial<Record<keyof UpFlags, string>> = {
   passwordFile: 'password',
   tlsCert: 'tls.cert',

@@ -1,4 +1,4 @@
-/** The section on how to write sizes, times and shares. */
+/** The Markdown section that explains how to write sizes, times and fractions in option values. */
 
 export const valuesSection = `## Sizes and times
 

@@ -1,4 +1,4 @@
-/** Generates the page of the verbs of `leto-cluster` from the table of verbs and from their help. */
+/** Generates the page that lists the verbs (subcommands) of `leto-cluster`, from their definitions and their help. */
 
 import type { Command } from 'commander';
 import { assertPresent } from '../../src/core/base/index.js';
@@ -27,7 +27,8 @@ export function verbsPage(): string {
     members.map(({ name }) => `[\`${name}\`](#${name})`).join(' '),
   ]);
   const sections = groups.flatMap(({ title, purpose, members }) => [
-    // The heading differs from every verb's, so that `#run` leads to the verb.
+    // Add the group's purpose to its heading, so that a group and a verb with the same name get different anchors and
+    // `#run` leads to the verb.
     `## ${title}: ${purpose.charAt(0).toLowerCase()}${purpose.slice(1, -1)}`,
     ...members.map((verb) => verbSection(verb, commandOf(verb))),
   ]);

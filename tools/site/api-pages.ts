@@ -65,7 +65,10 @@ const layout = {
 
 const callable = [ReflectionKind.Function, ReflectionKind.Method];
 
-/** Used to list types that have methods before the plain data types that those methods return. */
+/**
+ * Returns true if a type has methods. The reference lists such types before the plain data types that their methods
+ * return.
+ */
 function hasMethods(reflection: Reflection): boolean {
   return (
     reflection instanceof ContainerReflection &&

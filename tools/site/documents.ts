@@ -13,8 +13,8 @@ import type { SitePage } from './site-page.js';
 export const projectFolder = fileURLToPath(new URL('../../../', import.meta.url));
 
 /**
- * Site paths for the files and folders whose path does not follow from a file name in docs. The
- * first segment of a path is the page's group in the sidebar.
+ * The site paths of files and folders whose site path cannot be derived from their location in docs. The first segment
+ * of a site path is the page's group in the sidebar.
  */
 const places: Readonly<Record<string, string>> = {
   'README.md': 'overview',

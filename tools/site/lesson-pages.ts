@@ -17,8 +17,8 @@ export function lessonPages(): readonly SitePage[] {
   const texts = readLessonTexts();
   return readLessons().map((lesson) => {
     const { name, title } = lesson;
-    // The key lists can be empty. They are used only to detect errors, and `readLessons` has
-    // already validated the text.
+    // The lists of item keywords can be empty here. They serve only to detect mistakes, and `readLessons` has already
+    // validated the text.
     const { steps } = readLessonDocument(texts[name] ?? '', { all: [], reserved: [], mended: [] });
     return { path: `teaching/lessons/${name}`, title, text: lessonText(lesson, steps) };
   });

@@ -58,7 +58,10 @@ function withChallengesLink<Page extends SitePage>(page: Page): Page {
   return { ...page, text: page.text.replace(/^# .*\n/m, (title) => `${title}\n${link}\n`) };
 }
 
-/** The README comes first, then the manual's index and the pages in its order, then all others. */
+/**
+ * Sorts the pages: the README first, then docs/README.md, then the pages that it links to in the order of its links,
+ * then all others.
+ */
 function inReadingOrder(pages: readonly SitePage[]): readonly SitePage[] {
   const { path, links } = documentPage('docs/README.md');
   const order = [placeOf('README.md'), path, ...links.map(placeOf)];

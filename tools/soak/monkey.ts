@@ -74,9 +74,9 @@ export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promi
   try {
     const port = await reservePorts(lastPort);
     const up = `${process.execPath} ${programFile} up -p ${port}`;
-    // Change folder, because recordings are written to the current one. Use a subshell so that
-    // Ctrl-Z suspends all of it. After a crash, `cat` swallows the random keys so that the shell
-    // does not run them.
+    // Change to a temporary folder, because the program writes recordings to the current one. Use a subshell so that
+    // Ctrl-Z suspends the whole command line. After a crash, `cat` swallows the random keys so that the shell does not
+    // run them.
     terminal.keys(`(cd ${program.home}; ${up}; echo ended with $?; cat >/dev/null)`, 'Enter');
     await terminal.shows(allServing);
     const pid = await pidOf(program);

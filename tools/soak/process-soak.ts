@@ -10,16 +10,19 @@ import type { CleanupScope } from '../../test/helpers/resources.js';
 import type { SoakOptions, SoakResult } from './soak.js';
 
 /**
- * A process needs most of this time to start, so about half of the kills hit it before it serves
- * clients.
+ * The longest random pause before a kill. A process needs most of this time to start, so about half of the kills hit it
+ * before it serves clients.
  */
 const killGapMsMax = 2000;
-/** The fraction of kills that first wait for writes to succeed again. */
+/** The fraction of kills before which the test waits for writes to succeed again. */
 const loadedShare = 0.4;
 const loadedWritesMax = 200;
 /** The fraction of rounds that replace a node and interrupt its join. */
 const joinShare = 0.1;
-/** Short enough that the kill usually comes while the node catches up. */
+/**
+ * The longest pause before a joining node is killed. It is short, so that the kill usually comes while the node is
+ * still catching up.
+ */
 const joinGapMsMax = 100;
 const numbers = [1, 2, 3] as const;
 

@@ -23,9 +23,9 @@ export interface SoakResult {
 
 /** Short timeouts, so that there is a leader to kill most of the time. */
 const shortTimeouts = { electionTimeoutMs: [80, 160], heartbeatMs: 20 } as const;
-/** Short enough that kills also hit a node while it starts. */
+/** The longest random pause before a kill or a restart. It is short, so that some kills hit a node while it is starting. */
 const killGapMsMax = 40;
-/** The fraction of kills that first wait for writes to succeed again. */
+/** The fraction of kills before which the test waits for writes to succeed again. */
 const loadedShare = 0.4;
 const loadedWritesMax = 200;
 /** The fraction of kills that hit all nodes at the same time. */

@@ -17,7 +17,7 @@ function slowCrc32c(bytes: Uint8Array): number {
   return ~crc >>> 0;
 }
 
-test('the check value of CRC-32C is 0xE3069283', () => {
+test('the CRC-32C of the text "123456789" is the standard check value 0xE3069283', () => {
   assert.equal(crc32c(ascii('123456789')), 0xe3069283);
 });
 

@@ -1,4 +1,4 @@
-/** Tests errors across threads, and assertions. */
+/** Tests how errors are passed between threads, and the assertion helpers. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,7 @@
-/** Tests the quoting rules. test/node/resp/inline.test.ts tests them through the decoder. */
+/**
+ * Tests the quoting rules for splitting a command line into words. test/node/resp/inline.test.ts tests the same rules
+ * through the decoder of inline Redis commands.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -14,7 +14,7 @@ for (const { speed, passedMs } of [
   { speed: 0.05, passedMs: 50 },
   { speed: 0, passedMs: 0 },
 ]) {
-  test(`at speed ${speed} a real second is ${passedMs} virtual milliseconds`, () => {
+  test(`at speed ${speed}, the cluster clock advances by ${passedMs} ms for each second of real time`, () => {
     const { real, clock } = clockAt(speed);
     assert.equal(clock.nowMs, 0);
     real.ms += 1000;
@@ -62,7 +62,7 @@ test('a stopped clock can be moved forward but not back', () => {
   assert.equal(clock.nowMs, 601.1);
 });
 
-test('clocks that share memory see speed changes and jumps immediately, and count each change', () => {
+test('a speed change or jump of one cluster clock is immediately visible to another clock on the same shared memory', () => {
   const { real, clock } = clockAt(1);
   const other = new ClusterClock(clock.memory, () => real.ms);
   real.ms += 100;

@@ -17,9 +17,7 @@ import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
 
 const [n1, n2] = [nodeId('n1'), nodeId('n2')];
 
-/**
- * Returns a node's row: the numeric part of its report, which threads exchange in shared memory.
- */
+/** Returns the numeric fields of a node's status report (its "row"), which threads exchange in shared memory. */
 function rowOf(change: Partial<NodeRow>): NodeRow {
   return decodeRow(encodeRow(report(change)));
 }
@@ -35,7 +33,7 @@ for (const [name, row] of Object.entries({
   }),
   'a node with indexes beyond 32 bits': rowOf({ lastLogIndex: (2 ** 40) as LogIndex }),
 })) {
-  test(`the status row of ${name} round-trips through encodeRow and decodeRow`, () => {
+  test(`the numeric status fields of ${name} round-trip through encodeRow and decodeRow`, () => {
     const { role, votes, termStartIndex, logTerms, lastLogIndex } = row;
     const again = decodeRow([...encodeRow(row), 9, 9, 9]);
     assert.deepEqual(again, row);
@@ -47,13 +45,13 @@ for (const [name, row] of Object.entries({
   });
 }
 
-test('decodeRow caps the number of log term ranges when a recording is corrupt', () => {
+test("decodeRow limits how many log term ranges it reads from a node's status if the encoded count is corrupt", () => {
   const numbers = encodeRow(rowOf({}));
   numbers[13] = 4e9;
   assert.equal(decodeRow(numbers).logTerms.length, termRunsMax);
 });
 
-test('takeChanges returns each changed status row once, with the id of its node', () => {
+test("takeChanges returns a node's status from shared memory once after it changes, with the id of that node", () => {
   const rows = new ClusterRows();
   const others = new ClusterRows(rows.memory);
   assert.deepEqual(rows.takeChanges(), []);
@@ -65,7 +63,7 @@ test('takeChanges returns each changed status row once, with the id of its node'
   assert.equal(rows.latest(n1), null);
 });
 
-test("a status row overrides the node's last report, and clears the peers of a former leader", () => {
+test("when a node's shared-memory status says that it is no longer leader, the displayed state drops its list of peers", () => {
   const row = rowOf({ term: 3 as Term, lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
@@ -73,14 +71,14 @@ test("a status row overrides the node's last report, and clears the peers of a f
   assert.deepEqual(nodes.slice(1), clusterView().nodes.slice(1));
 });
 
-test("a leader's report keeps its peers' progress when a new status row arrives", () => {
+test("the displayed progress of a leader's peers is kept when the leader updates its status numbers in shared memory", () => {
   const row = rowOf({ ...leaderReport(), lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
   assert.deepEqual(nodes[0]?.report?.peers, leaderReport().peers);
 });
 
-test('a status row is ignored for a node that has not sent a full report since it started', () => {
+test("a node's status numbers in shared memory are ignored until that node has sent its first full status report", () => {
   const view = clusterView(nodeView('n1', { report: null }));
   const rows = [{ id: n1, numbers: encodeRow(rowOf({})) }];
   assert.deepEqual(foldTelemetry(view, { type: 'rows', rows }), view);

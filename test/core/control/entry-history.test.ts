@@ -1,4 +1,7 @@
-/** Tests entry histories (what happened at one log index), merged from the ledgers of all nodes. */
+/**
+ * Tests entry histories, which tell what happened at one log index. A history is merged from the ledgers of all nodes:
+ * each node's record of what it did with its latest entries.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +21,7 @@ import { clusterView, nodeView } from './fixtures.js';
 const voters = 0b111;
 const [n1, n2, n3] = [0b001, 0b010, 0b100];
 
-/** Three nodes with ledgers that a test fills. */
+/** Three nodes, each with a ledger (its record of what happened to its log entries) that the test fills. */
 class Scene {
   readonly n1 = new Ledger();
   readonly n2 = new Ledger();
@@ -56,7 +59,7 @@ function sceneWithDroppedEntry(): Scene {
   return scene;
 }
 
-test('the history of an entry that only its leader held shows its replacement and why it was dropped', () => {
+test('the history of an entry that a deposed leader never replicated names the entry that replaced it, and explains why', () => {
   const scene = sceneWithDroppedEntry();
   scene.n1.mark('deposed', 5, 5, 29);
   scene.n1.mark('dropped', 5, 5, 40, 1);
@@ -127,9 +130,10 @@ test('the history explains that an entry of an older term was committed indirect
   );
 });
 
-test('the history explains that a committed entry is safe, citing the own-term and election restrictions', () => {
+test('the history of a committed entry explains why it is safe: a leader committed in its own term, and later leaders must hold it', () => {
   const scene = sceneWithDroppedEntry();
-  // The next leader had not heard of the commit.
+  // n1 becomes leader of term 3 without knowing that entry 5 is already committed, and so records a second commit of
+  // it.
   scene.n1.mark('received', 5, 6, 40, 2, voters);
   scene.n1.mark('committed', 5, 7, 90, 3, n1 | n3);
   const because = (ids: readonly ('n1' | 'n2' | 'n3')[]) =>
@@ -145,7 +149,7 @@ test('the history explains that a committed entry is safe, citing the own-term a
   );
 });
 
-test('the history of a pending entry says how many nodes hold it and how many are needed', () => {
+test('the history of an uncommitted entry says how many nodes hold it, and how many are needed to commit it', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('synced', 5, 5, 11);
@@ -154,7 +158,7 @@ test('the history of a pending entry says how many nodes hold it and how many ar
   assert.match(entry?.because ?? '', /only n1 held it, 1 of 3 voters, and 2 are needed/);
 });
 
-test('the history of a pending entry on a majority explains that storage alone does not commit it', () => {
+test('the history of an uncommitted entry that a majority has stored explains that being stored does not make it committed', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n2.mark('received', 5, 5, 11, 1, voters);
@@ -168,7 +172,7 @@ test('the history of a pending entry on a majority explains that storage alone d
   );
 });
 
-test('an unsynced entry is reported as lost after its only node crashes and restarts', () => {
+test('an unsynced entry is reported as lost after the only node that held it crashes and restarts', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.setClient(5, 50_000);
@@ -235,7 +239,7 @@ test('an entry recovered after a restart keeps its history and is listed only on
   );
 });
 
-test("the history lists only each node's first snapshot that covers the entry", () => {
+test("if several snapshots of one node cover an entry, the entry's history lists only the first of them", () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('committed', 5, 5, 12, 1, n1 | n2);
@@ -249,7 +253,7 @@ test("the history lists only each node's first snapshot that covers the entry", 
   ]);
 });
 
-test('a history built from one node alone shows as pending an entry that the others have replaced', () => {
+test("an entry's history built from the old leader's records alone shows it as pending, although the other nodes have replaced it", () => {
   const { entries } = sceneWithDroppedEntry().history(5, ['n1']);
   assert.deepEqual(
     entries.map(({ fate, term }) => [fate, term]),
@@ -274,7 +278,7 @@ test('the history has an explanatory note for an index that is beyond the log or
   assert.match(before.history(5).note ?? '', /before the cluster started is not known/);
 });
 
-test('a replayed recording has the full history of dropped entries, and only the holders of other entries', () => {
+test('in a replay of a recorded session, a dropped entry has its full history, while a committed entry lists only the nodes that hold it', () => {
   const recorded = droppedHistory(7, 'SET k v', '2026-01-02T03:04:05.000Z');
   const view = foldTelemetry(clusterView(), { type: 'dropped', biography: recorded });
   assert.equal(entryHistoryInView(view, 7), recorded);

@@ -23,8 +23,8 @@ const emptyEnds = {
 type Case = readonly [details: object, text: string];
 
 /**
- * The cases for each event type, as overrides of its example event. A missing type is a compile
- * error.
+ * For each event type, the fields to change in its example event, and the description that is then expected. Leaving
+ * out a type is a compile error.
  */
 const cases: { readonly [T in RawEvent['type']]: readonly Case[] } = {
   started: [[{}, 'n1 started']],
@@ -238,7 +238,7 @@ const cases: { readonly [T in RawEvent['type']]: readonly Case[] } = {
 
 for (const [type, examples] of Object.entries(cases)) {
   for (const [details, text] of examples) {
-    test(`${type} is described as: ${text}`, () => {
+    test(`the event ${type} is described as: ${text}`, () => {
       const event = exampleEvent(type as RawEvent['type'], details);
       const { reason, text: described } = toClusterEvent(place, event);
       assert.equal(described, text);
@@ -257,7 +257,7 @@ test('an event serializes to one flat JSON object with its fields in a fixed ord
   );
 });
 
-test('a cluster-wide event has null as its node', () => {
+test('an event that concerns the whole cluster has null in its node field', () => {
   const event = toClusterEvent({ ...place, node: null }, { type: 'stopped' });
   const [reason, text] = [{ type: 'requested' }, 'cluster stopped'];
   assert.deepEqual(event, { at, node: null, event: 'stopped', reason, order: 5, text });

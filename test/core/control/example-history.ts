@@ -1,4 +1,4 @@
-/** The history of an entry that n1 alone held and dropped, as a ledger records it. */
+/** An example history of a log entry that only n1 held, and that n1 later dropped. */
 
 import {
   type Biography,

@@ -59,7 +59,7 @@ class FaultBoard {
   }
 }
 
-test('undoing one of two overlapping isolations keeps the links that the other one cut', () => {
+test('with two nodes isolated, undoing the first isolation leaves all links of the second node cut', () => {
   const board = new FaultBoard();
   const connectFirst = board.make({ type: 'isolate', target: 'n1' });
   const connectSecond = board.make({ type: 'isolate', target: 'n2' });

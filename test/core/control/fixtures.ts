@@ -1,4 +1,7 @@
-/** Reports and views of a cluster of three, where n1 leads in term 2. */
+/**
+ * Example status reports of nodes, and the cluster state that a UI would show (`ClusterView`), for a cluster of three
+ * in which n1 leads term 2.
+ */
 
 import {
   type ClusterView,
@@ -10,7 +13,7 @@ import {
 import { faultyLinksWith, linkSettingsOf } from '../../../src/core/control/planner/link-changes.js';
 import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
 
-/** The report of a follower of n1 in term 2, with the changes that a test needs. */
+/** Returns the status report of a follower of n1 in term 2, with the given fields changed. */
 export function report(change: Partial<NodeReport>): NodeReport {
   return {
     role: 'follower',
@@ -70,7 +73,10 @@ export function nodeView(id: string, change: Partial<Omit<NodeView, 'id'>> = {})
   };
 }
 
-/** The view of three running nodes, led by n1. The given nodes replace those of the same id. */
+/**
+ * Returns the displayed state of a cluster of three running nodes, led by n1. The given nodes replace those with the
+ * same id.
+ */
 export function clusterView(...changed: readonly NodeView[]): ClusterView {
   const nodes = [nodeView('n1', { report: leaderReport() }), nodeView('n2'), nodeView('n3')];
   return {

@@ -1,4 +1,4 @@
-/** Tests that the frame checker detects views (frames) that no Raft cluster could be in. */
+/** Tests the checker that detects when a UI displays a state that no Raft cluster could be in. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -62,25 +62,26 @@ const impossible: Readonly<Record<string, ClusterView>> = {
 };
 
 for (const [name, view] of Object.entries(possible)) {
-  test(`findImpossible accepts a cluster view in which ${name}`, () => {
+  test(`findImpossible accepts a displayed cluster state in which ${name}`, () => {
     assert.equal(findImpossible(view), null);
   });
 }
 
 for (const [found, view] of Object.entries(impossible)) {
-  test(`findImpossible reports an inconsistent cluster view: ${found}`, () => {
+  test(`findImpossible reports a displayed cluster state that Raft cannot reach: ${found}`, () => {
     assert.equal(findImpossible(view), found);
   });
 }
 
-test('findImpossible reports a cluster view whose events are out of order', () => {
+test('findImpossible reports a displayed cluster state whose list of events is out of order', () => {
   const view = withEvents([...campaigned], [...won]);
   const events = [...view.events].reverse();
   assert.equal(findImpossible({ ...view, events }), 'event 1 stands after 2');
 });
 
 /**
- * Builds a correct grid of equal logs, replaces some cells of n2 with `cell`, and checks the grid.
+ * Builds the grid in which the UI draws three equal logs, replaces n2's cells at the indexes `from` to `to` with
+ * `cell`, and returns the inconsistency that the checker finds, if any.
  */
 function checkAlteredGrid(from: number, to: number, cell: LogCell): string | null {
   const grid = logGrid(clusterView(), { narrow: 10, wide: 10 }, null);
@@ -95,7 +96,7 @@ function checkAlteredGrid(from: number, to: number, cell: LogCell): string | nul
   return findImpossibleInGrid({ ...grid, rows });
 }
 
-test('findImpossibleInGrid reports a drawn log with a gap, a stale entry or a commit out of order', () => {
+test('findImpossibleInGrid reports a drawn log that has a gap, violates Log Matching, or has a committed entry after an uncommitted one', () => {
   assert.equal(checkAlteredGrid(5, 6, { type: 'missing' }), 'n2 is drawn with a hole before 7');
   assert.equal(checkAlteredGrid(8, 9, { type: 'missing' }), 'n2 is drawn without entry 8');
   const old = {

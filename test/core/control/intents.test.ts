@@ -16,19 +16,19 @@ const resume = (target: string): NodeIntent => ({ type: 'resume', target });
 const disk = (fault: DiskFault, target = 'n2') => ({ type: 'disk', target, fault }) as const;
 const isolate = (target: string) => ({ type: 'isolate', target }) as const;
 
-test('a node id as the target resolves to that node', () => {
+test('a kill or restart command that names a node id targets only that node', () => {
   assert.deepEqual(resolveTarget(clusterView(), kill('n2')), ['n2']);
   assert.deepEqual(resolveTarget(clusterView(), restart('n3')), ['n3']);
 });
 
-test('the target `all` resolves to every node, running or dead', () => {
+test('a kill, restart or resume command on `all` targets every node, running or dead', () => {
   const view = clusterView(nodeView('n2', { state: 'dead' }));
   assert.deepEqual(resolveTarget(view, kill('all')), ['n1', 'n2', 'n3']);
   assert.deepEqual(resolveTarget(view, restart('all')), ['n1', 'n2', 'n3']);
   assert.deepEqual(resolveTarget(view, resume('all')), ['n1', 'n2', 'n3']);
 });
 
-test('the target `leader` resolves to the current leader', () => {
+test('a kill, pause or isolate command on `leader` targets the current leader', () => {
   for (const verb of [kill, pause, isolate]) {
     assert.deepEqual(resolveTarget(clusterView(), verb('leader')), ['n1']);
   }
@@ -89,7 +89,7 @@ const refusals = [
 ];
 
 for (const { what, view: current, intent, message } of refusals) {
-  test(`${what} is rejected with LETO_NO_SUCH_NODE`, () => {
+  test(`as the target of a control command, ${what} is rejected with LETO_NO_SUCH_NODE`, () => {
     assert.throws(() => resolveTarget(current, intent), {
       name: 'LetoError',
       code: 'LETO_NO_SUCH_NODE',
@@ -122,7 +122,7 @@ const commandLines: readonly (readonly [Intent, string])[] = [
 ];
 
 for (const [intent, line] of commandLines) {
-  test(`commandLineOf formats "${line}", adding --name for a non-default cluster`, () => {
+  test(`commandLineOf formats an action as the CLI command "${line}", and adds --name for a non-default cluster`, () => {
     assert.equal(commandLineOf(intent, 'default'), `leto-cluster ${line}`);
     assert.equal(commandLineOf(intent, 'blue'), `leto-cluster --name blue ${line}`);
   });

@@ -11,7 +11,7 @@ function markAllSteps(ledger: Ledger, index: number): void {
   }
 }
 
-test('a ledger retains at least the latest 10,000 entries, and reports the first index it still has', () => {
+test("a node's record of what happened to its log entries (Ledger) covers at least the latest 10,000 entries", () => {
   const ledger = new Ledger();
   assert.equal(ledger.read(1).firstIndex, Number.POSITIVE_INFINITY);
   const last = 3 * ledgerEntriesMin;
@@ -25,7 +25,7 @@ test('a ledger retains at least the latest 10,000 entries, and reports the first
   assert.deepEqual(ledger.read(1).marks, []);
 });
 
-test('a mark on a range of log indexes is returned for each index in that range only', () => {
+test('an event that a Ledger records for a range of log indexes is returned for the indexes in that range, and not beyond it', () => {
   const ledger = new Ledger();
   ledger.mark('received', 5, 900, 12.5, 3);
   const mark = { kind: 'received', from: 5, to: 900, atMs: 12.5, term: 3, nodes: 0 };
@@ -34,7 +34,7 @@ test('a mark on a range of log indexes is returned for each index in that range 
   assert.deepEqual(ledger.read(901).marks, []);
 });
 
-test('two ledgers that share memory see the same clients and replies', () => {
+test('the client and reply that one Ledger records for a log entry can be read by another Ledger on the same shared memory', () => {
   const ledger = new Ledger();
   const other = new Ledger(ledger.memory);
   other.mark('proposed', 1, 2, 1, 1);
@@ -45,7 +45,7 @@ test('two ledgers that share memory see the same clients and replies', () => {
   assert.equal(ledger.read(1).client, null);
 });
 
-test('the client slots form a ring buffer, and a reused slot never returns the client of another entry', () => {
+test('a Ledger returns no client for an old log entry once a newer entry may have reused its slot in the ring buffer', () => {
   const ledger = new Ledger();
   const places = 2 ** 14;
   ledger.setClient(places - 1, 1);
@@ -63,7 +63,7 @@ test('the client slots form a ring buffer, and a reused slot never returns the c
   assert.equal(ledger.read(5).client, null);
 });
 
-test('a dropped entry keeps its command and client after another entry replaces it', () => {
+test('a Ledger remembers the command and client of a log entry after another entry has replaced it', () => {
   const ledger = new Ledger();
   ledger.setClient(7, 50_000);
   ledger.keepDropped(7, 1, 'SET k v');
@@ -77,7 +77,7 @@ test('a dropped entry keeps its command and client after another entry replaces 
   assert.deepEqual(ledger.read(7).dropped, []);
 });
 
-test('an entry lost in a restart is recorded as dropped exactly once, with its command and client', () => {
+test('a Ledger records a log entry that was lost in a restart as dropped exactly once, with its command and client', () => {
   const ledger = new Ledger();
   for (const index of [5, 6]) {
     ledger.setClient(index, 50_000 + index);

@@ -16,7 +16,7 @@ const five: ClusterView = {
   nodes: [...clusterView().nodes, nodeView('n4'), nodeView('n5')],
 };
 
-/** The view after some intents. */
+/** Returns the cluster's state after the given link changes, such as cuts and partitions. */
 function after(view: ClusterView, ...intents: readonly LinkIntent[]): ClusterView {
   return intents.reduce(
     (now, intent) => foldTelemetry(now, { type: 'links', links: faultyLinksAfter(now, intent) }),
@@ -67,7 +67,7 @@ for (const [what, intent, expected] of cuts) {
   test(`${what}`, () => assert.equal(cutsOf(after(clusterView(), intent)), expected));
 }
 
-test('five nodes in groups of 2 and 3 keep the links inside each group', () => {
+test('a partition of five nodes into groups of 2 and 3 does not cut the links inside either group', () => {
   const view = after(five, {
     type: 'partition',
     groups: [
@@ -80,7 +80,7 @@ test('five nodes in groups of 2 and 3 keep the links inside each group', () => {
   assert.equal(cutsOf(view).includes('4-5'), false);
 });
 
-test('a partition replaces earlier cuts, and leaves slow links slow', () => {
+test('a partition replaces all earlier link cuts, but keeps the delays that were set on links', () => {
   const view = after(
     clusterView(),
     { type: 'link', ...between, ...slow },
@@ -225,7 +225,7 @@ for (const [what, intent, code, message] of refusals) {
   });
 }
 
-/** The changes, as `from-to` for one direction and `from=to` for both. */
+/** Describes the links that differ from `before`, as `n1-n2` for one direction and `n1=n2` for both. */
 function changesOf(before: readonly FaultyLink[], view: ClusterView): string {
   return diffLinks(before, view.links)
     .map(({ from, to, oneWay, cut }) => `${from}${oneWay ? '-' : '='}${to}${cut ? ' cut' : ''}`)

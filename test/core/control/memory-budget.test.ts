@@ -6,14 +6,15 @@ import { defaultRaftOptions } from '../../../src/core/raft/index.js';
 
 const gibibyte = 1024 ** 3;
 
-test('the value, log and client budgets add up to the total memory budget', () => {
+test("a node's total memory budget is the sum of its budgets for stored values, the Raft log and client connections", () => {
   const { valueBytes, logBytes, clientBytes, totalBytes } = memoryBudget(gibibyte / 2);
   assert.deepEqual([valueBytes, logBytes, clientBytes], [gibibyte / 2, gibibyte, gibibyte / 2]);
   assert.equal(totalBytes, 2 * gibibyte);
 });
 
-test('the log budget exceeds the size at which a snapshot is due, so a full log cannot block writes forever', () => {
-  // The limit on values is checked before in-flight writes are applied, so they can exceed it.
+test("the Raft log's memory budget exceeds the log size that triggers a snapshot, so a full log cannot block writes forever", () => {
+  // The memory limit is checked before the writes in flight are applied, so the stored values can exceed it by this
+  // much.
   const onTheWay = defaultRaftOptions.uncommittedBytesMax + valueBytesMax;
   for (const maxMemoryBytes of [1, gibibyte / 8, gibibyte / 4, gibibyte, 64 * gibibyte]) {
     const dueBytes = maxMemoryBytes + onTheWay + defaultRaftOptions.trailingBytesMax;

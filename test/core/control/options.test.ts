@@ -105,7 +105,7 @@ test('an option that is undefined gets its default', () => {
   assert.deepEqual(planCluster(options as unknown as ClusterOptions), planCluster({}));
 });
 
-test('with tcp, Raft ports are 10,000 above the RESP ports, or free ports', () => {
+test('with the TCP transport, Raft ports default to 10,000 above the Redis ports, and are chosen by the system if the port is 0', () => {
   assert.equal(planCluster({ transport: 'tcp' }).raftPort, 15379);
   assert.equal(planCluster({ transport: 'tcp', port: 0 }).raftPort, 0);
   assert.equal(planCluster({ transport: 'tcp', raftPort: 0 }).raftPort, 0);
@@ -145,7 +145,7 @@ const bounds: readonly ClusterOptions[] = [
 ];
 
 for (const options of bounds) {
-  test(`${JSON.stringify(options).slice(0, 60)} is allowed`, () => {
+  test(`planCluster accepts the options ${JSON.stringify(options).slice(0, 60)}`, () => {
     assert.doesNotThrow(() => planCluster(options));
   });
 }
@@ -241,7 +241,7 @@ const refusals: readonly [options: object, message: string][] = [
 ];
 
 for (const [options, message] of refusals) {
-  test(`${JSON.stringify(options).slice(0, 60)} is refused: ${message.slice(0, 60)}`, () => {
+  test(`planCluster rejects the options ${JSON.stringify(options).slice(0, 60)}: ${message.slice(0, 60)}`, () => {
     assert.throws(() => planCluster(options as ClusterOptions), {
       name: 'LetoError',
       code: 'LETO_BAD_OPTION',

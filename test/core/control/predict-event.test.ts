@@ -18,7 +18,7 @@ const turningPoints: readonly RawEvent['type'][] = [
   'entryCommitted',
 ];
 
-test('predictEvent describes an upcoming Raft event with its reason, and returns null for minor events', () => {
+test('predictEvent describes a Raft event in the future tense ("n1 will ..."), and returns null for events not worth announcing', () => {
   for (const type of turningPoints) {
     assert.match(predictEvent(exampleClusterEvent(1, 'n1', type)) ?? type, /^n1 will [^:]+: ./);
   }

@@ -12,7 +12,7 @@ import { clusterView, faultyLinksAfter, leaderReport, nodeView, report } from '.
 const leaderIn = (view: ClusterView) => describeLeader(toStatus(view, 0));
 const serviceIn = (view: ClusterView) => serviceOf(toStatus(view, 0)).text;
 
-test('describeLeader shows the leader and a higher-term candidate, each with its own term', () => {
+test('describeLeader names both the leader and a candidate of a higher term, each with its own term', () => {
   assert.equal(leaderIn(clusterView()), 'leader n1 in term 2');
   const candidate = report({ role: 'candidate', term: 4 as Term, leader: null });
   const view = clusterView(nodeView('n3', { report: candidate }));
@@ -48,7 +48,7 @@ test('the cluster is shown as serving as long as the leader can reach a majority
   assert.equal(serviceIn(others), 'serving, 3 of 3 nodes');
 });
 
-test('the service text says that writes wait while time is stopped, and fail without a running majority', () => {
+test("the cluster's status line says that writes wait while its clock is stopped, and that they fail if most nodes are dead", () => {
   assert.equal(serviceIn({ ...clusterView(), speed: 0 }), 'time is stopped: writes wait');
   const dead = (id: string) => nodeView(id, { state: 'dead' });
   assert.equal(serviceIn(clusterView(dead('n1'), dead('n2'))), 'no quorum: writes fail');

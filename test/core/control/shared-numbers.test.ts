@@ -9,7 +9,7 @@ function numbersOf(count: number) {
   return { memory, numbers: new SharedNumbers(memory, 8, count), into: new Float64Array(count) };
 }
 
-test('numbers are read back as written, and each write changes the version', () => {
+test('numbers in shared memory are read back as written, and each write changes their version counter', () => {
   const { numbers, into } = numbersOf(3);
   const versions = [[1, 2, 3], [0.5, -2, 2 ** 53 - 1], [7]].map((written) => {
     numbers.write(written);

@@ -50,7 +50,7 @@ function statusOf(state: NodeState, change = {}) {
   return { node, leader, ready };
 }
 
-test('a dead node has no role, leader, peers or uptime, and shows its last known log', () => {
+test('the status of a dead node shows its last known term and log index, but no role, leader, peers or uptime', () => {
   const { node, leader, ready } = statusOf('dead', { startedAtMs: null });
   const { role, leader: its, peers, uptimeMs, lastLogIndex, term, respPort } = node;
   assert.deepEqual(
@@ -61,7 +61,7 @@ test('a dead node has no role, leader, peers or uptime, and shows its last known
   assert.equal(ready, false);
 });
 
-test("a paused node shows its last report, but does not count as the cluster's leader", () => {
+test("the status of a paused leader keeps its last reported role, but the cluster's status names no leader", () => {
   const { node, leader, ready } = statusOf('paused');
   const { role, leader: its, peers, uptimeMs, lastLogIndex } = node;
   assert.deepEqual(
@@ -89,7 +89,7 @@ test('the error field of a dead node says whether it crashed or was killed', () 
   assert.equal(statusOf('dead').node.error, 'killed or stopped on request; restart it');
 });
 
-test('a starting node that has not reported shows term 0 and an empty log', () => {
+test('the status of a starting node shows term 0 and an empty log until the node first reports its state', () => {
   const { node } = statusOf('starting', { report: null, respPort: null });
   assert.deepEqual(node, {
     ...{ id: 'n1', state: 'starting', role: null, term: 0, votedFor: null, leader: null },
@@ -111,7 +111,7 @@ test('uptime is whole milliseconds, and never negative', () => {
   assert.equal(statusOf('running', { startedAtMs: nowMs + 5 }).node.uptimeMs, 0);
 });
 
-test('status lists the active faults and the duration of the current recording', () => {
+test("the cluster's status lists the injected faults, and how long the session has been recorded to a file", () => {
   const disk = { node: nodeId('n2'), type: 'lying' } as const;
   const recording = { file: '/run.jsonl', startedAtMs: 1000 };
   const faults = { disks: [disk], alignArmed: true, recording };

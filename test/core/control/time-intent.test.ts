@@ -12,7 +12,8 @@ const accepted: readonly TimeIntent[] = [
 ];
 
 for (const intent of accepted) {
-  test(`${JSON.stringify(intent)} is accepted`, () => checkTimeIntent(intent));
+  test(`the request ${JSON.stringify(intent)} to control the cluster's clock is accepted`, () =>
+    checkTimeIntent(intent));
 }
 
 const speed = 'it must be 0 (time is stopped), or from 0.01 to 1 (real time)';
@@ -29,7 +30,7 @@ const refused: readonly (readonly [TimeIntent, string])[] = [
 ];
 
 for (const [intent, message] of refused) {
-  test(`${JSON.stringify(intent)} is refused: ${message}`, () => {
+  test(`the request ${JSON.stringify(intent)} to control the cluster's clock is refused: ${message}`, () => {
     assert.throws(() => checkTimeIntent(intent), { code: 'LETO_BAD_OPTION', message });
   });
 }

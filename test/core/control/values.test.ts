@@ -38,7 +38,7 @@ test('a size accepts the units of redis.conf and binary units such as MiB', () =
   ]);
 });
 
-test('a small size without a unit, such as 512, warns that it means bytes', () => {
+test('a small size option without a unit, such as --max-memory 512, gets a warning that the number means bytes', () => {
   assert.equal(
     kinds.sizeWarning('--max-memory', '512'),
     '--max-memory 512 means 512 bytes; write 512mb for megabytes, or 512b if you mean bytes',

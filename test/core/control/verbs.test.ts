@@ -19,13 +19,13 @@ import {
 import { didYouMean } from '../../../src/core/control/verbs/did-you-mean.js';
 import { fc } from '../../helpers/fast-check.js';
 
-test('verb names are unique, and the table of verbs is sorted by group', () => {
+test('CLI subcommands have unique names, and their table is sorted by subcommand group', () => {
   assert.equal(new Set(verbs.map(({ name }) => name)).size, verbs.length);
   const groups = verbs.map(({ group }) => group).filter((group, at, all) => group !== all[at - 1]);
   assert.deepEqual(groups, Object.keys(verbGroups));
 });
 
-test("each verb's examples parse and format back to the same words", () => {
+test('the usage examples of each CLI subcommand that acts on the cluster parse, and format back to the same words', () => {
   for (const { name, examples } of intentVerbs) {
     assert.ok(examples.length > 0, name);
     for (const example of examples) {
@@ -52,7 +52,7 @@ test('verbLineOf and parseVerbLine round-trip arguments that contain quotes and 
   assert.equal(verbLineOf({ type: 'record', isOn: true, file }), `record '${file}'`);
 });
 
-test("a verb's usage line shows its arguments, choices and options", () => {
+test('the usage line of a CLI subcommand shows its arguments, choices and options', () => {
   const usages = intentVerbs.map(usageOfVerb);
   for (const usage of [
     'kill <node|leader|all>',

@@ -16,7 +16,7 @@ import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
 const n2 = nodeId('n2');
 const term3 = 3 as Term;
 
-test('an update to one node leaves the rest of the view unchanged', () => {
+test('an update to one node leaves the rest of the displayed cluster state unchanged', () => {
   const view = clusterView();
   const change = { state: 'dead', error: 'why' } as const;
   const next = foldTelemetry(view, { type: 'node', id: n2, change });
@@ -24,7 +24,7 @@ test('an update to one node leaves the rest of the view unchanged', () => {
   assert.deepEqual(view, clusterView(), 'the given view is not modified');
 });
 
-test('an update to an unknown node is ignored', () => {
+test('an update to an unknown node leaves the displayed cluster state unchanged', () => {
   const next = foldTelemetry(clusterView(), {
     type: 'node',
     id: nodeId('n9'),
@@ -37,7 +37,7 @@ function eventAt(number: number): ClusterEvent {
   return exampleClusterEvent(number, 'n2', 'killed');
 }
 
-test('events are kept in order, up to a limit; the oldest are dropped', () => {
+test('the displayed list of cluster events stays in order, and drops its oldest events once it is full', () => {
   let view = clusterView();
   for (let number = 0; number < eventsKeptMax + 5; number += 1) {
     view = foldTelemetry(view, { type: 'event', event: eventAt(number) });
@@ -72,7 +72,7 @@ test('a new list of faulty links replaces the old one', () => {
   assert.deepEqual(foldTelemetry(view, { type: 'links', links: [] }), clusterView());
 });
 
-test('the leader is the running node that reports the role leader', () => {
+test('leaderOf returns the running node that reports itself as leader', () => {
   assert.equal(leaderOf(clusterView())?.id, 'n1');
 });
 

@@ -21,7 +21,10 @@ const sorting = `( <list> | <set> | <zset> ) [ by <lookup> ] ${limit} [ { get <l
 const call = '<n:key> [ { <value> } ]';
 const group = '<stream> <group>';
 
-/** Each key lists the commands that share a grammar, separated by spaces. */
+/**
+ * Maps command names to their grammar. Commands with the same grammar share a property, whose name lists them separated
+ * by spaces.
+ */
 const forms: Readonly<Record<string, string>> = {
   set: `<string> <value> [ ( nx | xx ) ] [ get ] [ ( ${expiry} | keepttl ) ]`,
   'mset msetnx': '{ <string> <value> }',

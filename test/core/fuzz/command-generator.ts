@@ -9,16 +9,22 @@ import { formsByName } from './command-forms.js';
 import { forgedCounters, places, wordKinds } from './command-words.js';
 import type { Words } from './fuzz-target.js';
 
-/** How large the calls may be. */
+/** The size limits for generated commands. */
 export interface Scale {
-  /** The length of the longest word, and the maximum number of repetitions of a repeated part. */
+  /**
+   * `wordBytes` is the length of the longest argument. `repeats` is how often a repeated part of a command's grammar
+   * may occur.
+   */
   readonly wordBytes: number;
   readonly repeats: number;
 }
 
 const smallScale: Scale = { wordBytes: 0, repeats: 3 };
 
-/** A literal word, a placeholder such as `<key>`, or a bracket with its alternatives. */
+/**
+ * One element of a command's grammar: a literal word, a placeholder such as `<key>`, or a bracketed group with its
+ * alternatives.
+ */
 type Part = string | { readonly bracket: string; readonly choices: readonly Part[][] };
 
 const awkwardShare = 0.12;
@@ -26,7 +32,7 @@ const longShare = 0.08;
 const manyShare = 0.3;
 /** The probability that one word of a call is dropped or replaced, in violation of the grammar. */
 const mutatedShare = 0.05;
-/** A call stays within the limits of a request. */
+/** These limits keep a generated command small enough for the server to accept it as a request. */
 const callWordsMax = 60_000;
 const callBytesMax = 16 * 1024 * 1024;
 
@@ -50,7 +56,7 @@ const innerNames = names.filter((name) => !name.startsWith('transaction'));
 const readNames = innerNames.filter((name) => findCommand(name)?.kind === 'read');
 const calledNames = innerNames.filter((name) => findCommand(name)?.group !== 'scripting');
 
-/** A script that calls the command in ARGV, KEYS[1] times. */
+/** A script that runs the Redis command given in ARGV in a loop. KEYS[1] is the number of iterations. */
 const callingScript =
   'local reply for i = 1, tonumber(KEYS[1]) do reply = redis.pcall(unpack(ARGV)) end return reply';
 
@@ -137,8 +143,8 @@ export class CommandGenerator {
   }
 
   /**
-   * Long words share a prefix and a suffix, so that their hashes collide and parsers nearly match
-   * them.
+   * Returns a very long argument. Such arguments share a prefix and a suffix, so that their hashes collide and a parser
+   * reads most of one before it can reject it.
    */
   #longWord(kind: string, short: string): string {
     const prng = this.#prng;
@@ -151,7 +157,7 @@ export class CommandGenerator {
   }
 }
 
-/** Returns commands that fill the common keys, so that most generated commands find data. */
+/** Returns commands that create the keys that generated commands use most often, so that those commands find data. */
 export function firstCommands(prng: Prng): Words[] {
   return [
     ...[

@@ -16,7 +16,7 @@ import {
 import type { FuzzTarget, Words } from './fuzz-target.js';
 
 interface Sizes extends Scale {
-  /** The size of a large collection, and how often a loop or a transaction repeats its commands. */
+  /** `elements` is the size of a large collection. `loops` is how often a script or a transaction repeats its commands. */
   readonly elements: number;
   readonly loops: number;
 }
@@ -30,12 +30,15 @@ function numbers(count: number): string[] {
   return Array.from({ length: count }, (_, at) => `${at}`);
 }
 
-/** Calls a command `count` times, with the number of the call as `i`. */
+/** Returns an EVAL that calls a Redis command `count` times. The Lua expressions in `args` can use the loop counter `i`. */
 function loop(count: number, args: string, ...words: Words): Words {
   return ['eval', `for i = 1, ${count} do redis.call(${args}) end`, '0', ...words];
 }
 
-/** Returns ways to create a large key, each with the placeholder kind that refers to that key. */
+/**
+ * Returns lists of commands that each create one large key. Each list starts with the name of the grammar placeholder,
+ * such as `hash`, that refers to that key.
+ */
 function largeKeys({ elements, wordBytes }: Sizes): (readonly [kind: string, ...Words[]])[] {
   const many = numbers(elements);
   const half = 'x'.repeat(wordBytes / 40);
@@ -110,8 +113,8 @@ export const commandTarget: FuzzTarget = {
 };
 
 /**
- * Like `commandTarget`, but small enough to run quickly under rule set 1, which does not charge for
- * bytes.
+ * Like `commandTarget`, but with data small enough to run quickly under version 1 of the command rules, whose cost
+ * limits ignore the sizes of values.
  */
 export const quickCommandTarget: FuzzTarget = {
   name: 'small-commands',

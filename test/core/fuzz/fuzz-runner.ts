@@ -1,7 +1,7 @@
 /**
- * Runs fuzz cases on state machines. No command may throw, under any rule set. Under the latest
- * rule set, no command may use far more CPU time than it was charged for. Only run-fuzz.ts checks
- * that, because tests do not assert on speed.
+ * Runs fuzz cases on state machines. No command may throw, under any version of the command rules (a rule set). Under
+ * the latest version, no command may use far more CPU time than the cost that the state machine charged for it. Only
+ * run-fuzz.ts checks the CPU time, because tests do not assert on speed.
  */
 
 import { allRuleSets, findCommand, StateMachine } from '../../../src/core/kv/index.js';
@@ -9,7 +9,10 @@ import { findRuleSet } from '../../../src/core/kv/rule-sets.js';
 import { dated, run } from '../kv/transcript.js';
 import { describeWords, type FuzzTarget, type Words } from './fuzz-target.js';
 
-/** The CPU time that one command used, and the steps that it is allowed. */
+/**
+ * The CPU time that one command used, and its cost in steps (the unit of a Lua script's work), which determines how
+ * much time it may use.
+ */
 export interface Cost {
   readonly words: Words;
   readonly cpuUs: number;
@@ -19,10 +22,16 @@ export interface Cost {
 
 export const latestRuleSet = allRuleSets.length;
 
-/** Parsing a command takes time in proportion to its size, which the request limits bound. */
+/**
+ * The extra steps that a command is allowed for its size. Parsing takes time in proportion to that size, which is safe
+ * because the size of a request is limited.
+ */
 const stepsPerWord = 40;
 const stepsPerByte = 1;
-/** Every command gets this allowance, which covers cold code and one garbage collection. */
+/**
+ * The extra steps that every command is allowed, to cover code that the JIT has not compiled yet and one garbage
+ * collection.
+ */
 const baseSteps = 100_000;
 
 /**
@@ -58,7 +67,10 @@ export function runCase(
   });
 }
 
-/** Runs the cases from `firstSeed` on under every rule set, and throws at the first exception. */
+/**
+ * Runs `count` fuzz cases, starting at `firstSeed`, under every version of the command rules. Throws as soon as a
+ * command throws.
+ */
 export function runSeeds(target: FuzzTarget, firstSeed: number, count: number): void {
   for (let seed = firstSeed; seed < firstSeed + count; seed += 1) {
     const commands = target.draw(seed);
@@ -89,7 +101,7 @@ export function calibrate(): number {
   return Math.min(...runCase(commands, latestRuleSet).map(({ cpuUs, steps }) => cpuUs / steps));
 }
 
-/** Returns how many times longer a command took than an ordinary script with as many steps. */
+/** Returns a command's CPU time divided by the time that an ordinary script needs for the same number of steps. */
 export function ratioOf({ cpuUs, steps }: Cost, stepUs: number): number {
   return cpuUs / (steps * stepUs);
 }

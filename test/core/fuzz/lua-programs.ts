@@ -164,7 +164,10 @@ export const deepCalls: readonly string[] = [
   "redis.call('zadd', 'z', 1, 'a')",
 ];
 
-/** Returns a program that calls itself through `callback` until that fails, and makes `deepCall` at each level. */
+/**
+ * Returns a Lua program that recurses through the expression `callback` until it gets an error, and evaluates the
+ * expression `deepCall` at each level.
+ */
 export function recursion(callback: string, deepCall: string): string {
   return `local depth, f = 0
     f = function()

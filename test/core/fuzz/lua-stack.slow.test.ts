@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
  */
 const halfStackKiB = 492;
 
-test('deeply nested scripts hit the Lua depth limit before overflowing a half-size JavaScript stack, without the JIT', async () => {
+test("deeply nested scripts hit Lua's depth limit instead of overflowing the JavaScript stack, even at half the default stack size", async () => {
   const program = fileURLToPath(new URL('run-deepest-scripts.js', import.meta.url));
   const flags = ['--jitless', `--stack-size=${halfStackKiB}`];
   const { stdout } = await promisify(execFile)(process.execPath, [...flags, program]);

@@ -41,8 +41,8 @@ const namesWithSignature = functionNames.filter((name) => name in signatures);
 const allValues = Object.values(valuesByKind).flat();
 
 /**
- * Generates a script that repeats one statement on hostile values until its steps run out. Some
- * scripts retain the results, to use up memory.
+ * Generates a script that repeats one statement on values chosen to make it slow, until the script hits its step limit.
+ * Some scripts keep the results, to use up memory.
  */
 function drawLoop(prng: Prng, size: number): string {
   const name = prng.pick(prng.chance(0.7) ? namesWithSignature : functionNames);
@@ -112,7 +112,10 @@ export function drawCase(prng: Prng, sizeMax: number): Words[] {
   }
 }
 
-/** One case in this many uses the real limits and the largest values. The others finish sooner. */
+/**
+ * One fuzz case in this many uses the production step limit and the largest values. The others use a lower limit and
+ * smaller values, so that they finish sooner.
+ */
 const largeCasePeriod = 64;
 const isLarge = (seed: number) => seed % largeCasePeriod === 0;
 
@@ -126,7 +129,7 @@ export const luaTarget: FuzzTarget = {
   scriptStepsMax: (seed) => (isLarge(seed) ? Number.POSITIVE_INFINITY : 1_500_000),
 };
 
-/** The same kinds of cases, small enough for a test. */
+/** Like `luaTarget`, but with cases small enough to run in the test suite. */
 export const quickLuaTarget: FuzzTarget = {
   name: luaTarget.name,
   draw: (seed) => drawCase(new Prng(seed), 1000),

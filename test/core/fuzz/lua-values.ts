@@ -1,4 +1,7 @@
-/** Hostile values for Lua's operators and libraries, as source text. `N` is the size of the case. */
+/**
+ * Values chosen to make Lua's operators and libraries slow or fail, as Lua source text. The Lua variable `N` sets their
+ * size, and differs between fuzz cases.
+ */
 
 /** Returns Lua source that builds a table by running `fill` for each `i` up to N. */
 const filled = (fill: string, after = '') =>
@@ -103,7 +106,10 @@ const others = ['nil', 'true', 'false', 'cjson.null', 'coroutine.create(function
 
 const commands = ['set', 'get', 'echo', 'rpush', 'publish', 'del', 'mset', 'xread', 'hset', 'ping'];
 
-/** The values by the letter that stands for their kind in a signature. */
+/**
+ * Maps each letter that is used in `signatures` to the values of that kind. For example, `s` stands for strings and `n`
+ * for numbers.
+ */
 export const valuesByKind: Readonly<Record<string, readonly string[]>> = {
   s: texts,
   p: [...patterns, ...texts.slice(-5)],
@@ -120,8 +126,8 @@ export const valuesByKind: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * The argument kinds that make each function do real work. Unlisted functions get numbers. `*`
- * stands for a long argument list.
+ * For each library function, the argument lists that get past its type checks, with one letter of `valuesByKind` per
+ * argument. `*` stands for a long argument list. Functions that are not listed get numbers.
  */
 export const signatures: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   (

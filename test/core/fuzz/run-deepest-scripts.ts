@@ -8,11 +8,17 @@ import { run, show } from '../kv/transcript.js';
 import { brackets, callbacks, deepCalls, nest, recursion } from './lua-programs.js';
 
 const closures = deepCalls.map((call) => `function() return ${call} end`);
-/** Each recursion level uses one or two of the 200 nested native calls that Lua allows. */
+/**
+ * A Lua expression that makes the stack-hungry calls only just before the recursion limit. Lua allows 200 nested native
+ * calls, and each level uses one or two, so the limit comes near depth 100 or 200.
+ */
 const atLastLevels = `depth % 100 > 95 and depth % 100 < 99 and
   table.foreach({${closures}}, function(_, call) pcall(call) end)`;
 
-/** Runs a script within as many parentheses as one expression can have. */
+/**
+ * Wraps a script so that it runs from inside an expression with nearly the maximum nesting of parentheses, which uses
+ * up more of the JavaScript stack.
+ */
 function enclosed(script: string): string {
   const inner = nest(['(', ' .. 1 .. 1)'], 190, 'm.x');
   return `local result

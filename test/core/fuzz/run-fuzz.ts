@@ -1,6 +1,7 @@
 /**
- * Runs the fuzzer: `npm run tool -- fuzz --minutes 20 --seed 1`. `--target` chooses one target, and `--cases` ends the run
- * after that many seeds. The exit code is 1 when a command threw, hung, or took far longer than it was charged.
+ * Runs the fuzzer: `npm run tool -- fuzz --minutes 20 --seed 1`. `--target` chooses one generator of cases, and
+ * `--cases` ends the run after that many seeds. The exit code is 1 if a command threw, hung, or used far more CPU time
+ * than the cost that the state machine charged for it.
  */
 
 import { inspect, parseArgs } from 'node:util';
@@ -20,17 +21,23 @@ import { luaTarget } from './lua-target.js';
 
 const allTargets: readonly FuzzTarget[] = [luaTarget, commandTarget, quickCommandTarget];
 
-/** A command fails when it takes this many times as long as an ordinary script with as many steps. */
+/**
+ * A command is reported as too slow if it takes more than this many times as long as an ordinary script that is charged
+ * the same number of steps.
+ */
 const ratioMax = 10;
-/** A case above this ratio is measured again, up to `repeatsMax` times. */
+/**
+ * If a command takes more than this many times as long as expected, its case is measured again, up to `repeatsMax`
+ * times, to rule out noise.
+ */
 const suspectRatio = 4;
 const repeatsMax = 3;
 const shownWorstMax = 5;
 /** A case that runs longer than this counts as hung. */
 const caseMsMax = 120_000;
 /**
- * The costs of released rule sets are frozen, so they run only the cases that are fast under the
- * latest one.
+ * A case also runs under the older versions of the command rules only if none of its commands took longer than this
+ * under the latest. Released versions cannot change, so slowness under them could not be fixed.
  */
 const earlierRulesUsMax = 50_000;
 
@@ -73,7 +80,8 @@ function checkCase(target: FuzzTarget, seed: number): void {
   const isAbove = (ratio: number) => costs.some((cost) => ratioOf(cost, stepUs) > ratio);
   for (let repeat = 0; repeat < repeatsMax && isAbove(suspectRatio); repeat += 1)
     costs = remeasure(costs, stepsMax);
-  // Calibrate again, because the machine may have become slower.
+  // Measure the speed of an ordinary script again before reporting, because the computer may have become slower since
+  // the last measurement.
   if (isAbove(ratioMax)) stepUs = calibrate();
   const cost = worstOf(costs);
   if (!cost) return;

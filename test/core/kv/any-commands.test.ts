@@ -27,7 +27,10 @@ const casesEach = Number(process.env.CASES ?? 12);
 const commandsPerPhase = 150;
 const names = [...allCommands()].map(({ name }) => name);
 
-/** Values for `keysInOneMapMax`. With 2, the store is sharded early and packs its short strings. */
+/**
+ * Values for `keysInOneMapMax`, the number of keys above which a store is sharded. With 2, even a small store is
+ * sharded and packs its short strings into byte buffers.
+ */
 const stores = { 'one map': 4096, 'packed keys': 2 };
 
 interface Call {
@@ -44,7 +47,8 @@ function* callsOf(seed: number, ruleSet: number): Generator<Call, never> {
   for (let [serial, logTimeMs] = [1, 0]; ; serial += 1) {
     logTimeMs += prng.below(5);
     const id = prng.pick(['a', ' ', '\0\u00ff']) + prng.below(20);
-    // A low serial number looks like a retry, and gets the reply that the session has cached.
+    // Sometimes reuse serial number 1. The client session then treats the command as a retry, and returns its cached
+    // reply.
     const session = prng.chance(0.5) ? { id, serial: prng.chance(0.9) ? serial : 1 } : null;
     const name = prng.pick(names);
     // Skip most flushes and swaps, or most commands of a case would find no keys.
@@ -60,7 +64,8 @@ function* callsOf(seed: number, ruleSet: number): Generator<Call, never> {
 }
 
 /**
- * Encodes a reply, and checks that it decodes: a follower must parse it when it forwards a command.
+ * Encodes a reply as RESP3, and checks that it decodes again. A follower that forwards a command to the leader has to
+ * parse the leader's reply.
  */
 function sent(reply: Reply): string {
   const text = encodeReply(reply, 3);
@@ -74,8 +79,8 @@ function outcomeOf(machine: StateMachine, { words, metadata, database }: Call) {
 }
 
 /**
- * Cached replies are compared in their wire form, because the reply of a BLPOP in a transaction
- * also holds the keys that it would wait for.
+ * Returns a machine's state for comparison, with the sessions' cached replies encoded as RESP. The reply object of a
+ * BLPOP in a transaction also holds the keys that it would wait for, which clients never see.
  */
 function comparable(machine: StateMachine) {
   const state = stateOf(machine);
@@ -85,13 +90,13 @@ function comparable(machine: StateMachine) {
   };
 }
 
-/** Runs one case, and adds the names of the commands that were accepted. */
+/** Checks one random sequence of commands, and adds the names of the commands that succeeded to `accepted`. */
 function runCase(seed: number, ruleSet: number, keysInOneMapMax: number, accepted: Set<string>) {
   const calls = callsOf(seed, ruleSet);
   const take = () => Array.from({ length: commandsPerPhase }, () => calls.next().value);
   const original = new StateMachine(new Keyspace(keysInOneMapMax));
-  // Run only writes here: random reads depend on a per-machine read counter, which is not in
-  // snapshots.
+  // Run only writes before the snapshot. Reads with random results, such as SRANDMEMBER, depend on how many reads the
+  // machine has served, and snapshots do not include that count.
   for (const call of take())
     if (findCommand(call.words[0] ?? '')?.kind === 'write') outcomeOf(original, call);
   const saved = comparable(original);
@@ -117,7 +122,7 @@ test('the fuzzer has a grammar for every command', () => {
 });
 
 for (const { number } of allRuleSets)
-  test(`under rule set ${number}, a snapshot taken after random commands restores an equivalent state`, () => {
+  test(`a state machine restored from a snapshot after random commands behaves like the original (version ${number} of the command rules)`, () => {
     const accepted = new Set<string>();
     let seed = firstSeed;
     // Some commands rarely succeed, so continue until each has succeeded once, up to a limit.

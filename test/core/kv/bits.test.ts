@@ -86,7 +86,7 @@ test('BITOP combines strings, and BITFIELD reads and writes integers inside a st
   `);
 });
 
-test('a long string modified by SETBIT reads like a normal string, and a snapshot keeps its old bits', () => {
+test('a snapshot of a long bitmap keeps the old value of a bit that SETBIT changes while the snapshot is being taken', () => {
   const machine = new StateMachine();
   const bits = [8 * 1_000_000, 3, 8 * 5000 + 1];
   for (const bit of bits) run(machine, ['setbit', 'b', String(bit), '1']);

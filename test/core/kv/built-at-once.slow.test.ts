@@ -14,8 +14,8 @@ import { fc } from '../../helpers/fast-check.js';
 import { contentOf } from './content.js';
 
 /**
- * Sizes around the thresholds at which collections change encoding, and large ones that use another
- * sort algorithm.
+ * Collection sizes around the thresholds at which a collection changes its encoding, and sizes large enough that bulk
+ * construction switches to another sort algorithm.
  */
 const size = fc.oneof(fc.nat(20), fc.integer({ min: 120, max: 140 }), fc.constantFrom(600, 6000));
 const score = fc.oneof(

@@ -82,7 +82,7 @@ test('the log encoding of a command matches fixed reference bytes', () => {
   );
 });
 
-test('the memory limit is encoded before the rule set number and the command', () => {
+test('a log entry encodes the memory limit first, then the version of the command rules, then the command', () => {
   const command = { spec: assertPresent(findCommand('copy'), 'copy'), args: ['a', 'b'] };
   const metadata = { ...plain, ruleSet: 2, usedBytesMax: 300 };
   const data = encodeCommand(command, metadata);
@@ -126,7 +126,7 @@ test('decoding a log entry from a newer version throws LETO_DATA_FOREIGN with re
   assert.throws(() => decodeCommand(''), { code: 'LETO_ASSERTION' });
 });
 
-test('encodeCommand rejects an invalid log time or session', () => {
+test('encodeCommand rejects a negative or fractional timestamp, and a client session with an invalid id or serial number', () => {
   const [spec] = specs;
   assert.ok(spec);
   const id = 'i'.repeat(sessionIdBytesMax + 1);

@@ -60,12 +60,12 @@ test('the pieces from encodeInPieces concatenate to the output of encodeCommand'
   }
 });
 
-test('a split command has parts of equal size, except the last', () => {
+test('a command that is split across log entries has parts of equal size, except the last', () => {
   const sizes = entriesOf('k', 'v'.repeat(100), 40).map((entry) => decodePart(entry)?.bytes.length);
   assert.deepEqual(sizes.slice(0, -1), [40, 40]);
 });
 
-test('a command part round-trips, and is not mistaken for a command entry or a time entry', () => {
+test('one part of a split command round-trips through encodePart and decodePart, and is not decoded as another kind of log entry', () => {
   const part = { logTimeMs: 300, number: 2, count: 4, bytes: '\u0001\u00ff' };
   assert.deepEqual(decodePart(encodePart(part)), part);
   assert.equal(decodeTime(encodePart(part)), null);
@@ -74,7 +74,7 @@ test('a command part round-trips, and is not mistaken for a command entry or a t
   assert.throws(() => decodeCommand(encodePart(part)), { code: 'LETO_ASSERTION' });
 });
 
-test('a split command runs only at its last part, but each part advances the log time', () => {
+test("a command split across log entries runs only at its last part, but each part advances the state machine's clock", () => {
   const machine = new StateMachine();
   const entries = entriesOf('k', 'v'.repeat(100), 40);
   assert.ok(entries.length > 2);
@@ -111,7 +111,7 @@ test("a new term discards the previous leader's unfinished split command", () =>
   assert.deepEqual(machine.parts.unfinished, []);
 });
 
-test('applying a command part without its predecessor throws an assertion error', () => {
+test('applying a part of a split command without the part before it throws an assertion error', () => {
   const entries = entriesOf('k', 'a'.repeat(100), 40);
   const machine = new StateMachine();
   assert.throws(() => machine.apply(entries[1] as string), { code: 'LETO_ASSERTION' });

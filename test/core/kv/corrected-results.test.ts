@@ -1,6 +1,6 @@
 /**
- * Tests the results that rule set 4 corrects to match Redis 7.2.11. Rule set 3 keeps the old
- * results, so that old logs replay unchanged.
+ * Tests the command results that version 4 of the command rules (rule set 4) corrects to match Redis 7.2.11. Version 3
+ * keeps the old results, so that old logs replay unchanged.
  */
 
 import assert from 'node:assert/strict';
@@ -11,14 +11,17 @@ import { eventsOf } from './keyspace-events.js';
 import { restore, slicesOf } from './machine-state.js';
 import { MachineClient, run, show } from './transcript.js';
 
-/** Runs commands, separated by commas, under a rule set. */
+/** Runs comma-separated commands under the given version of the command rules, and returns the client. */
 function clientAfter(ruleSet: number, commands: string): MachineClient {
   const client = new MachineClient(allRuleSets.slice(0, ruleSet));
   for (const command of commands.split(', ')) client.run(command.split(' '));
   return client;
 }
 
-/** Returns the reply to `question` after the commands, under rule sets 3 and 4. */
+/**
+ * Runs `commands` and then the command `question`, once under version 3 of the command rules and once under version 4.
+ * Returns the two replies to `question`.
+ */
 function repliesAfter(commands: string, question: string): string[] {
   return [3, 4].map((ruleSet) => show(clientAfter(ruleSet, commands).run(question.split(' '))));
 }
@@ -30,7 +33,7 @@ for (const move of [
   'blmove k k right left 0',
   'brpoplpush k k 0',
 ])
-  test(`from rule set 4, "${move}" keeps the TTL of a one-element list`, () => {
+  test(`"${move}" keeps the TTL of a one-element list (since version 4 of the command rules)`, () => {
     assert.deepEqual(repliesAfter(`rpush k a, expire k 600, ${move}`, 'ttl k'), [
       '(integer) -1',
       '(integer) 600',
@@ -45,7 +48,7 @@ test('LMOVE to the same list rotates it', () => {
   ]);
 });
 
-test('from rule set 4, RENAME of a key to itself does not count as a change for WATCH', () => {
+test('RENAME of a list to its own name leaves the state digest unchanged (since version 4 of the command rules)', () => {
   const isChanged = (ruleSet: number) => {
     const client = clientAfter(ruleSet, 'rpush k a');
     const before = client.machine.digest();
@@ -72,7 +75,7 @@ for (const [what, commands, before, after] of [
   ['an entry larger than a node', additions(9, `a ${'x'.repeat(5000)}`, 'maxlen ~ 2 '), 9, 2],
   ['small entries', additions(250, 'a 1', 'maxlen ~ 20 '), 50, 50],
 ] as const)
-  test(`from rule set 4, approximate trimming removes stream blocks of 100 entries or 4 KiB: ${what}`, () => {
+  test(`trimming a stream with ~ removes whole blocks of 100 entries or 4 KiB (since version 4 of the command rules): ${what}`, () => {
     assert.deepEqual(repliesAfter(commands, 'xlen s'), [
       `(integer) ${before}`,
       `(integer) ${after}`,
@@ -107,7 +110,7 @@ for (const command of [
   'xclaim s g c 0 1-1',
   'xautoclaim s g c 0 0',
 ])
-  test(`from rule set 4, "${command}" creates the consumer even if it delivers no entry`, () => {
+  test(`"${command}" creates the consumer even if it delivers no entry (since version 4 of the command rules)`, () => {
     const commands = `xgroup create s g 0 mkstream, ${command}`;
     assert.deepEqual(repliesAfter(commands, 'xgroup createconsumer s g c'), [
       '(integer) 1',
@@ -118,7 +121,7 @@ for (const command of [
     assert.deepEqual(eventsOf(client, [words, words]), ['t xgroup-createconsumer s']);
   });
 
-test('from rule set 4, XSETID rejects an ID below the highest deleted ID', () => {
+test('XSETID rejects an ID below the highest deleted ID (since version 4 of the command rules)', () => {
   assert.deepEqual(repliesAfter('xadd s 5 a 1, xdel s 5', 'xsetid s 4'), [
     'OK',
     '(error) ERR The ID specified in XSETID is smaller than current max_deleted_entry_id',

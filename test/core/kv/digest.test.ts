@@ -22,8 +22,8 @@ const group = 'xadd x 1 f v; xadd x 2 f v; xgroup create x g 0';
 const markedAt = (length: number, at: number) => `${'v'.repeat(at)}?`.padEnd(length, 'v');
 
 /**
- * In each line, `?` is 1 on one node and 2 on the other, so both nodes have the same number of
- * keys, bytes and changes.
+ * Each line is run twice, with `?` replaced by 1 and by 2. The two states have the same number of keys, bytes and
+ * changes, so the digest can only tell them apart by their contents.
  */
 const differences = [
   'set k ?',
@@ -52,7 +52,7 @@ const differences = [
 ];
 
 for (const commands of differences) {
-  test(`the state digest differs when ? is 1 or 2 in: ${commands.slice(0, 90)}`, () => {
+  test(`replacing ? with 1 and with 2 in these commands gives different state digests: ${commands.slice(0, 90)}`, () => {
     const digestWith = (digit: string) => machineAfter(commands.replace('?', digit)).digest();
     assert.equal(digestWith('1'), digestWith('1'));
     assert.notEqual(digestWith('1'), digestWith('2'));
@@ -70,7 +70,7 @@ test('the digest of a database depends on its contents, not on the commands that
   assert.equal(roundabout.store.digest, 0);
 });
 
-test('the digest of a store with 80,000 keys tracks overwrites and survives a snapshot', () => {
+test('the digest of a store with 80,000 keys changes when its values are overwritten, and is unchanged by a snapshot and restore', () => {
   const machine = new StateMachine();
   const setAll = (value: string) => {
     for (let number = 0; number < 80_000; number += 1) machine.store.set(`k${number}`, value);

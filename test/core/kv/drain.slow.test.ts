@@ -1,6 +1,6 @@
 /**
- * Tests that BullMQ's drain script, which empties a queue in one call, fits within the step limit
- * for a long queue.
+ * Tests that BullMQ's drain script, which empties a queue in one call, stays within the limit on a Lua script's steps
+ * even for a long queue.
  */
 
 import assert from 'node:assert/strict';
@@ -18,7 +18,7 @@ const prefix = 'bull:welcome-emails:';
 const keys = ['wait', 'paused', 'delayed', 'prioritized', 'repeat'].map((name) => prefix + name);
 
 for (const state of ['wait', 'delayed', 'prioritized'])
-  test(`BullMQ can drain ${promisedJobCount} jobs in state "${state}" within the script step limit`, () => {
+  test(`BullMQ's drain script would fit the Lua step limit for ${promisedJobCount} jobs in state "${state}", extrapolated from a short queue`, () => {
     const machine = new StateMachine();
     const ask = (...words: string[]) => show(run(machine, words, { ...plain, ruleSet: 2 }));
     for (let id = promisedJobCount; id > promisedJobCount - jobCount; id -= 1) {
@@ -26,7 +26,7 @@ for (const state of ['wait', 'delayed', 'prioritized'])
       if (state === 'wait') ask('lpush', prefix + state, `${id}`);
       else ask('zadd', prefix + state, `${id}`, `${id}`);
     }
-    // Compiling does not count against the limit.
+    // Load the script first, because compiling it does not count toward the step limit and must not be measured.
     ask('script', 'load', drain.content);
     machine.takeSteps();
     assert.equal(ask('eval', drain.content, '5', ...keys, prefix, '1'), '(nil)');

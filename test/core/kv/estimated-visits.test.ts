@@ -1,6 +1,6 @@
 /**
- * Tests the estimate of how many elements a command will visit. Heartbeats and the per-command work
- * limit depend on it.
+ * Tests the estimate of how many elements a command will process. A node uses it to reject commands that are too
+ * expensive, and to keep slow commands from delaying its heartbeats.
  */
 
 import assert from 'node:assert/strict';

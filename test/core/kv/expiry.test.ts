@@ -1,4 +1,7 @@
-/** Tests key expiry: the commands that set TTLs, and when keys expire in log time. */
+/**
+ * Tests key expiry: the commands that set TTLs, and when keys expire. Keys expire by the timestamps in log entries (log
+ * time), not by a node's own clock.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -161,7 +164,7 @@ test('SET and MSET remove the TTL, while KEEPTTL, INCR and APPEND keep it', () =
   `);
 });
 
-/** In these transcripts, log time 0 is Unix time 1,700,000,000. */
+/** In these examples, the state machine's clock starts at Unix time 1,700,000,000. */
 test('absolute expiry times (EXAT, PXAT, PEXPIREAT) agree with PTTL and EXPIRETIME', () => {
   play(`
     > set k v exat 1700000010

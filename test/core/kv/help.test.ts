@@ -1,5 +1,6 @@
 /**
- * HELP can run inside a log entry, so each rule set must keep the text that it was released with.
+ * Tests the text of the HELP subcommands. A script can store that text, so each version of the command rules must keep
+ * the text that it was released with, or old logs would replay differently.
  */
 
 import assert from 'node:assert/strict';
@@ -9,7 +10,7 @@ import type { Reply } from '../../../src/core/base/index.js';
 import { allCommands, findCommand, StateMachine } from '../../../src/core/kv/index.js';
 import { dated, run } from './transcript.js';
 
-/** The SHA-1 of the lines that 0.3.0 replies with. */
+/** For each command, the SHA-1 of its HELP text in release 0.3.0. */
 const released: Readonly<Record<string, string>> = {
   object: '890276530f1d66930353434ce4c86c91c15b219d',
   xgroup: '4b7de48ecdfe2f4530a155e6aa586ede29ae74df',
@@ -33,7 +34,7 @@ function loggedHelp(name: string, ruleSet: number): string {
   return textOf(run(new StateMachine(), words, { ...dated, ruleSet })).replace(/\nOK$/, '');
 }
 
-test('HELP in a log entry under rule sets 1 to 3 returns the text of release 0.3.0', () => {
+test('HELP in a log entry that uses version 1, 2 or 3 of the command rules returns the help text of release 0.3.0', () => {
   const names = [...allCommands()].filter(({ help }) => help).map(({ name }) => name);
   for (const ruleSet of [1, 2, 3])
     assert.deepEqual(
@@ -42,18 +43,19 @@ test('HELP in a log entry under rule sets 1 to 3 returns the text of release 0.3
     );
 });
 
-test('HELP in a log entry under rule set 4 returns the current help text', () => {
+test('HELP in a log entry that uses version 4 of the command rules returns the current help text', () => {
   for (const name of Object.keys(released))
     assert.equal(loggedHelp(name, 4), findCommand(name)?.help?.join('\n'));
 });
 
-// Once rule set 4 is released, keep its text in released-help.ts, and give the changed text a new rule set.
-test('the HELP text of rule set 4 matches its pinned hash', () => {
+// Once version 4 of the command rules is released, its help text must not change. To edit the text after that, keep the
+// old text in released-help.ts, and add a new version of the rules for the new text.
+test('the HELP text in version 4 of the command rules matches a fixed hash, so it cannot change unnoticed', () => {
   const texts = Object.keys(released).map((name) => loggedHelp(name, 4));
   assert.equal(sha1(texts.join('\n')), 'dc4c51d63cc896843a4be29ea1d3ede7e1b6e323');
 });
 
-test("HELP in a script returns the text of the entry's rule set, while a plain HELP returns the latest", () => {
+test("HELP in a script of an old log entry returns the help text of that entry's release, while a direct HELP returns the current text", () => {
   const machine = new StateMachine();
   const script = `local lines = redis.call('object', 'help')
     for at, line in ipairs(lines) do lines[at] = line.ok end

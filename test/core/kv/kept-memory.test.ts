@@ -1,6 +1,6 @@
 /**
- * Tests that the real size of a state machine, in memory and in snapshots, stays close to
- * `usedBytes`.
+ * Tests that the real size of a state machine, in memory and in snapshots, stays close to `usedBytes`, the size that is
+ * compared with the memory limit.
  */
 
 import assert from 'node:assert/strict';
@@ -42,7 +42,7 @@ const keeping = {
 };
 
 for (const [what, body] of Object.entries(keeping)) {
-  test(`${what} use little more heap than usedBytes reports`, () => {
+  test(`${what} take at most 16 MiB more heap than the store reports as used`, () => {
     const before = usedHeapBytes();
     const machine = machineWith([script(body)]);
     assert.ok(usedHeapBytes() - before < machine.keyspace.usedBytes + 16 * mebibyte);
@@ -64,7 +64,7 @@ test('a transaction discards replies beyond the reply size limit, but still runs
   }
 });
 
-test('a snapshot omits the zeros of a sparse bitmap, except under rule set 1', () => {
+test('a snapshot omits the zeros of a sparse bitmap (since version 2 of the command rules)', () => {
   const commands = [
     ['setbit', 'sparse', '70000', '1'],
     ['setbit', 'sparse', `${8 * mebibyte + 9}`, '1'],
@@ -105,7 +105,7 @@ test('stream group and consumer names longer than 1,024 bytes are rejected, unle
     assert.notEqual(run(upgraded, words, { ...dated, ruleSet: 2 }).type, 'error');
 });
 
-test('XREADGROUP still works over the memory limit, but returns OOM far above it', () => {
+test('XREADGROUP works when memory use is slightly over the limit, but returns OOM when it is 256 MiB over', () => {
   const read = ['xreadgroup', 'group', 'g', 'c', 'streams', 's', '>'];
   const machine = machineWith(stream);
   const replyTo = (words: Words) => show(run(machine, words, { ...dated, usedBytesMax: 1 }));
@@ -116,8 +116,8 @@ test('XREADGROUP still works over the memory limit, but returns OOM far above it
   assert.equal(replyTo(['xack', 's', 'g', '1-1']), '(integer) 1');
 });
 
-// Sharing matters because each script copies the groups that it changes.
-test('a forked consumer group shares unmodified consumers with the original', () => {
+// A script copies each consumer group that it changes, so the copy must be cheap even if the group has many consumers.
+test('a copy of a stream consumer group shares the consumers that neither side has modified with the original', () => {
   const group = new ConsumerGroup(0n, null);
   const deliver = (to: ConsumerGroup, id: bigint) =>
     to.deliver({ id, consumer: 'busy', deliveredMs: 0, deliveries: 1 });
@@ -131,7 +131,7 @@ test('a forked consumer group shares unmodified consumers with the original', ()
   assert.deepEqual(group.consumer('busy')?.ids.slice(), [1n, 3n]);
 });
 
-test('over the memory limit a script runs unless its first write allocates, and far above it returns OOM', () => {
+test('over the memory limit, a script gets OOM if its first write can add data, but runs if its first write is a DEL', () => {
   const machine = machineWith([
     ['mset', 'lock', 'me', 'job', ''],
     ['user_set', 'secret', 'nopass', 'app', 'on', '~*', '+@all'],

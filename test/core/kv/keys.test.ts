@@ -60,7 +60,7 @@ test('COPY overwrites an existing key only with REPLACE', () => {
   `);
 });
 
-test('KEYS, SCAN, TYPE, TOUCH and UNLINK find keys', () => {
+test('KEYS and SCAN filter keys by pattern, and TYPE, TOUCH and UNLINK tell existing keys from missing ones', () => {
   play(`
     > mset one 1 two 2 three 3
     OK
@@ -112,7 +112,7 @@ test('SCAN returns every key that exists throughout the scan, while others are a
   for (let at = 0; at < 40; at += 1) assert.ok(seen.has(`stays${at}`), String(at));
 });
 
-test('pickKey returns the same key for a seed regardless of insertion order', () => {
+test('pickKey picks the same random key for a given seed, whatever the order in which the keys were inserted', () => {
   const names = Array.from({ length: 100 }, (_, at) => `key${at}`);
   const [one, other] = [new Keyspace().database(0), new Keyspace().database(0)];
   for (const name of names) one.set(name, '');

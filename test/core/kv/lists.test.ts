@@ -50,7 +50,7 @@ test('elements are pushed to and popped from both ends', () => {
   `);
 });
 
-test('LINDEX, LSET, LINSERT, LREM and LTRIM work inside a list', () => {
+test('LINDEX, LSET, LINSERT, LREM and LTRIM read, replace, insert and remove list elements by position or value', () => {
   play(`
     > rpush l a b c b a b
     (integer) 6

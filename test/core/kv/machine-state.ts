@@ -51,9 +51,7 @@ const value = fc.oneof(
   fc.integer({ min: 100, max: 3000 }).map((length) => 'v'.repeat(length)),
 );
 const lifetimeMs = fc.constantFrom('1', '10', '30', '2000000');
-/**
- * Collections use a few fixed keys, so that they grow and change. Some commands add many members.
- */
+/** The keys of the generated collections. There are only a few, so that the same collections keep growing and changing. */
 const collection = fc.constantFrom('h', 'l', 's', 'z', 'x');
 const member = fc.oneof(fc.constantFrom('a', 'b', '1', '2'), value);
 const many = fc
@@ -113,7 +111,7 @@ const words = fc.oneof(
   fc.tuple(fc.constant('eval'), script, fc.constant('1'), key, value),
 );
 
-/** A write in the log; `passedMs` is the log time that passes before it. */
+/** Generates a random write command. `passedMs` is how far the state machine's clock advances before it. */
 export const step: fc.Arbitrary<Step> = fc.record({
   words,
   passedMs: fc.oneof(fc.nat(20), fc.constantFrom(0, 1_800_000, 3_600_000)),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { StateMachine } from '../../../src/core/kv/index.js';
 
-test('overwriting every value of a large store gives the same digest and size as writing it once', () => {
+test('a large store whose values were all overwritten has the same digest and size as one that got only the final values', () => {
   const written = (...patterns: string[]) => {
     const { store } = new StateMachine();
     for (const pattern of patterns)

@@ -69,7 +69,7 @@ test('a snapshot of a large store is unaffected by writes made while it is being
   );
 });
 
-test('a large, sharded store behaves like a small one', () => {
+test('a store that is sharded over many maps gives the same replies and state as a store with a single map', () => {
   fc.assert(
     fc.property(steps, (writes) => {
       const [large, small] = [largeMachine([]), new StateMachine()];
@@ -86,7 +86,7 @@ const hashes = {
 };
 
 for (const [name, hashOf] of Object.entries(hashes)) {
-  test(`PackedKeys with ${name} behaves like a Map, and later writes do not change a frozen copy`, () => {
+  test(`the PackedKeys table with ${name} behaves like a Map, and later writes do not change a copy made by freeze()`, () => {
     const change = fc.record({
       keys: fc.tuple(fc.nat(400), fc.nat(200)),
       value: fc.option(fc.constantFrom('', 'a', 'b', '\u0000\u00ff', 'v'.repeat(127)), { freq: 2 }),
@@ -163,7 +163,7 @@ test('400,000 short keys use under 40 bytes of heap each, and all survive a rest
   assert.equal(store.get(`key:${count}`), undefined);
 });
 
-test('a large database that was emptied gives the same scan cursors after a restore', () => {
+test('a large database that was emptied returns the same SCAN cursor as its copy restored from a snapshot, once both are refilled', () => {
   const machine = new StateMachine();
   const store = machine.keyspace.database(1);
   const keys = Array.from({ length: 5000 }, (_, at) => `key:${at}`);
@@ -184,13 +184,16 @@ test('keys with the same hash are restored even if together they exceed the maxi
   assert.deepEqual([store.size, store.usedBytes], [count + 1, machine.store.usedBytes]);
 });
 
-/** Returns a snapshot of version 3, in which the first map has these groups and the others have no keys. */
+/**
+ * Returns a snapshot in format version 3, in which the first shard holds the given encoded batches of keys and the
+ * other shards are empty.
+ */
 function olderSnapshot(groups: readonly string[]): string[] {
   const emptyMaps = Array.from({ length: shardCount - 1 }, () => ['0', '1', '']).flat();
   return ['3', '0', '0', '0', '0', `${groups.length}`, ...groups, ...emptyMaps].map(encodeBytes);
 }
 
-test('key groups in a version 3 snapshot are restored, and corrupt ones are rejected', () => {
+test('batches of keys in a snapshot of format version 3 are restored, and duplicated or truncated batches are rejected', () => {
   const group = '\u0002\u0005\u0001a\u00011\u0001b\u000222';
   const { store } = restore(olderSnapshot(['', group]));
   assert.deepEqual([store.size, store.get('a'), store.get('b')], [2, '1', '22']);

@@ -1,6 +1,6 @@
 /**
- * Tests the Redis 7.2 behavior that rule set 3 adds, and that earlier rule sets are unchanged. The
- * replies are those of Redis 7.2.11.
+ * Tests the Redis 7.2 behavior that version 3 of the command rules (rule set 3) adds, and that earlier versions are
+ * unchanged. The expected replies are those of Redis 7.2.11.
  */
 
 import assert from 'node:assert/strict';
@@ -25,7 +25,7 @@ test('ZRANK and ZREVRANK with WITHSCORE also return the score', () => {
   `);
 });
 
-/** Entries, each with its reply under rule set 2 and under rule set 3. */
+/** Commands, each with its expected reply under version 2 and under version 3 of the command rules. */
 const changes: readonly (readonly [readonly string[], RegExp, RegExp])[] = [
   [
     script('return {redis.REDIS_VERSION, redis.REDIS_VERSION_NUM}'),
@@ -51,7 +51,7 @@ function script(text: string): readonly string[] {
   return ['eval', text, '0'];
 }
 
-test('logged commands reply like Redis 7.0 under rule set 2, and like Redis 7.2 under rule set 3', () => {
+test('commands in log entries reply like Redis 7.0 under version 2 of the command rules, and like Redis 7.2 under version 3', () => {
   const machine = new StateMachine();
   const library =
     "#!lua name=l\nlocal v = redis.REDIS_VERSION redis.register_function('version', function() return v end)";
@@ -70,7 +70,7 @@ test('logged commands reply like Redis 7.0 under rule set 2, and like Redis 7.2 
       );
 });
 
-test('under rule set 2, a transaction with ZRANK WITHSCORE is rejected as malformed before the OOM check', () => {
+test('version 2 of the command rules, which lacks ZRANK WITHSCORE, rejects a transaction with it as malformed even when out of memory', () => {
   const spec = findCommand('transaction') ?? assert.fail();
   const args = '0 2 incr n 4 zrank z a withscore'.split(' ');
   const replyUnder = (ruleSet: number) =>

@@ -9,7 +9,7 @@ import { usedHeapBytes } from './heap.js';
 import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
 import { run } from './transcript.js';
 
-/** Returns a snapshot as one string. */
+/** Generates the snapshot of a random state, as one string. */
 const whole = fc.array(step, { maxLength: 30 }).map((steps) => {
   const machine = new StateMachine();
   for (const write of steps) apply(machine, write);
@@ -18,7 +18,7 @@ const whole = fc.array(step, { maxLength: 30 }).map((steps) => {
 
 const damaged = { code: 'LETO_DATA_DAMAGED' };
 
-test('a snapshot restores the same state wherever it is split into slices', () => {
+test('a snapshot restores the same state wherever its bytes are split into chunks', () => {
   fc.assert(
     fc.property(whole, fc.array(fc.nat()), (data, places) => {
       const cuts = places.map((at) => at % data.length).sort((a, b) => a - b);
@@ -55,7 +55,8 @@ test('a snapshot with flipped bits is either rejected or restores a different st
         const machine = restore([data.slice(0, at) + flipped + data.slice(at + 1)]);
         assert.notDeepEqual(stateOf(machine), stateOf(restore([data])));
       } catch (error) {
-        // A corrupt version number looks like a snapshot from a newer version.
+        // LETO_DATA_FOREIGN is accepted too, because a corrupt version number makes the snapshot look as if a newer
+        // release wrote it.
         const isRefusal =
           error instanceof LetoError && /^LETO_DATA_(DAMAGED|FOREIGN)$/.test(error.code);
         assert.ok(isRefusal, `${error}`);
@@ -65,7 +66,7 @@ test('a snapshot with flipped bits is either rejected or restores a different st
   );
 });
 
-test('a snapshot whose header announces key groups that it does not contain is rejected', () => {
+test('a snapshot is rejected if its header announces more data than the snapshot contains', () => {
   restore([fields(6, 10, 0, 0, 0, 0, 0, 0, 0, 1, 1, 0, 1, 'd', '', '', '')]);
   const claiming = fields(6, 10, 0, 1, 0, 0, 0, 0, 0, 1, 1, 0, 1, 'd', '', '', '');
   assert.throws(() => restore([claiming]), damaged);
@@ -126,7 +127,7 @@ test('cached session replies of every type survive a snapshot', () => {
   assert.deepEqual(send(restore(slicesOf(machine.beginSnapshot(), 7))), replies);
 });
 
-test("a restored state machine does not retain the snapshot's slices in memory", () => {
+test('a restored state machine does not keep the chunks of the snapshot in memory', () => {
   const source = new StateMachine();
   const large = 'x'.repeat(1_000_000);
   for (let at = 0; at < 40; at += 1) {

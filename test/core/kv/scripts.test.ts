@@ -93,7 +93,7 @@ test('a restored state machine runs scripts as the original does', () => {
   assert.deepEqual(stateOf(restored), stateOf(original));
 });
 
-test("scripts run inside transactions, and a session caches a script's reply", () => {
+test('a script can run inside a transaction, and a retried script in a client session returns its cached reply', () => {
   const machine = new StateMachine();
   const spec = findCommand('eval');
   assert.ok(spec);

@@ -73,7 +73,7 @@ class ModelPair {
   }
 }
 
-test('a Sequence and each of its forks behave like independent arrays', () => {
+test('a Sequence and each copy made by fork() behave like independent arrays', () => {
   fc.assert(
     fc.property(fc.array(change, { maxLength: 60 }), fc.nat(9000), (changes, size) => {
       const copies = [ModelPair.of(Array.from({ length: size }, (_, at) => -at)), new ModelPair()];
@@ -115,7 +115,7 @@ test('countBefore and find locate an item in a sorted Sequence', () => {
   );
 });
 
-test("a Dictionary's order depends only on its keys, and a scan returns every original key despite changes", () => {
+test("a Dictionary's iteration order depends only on its keys, and a scan misses no key while others are added and removed", () => {
   const [one, other] = [new Dictionary<number>(), new Dictionary<number>()];
   for (let at = 0; at < 1000; at += 1) one.set(`${at}`, at);
   for (let at = 2000; at >= 0; at -= 1) other.set(`${at}`, at);

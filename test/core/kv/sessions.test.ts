@@ -61,7 +61,7 @@ test('each session has its own serial numbers, and a command without a session r
   assert.equal(machine.sessions.size, 2);
 });
 
-test('a session expires sessionTtlMs of log time after its last use', () => {
+test('a client session expires sessionTtlMs after its last use, measured by the timestamps of log entries', () => {
   const machine = new StateMachine();
   send(machine, 'incr n', 1, 'me', 1000);
   const retriedMs = 1000 + sessionTtlMs - 1;
@@ -74,7 +74,7 @@ test('a session expires sessionTtlMs of log time after its last use', () => {
   assert.equal(machine.sessions.size, 0);
 });
 
-test("a session's last-use time is the highest log time so far, even if its entry has an earlier one", () => {
+test("a client session's last-use time is the highest timestamp in the log so far, even if its own entry has an earlier one", () => {
   const machine = new StateMachine();
   run(machine, ['set', 'k', 'v'], { logTimeMs: 5000, session: null });
   send(machine, 'incr n', 1, 'me', 10);
@@ -85,7 +85,7 @@ test("a session's last-use time is the highest log time so far, even if its entr
   );
 });
 
-test('beyond sessionsMax, the least recently used session is evicted', () => {
+test('the least recently used client session is evicted when there are more than sessionsMax sessions', () => {
   const sessions = new Sessions();
   const reply = { type: 'null' } as const;
   for (let at = 0; at < sessionsMax; at += 1) {

@@ -1,6 +1,6 @@
 /**
- * Tests that costs include the sizes of arguments and values, so that a short command cannot block
- * a node or exhaust its memory.
+ * Tests that the cost charged for a command includes the sizes of its arguments and of the stored values, so that a
+ * short command cannot block a node or exhaust its memory.
  */
 
 import assert from 'node:assert/strict';
@@ -49,7 +49,8 @@ const consumers = [
 const longKey = (name: string) => 'k'.repeat(20_000) + name.padStart(3);
 
 /**
- * Each case has setup commands, the command to measure, and the minimum steps it must be charged.
+ * Each case has setup commands, the command to measure, and the minimum number of steps that the command must add to
+ * the cost of a script.
  */
 const charges: Record<string, readonly [readonly Words[], Words, number]> = {
   'a long element of PFADD': [[], ['pfadd', 'h', megabyte], 150_000],
@@ -97,14 +98,14 @@ const charges: Record<string, readonly [readonly Words[], Words, number]> = {
 };
 
 for (const [what, [stored, words, stepsMin]] of Object.entries(charges))
-  test(`a script is charged steps for ${what}`, () => {
+  test(`a script's step count, which limits its run time, includes the cost of ${what}`, () => {
     const steps = stepsOf(machineWith(stored), inScript(words));
-    // The script's own arguments are charged too.
+    // Passing the arguments to a script has a cost of its own, so measure that with an empty script and subtract it.
     const passing = stepsOf(machineWith([]), ['eval', '', '1', '1', ...words]);
     assert.ok(steps - passing >= stepsMin, `${steps - passing} steps`);
   });
 
-test('short commands on small keys have no size-based cost', () => {
+test('the cost estimate adds nothing for argument and value sizes when a short command works on a small key', () => {
   const lines = [
     'hset h a 1',
     'expire h 5',
@@ -119,7 +120,7 @@ test('short commands on small keys have no size-based cost', () => {
     assert.equal(sizeVisits(assertPresent(findCommand(name), name).cost, store, args), 0, name);
 });
 
-test('a script run by an ACL-restricted user is charged for matching key patterns, but not for values', () => {
+test("matching a long key against a user's ACL patterns counts toward a script's step limit, but a long value adds no such cost", () => {
   const patterns = numbers(1000).map((number) => `~*${number}`);
   const machine = machineWith([['user_set', '', 'nopass', 'u', '+@all', ...patterns]]);
   const stepsAsUser = (...words: Words) => stepsOf(machine, ['for_user', 'u', ...inScript(words)]);
@@ -157,7 +158,7 @@ for (const [what, [stored, words]] of Object.entries(refusals))
   });
 
 for (const { number } of allRuleSets)
-  test(`under rule set ${number}, returning a stream entry with 10,000 fields 20,000 times is rejected`, () => {
+  test(`a command that would return a 10,000-field stream entry 20,000 times is rejected (version ${number} of the command rules)`, () => {
     const machine = machineWith(wideEntry, number);
     const keys = times(20_000, 'x');
     for (const words of [
@@ -168,7 +169,7 @@ for (const { number } of allRuleSets)
       assert.match(show(run(machine, words, dated)), tooMany);
   });
 
-test('read limits and cost estimates use the latest rule set even while the log uses rule set 1', () => {
+test('reads and cost estimates follow the latest version of the command rules, even while log entries use version 1', () => {
   const machine = machineWith([['pfadd', 'h']], 1);
   assert.match(show(run(machine, ['pfcount', ...times(40_000, 'h')])), tooMany);
   const spec = findCommand('pfadd');
@@ -214,7 +215,7 @@ test('a malformed score or stream ID with two million digits is rejected', () =>
   assert.match(show(run(machine, ['xadd', 'x', digits, 'a', 'b'])), /Invalid stream ID/);
 });
 
-test('commands on a restored stream cost the same steps as on the original', () => {
+test('commands on a stream restored from a snapshot are charged the same cost as on the original stream', () => {
   const original = machineWith([
     ...consumers,
     wideEntry[0] ?? [],
@@ -229,7 +230,7 @@ test('commands on a restored stream cost the same steps as on the original', () 
     assert.equal(stepsOf(restored, words), stepsOf(original, words));
 });
 
-test('a Bloom filter script on a 16 MiB bitmap is cheap, and BITCOUNT stays within the step limit', () => {
+test('scripts that set a few bits of a 16 MiB bitmap or run BITCOUNT on it stay within the script step limit', () => {
   const machine = machineWith([['setbit', 'bloom', `${2 ** 27}`, '1']]);
   const add = `for i = 1, 14 do
     if redis.call('getbit', 'bloom', i * 9e6) == 0 then redis.call('setbit', 'bloom', i * 9e6, 1) end
@@ -239,7 +240,7 @@ test('a Bloom filter script on a 16 MiB bitmap is cheap, and BITCOUNT stays with
   assert.equal(show(run(machine, count, dated)), '(integer) 15');
 });
 
-test('a script aborted by a limit is charged for its rollback, which may move thousands of keys', () => {
+test('the cost charged for a script that a limit aborts includes its rollback, which may move thousands of keys', () => {
   const machine = machineWith([['mset', ...numbers(4096).flatMap((key) => [key, ''])]]);
   const ended = "redis.call('set', 'one more', '') redis.call('setrange', 'a', 2^21, 'x')";
   assert.ok(stepsOf(machine, ['eval', ended, '0']) > 100_000);

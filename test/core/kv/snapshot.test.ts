@@ -15,7 +15,10 @@ import { run } from './transcript.js';
 
 const steps = fc.array(step, { maxLength: 40 });
 const sliceBytes = fc.oneof(fc.integer({ min: 1, max: 60 }), fc.constant(4096));
-/** The actions during a snapshot: a write, or taking a slice of at most this many bytes. */
+/**
+ * Generates what happens while a snapshot is being taken. Each item is either a write, or a number, which means reading
+ * up to that many bytes of the snapshot.
+ */
 const meanwhile = fc.array(fc.oneof(step, sliceBytes), { maxLength: 60 });
 
 test('a snapshot is unaffected by writes applied while it is being taken', () => {
@@ -58,7 +61,7 @@ test('a state machine restored from a snapshot behaves like the original', () =>
   );
 });
 
-test('a snapshot taken after a cancelled one holds the state at its own start', () => {
+test('a snapshot holds the state from the moment it began, even if an earlier snapshot was cancelled midway', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(steps, fc.nat(20)), { maxLength: 5 }), (rounds) => {
       const machine = new StateMachine();
@@ -84,7 +87,7 @@ test('an empty machine can be snapshotted', () => {
   assert.deepEqual(stateOf(restore(slices)), stateOf(new StateMachine()));
 });
 
-test('starting a second snapshot, or reading a finished or cancelled one, throws', () => {
+test('starting a snapshot while another is in progress throws, as does reading from a finished or cancelled snapshot', () => {
   const machine = new StateMachine();
   const snapshot = machine.beginSnapshot();
   assert.throws(() => machine.beginSnapshot(), { code: 'LETO_ASSERTION' });
@@ -108,14 +111,14 @@ test('FLUSHALL in the middle of a snapshot empties the machine but not the snaps
   assert.deepEqual(stateOf(restore([first, ...slicesOf(snapshot, 1000)])), expected);
 });
 
-test('a value of the maximum size round-trips through snapshot slices of 128 KiB', () => {
+test('a value of the maximum size survives a snapshot that is taken in chunks of 128 KiB', () => {
   const machine = new StateMachine();
   const largest = 'abcdefgh'.repeat(valueBytesMax / 8);
   run(machine, ['set', 'small', 'value']);
   run(machine, ['set', 'large', largest]);
   run(machine, ['set', 'last', '']);
   const slices = slicesOf(machine.beginSnapshot(), 128 * 1024);
-  // The long value starts a new slice.
+  // The large value does not share a slice with the small key before it, which adds one slice to the count.
   assert.equal(slices.length, 514);
   assert.ok(slices.slice(1, -1).every(({ length }) => length === 128 * 1024));
   const { store } = restore(slices);
@@ -123,7 +126,7 @@ test('a value of the maximum size round-trips through snapshot slices of 128 KiB
   assert.deepEqual([store.size, store.get('small'), store.get('last')], [3, 'value', '']);
 });
 
-test('a snapshot retains only one old value per overwritten key, and frees it once it is serialized', () => {
+test('a snapshot in progress keeps only one old value in memory per overwritten key, and frees it once it is serialized', () => {
   const machine = new StateMachine();
   const keys = Array.from({ length: 100 }, (_, at) => `key ${at}`);
   const writeAll = (round: number) => {
@@ -179,7 +182,8 @@ test('a snapshot contains each key exactly once, even if it is changed, deleted 
     (store, at) => at < 99 && store.set(`${at}`, 'after'),
   ];
   const expected = Array.from({ length: 100 }, (_, at) => at);
-  // These limits give one map, many maps, and a store that becomes sharded during the snapshot.
+  // A store is sharded once it has more than `oneMapMax` keys. These values give a store that is never sharded, one
+  // that already is, and one that becomes sharded during the snapshot.
   for (const oneMapMax of [1000, 10, 100])
     for (const change of changes) assert.deepEqual(keysInSnapshot(oneMapMax, change), expected);
 });

@@ -1,4 +1,4 @@
-/** Tests that the state machine depends on the log alone. */
+/** Tests that the state machine's state and replies depend only on the log entries that it has applied. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -17,7 +17,7 @@ const operation = fc.oneof(
   fc.record({ clear: fc.constant(true) }),
 );
 
-test('usedBytes is exact after any operations', () => {
+test("a store's usedBytes equals the size of its keys and values plus a fixed overhead per key, after any sets, deletes and clears", () => {
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(5), (operations, oneMapMax) => {
       const store = new Keyspace(oneMapMax).database(0);
@@ -56,7 +56,7 @@ test('a stored value does not keep the rest of its command in memory', () => {
   assert.ok(heapUsed < 10 * large, `${heapUsed} bytes are used for ${machine.store.usedBytes}`);
 });
 
-test('the key count stops scanning after 1,000 expired keys, and is exact once all are removed', () => {
+test("a store's key count leaves out at most 1,000 expired keys that await removal, and is exact once all of them are removed", () => {
   const keyspace = new Keyspace();
   const store = keyspace.database(0);
   for (let at = 0; at < 5000; at += 1) store.set(`key ${at}`, '', 1);

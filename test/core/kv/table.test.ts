@@ -1,4 +1,4 @@
-/** Tests the properties that every command of the table must have. */
+/** Tests the properties that every entry in the table of Redis commands must have. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -56,7 +56,7 @@ test('only commands that remove, move, expire or consume data, or manage users, 
   assert.deepEqual(removals.map(({ name }) => name).sort(), expected.sort());
 });
 
-test('no read command is flagged as growing memory', () => {
+test('no read-only command has the growsMemory flag, which makes a command fail when memory is full', () => {
   for (const { name, kind, growsMemory } of allCommands()) {
     if (kind === 'read') assert.ok(!growsMemory, name);
   }
@@ -73,7 +73,7 @@ test('a user-defined CommandSpec without a cost field still runs', () => {
   assert.deepEqual(new StateMachine().run(command), { type: 'integer', value: 0 });
 });
 
-test('scripts can call GETRANGE from rule set 2 on', () => {
+test('scripts can call GETRANGE under version 2 of the command rules, but not under version 1', () => {
   const [first, second] = allRuleSets.map((rules) => {
     const machine = new StateMachine();
     machine.keyspace.rules = rules;

@@ -104,7 +104,7 @@ test('a transaction with too many arguments is rejected', () => {
   assert.match(show(run(new StateMachine(), ['transaction_ro', '0', ...words])), /too long/);
 });
 
-test('a transaction of only reads becomes transaction_ro, which needs no log entry', () => {
+test('a transaction that only reads is turned into the internal read-only command transaction_ro', () => {
   assert.equal(transactionOf('get a', 'dbsize').spec.name, 'transaction_ro');
   assert.equal(transactionOf('get a', 'del a').spec.name, 'transaction');
 });

@@ -1,4 +1,7 @@
-/** Plays transcripts of commands and replies against a state machine. */
+/**
+ * Runs transcripts against a state machine. A transcript is a text of Redis commands, each followed by its expected
+ * reply.
+ */
 
 import assert from 'node:assert/strict';
 import { errorReply, okReply, type Reply } from '../../../src/core/base/index.js';
@@ -12,10 +15,10 @@ import {
 } from '../../../src/core/kv/index.js';
 import { assertGolden } from '../../helpers/golden.js';
 
-/** Log time 0 and no session. */
+/** The default metadata of a command's log entry: timestamp 0, and no client session. */
 export const plain: CommandMetadata = { logTimeMs: 0, session: null };
 
-/** Like `plain`, with a wall-clock date for log time 0. */
+/** Like `plain`, but also gives the wall-clock time, which commands such as EXPIREAT need. */
 export const dated = { ...plain, dateMs: 1_700_000_000_000 } satisfies CommandMetadata;
 
 /**
@@ -45,8 +48,8 @@ export class MachineClient {
   #database = 0;
 
   /**
-   * With `ruleSets`, the machine starts under the last of them. Otherwise it starts under the first
-   * rule set, like a new log.
+   * `ruleSets` lists the versions of the command rules that the machine supports, and it starts with the last of them.
+   * Without the list, it starts with version 1, like a new log.
    */
   constructor(ruleSets?: StateMachine['ruleSets']) {
     this.machine = new StateMachine(undefined, undefined, undefined, ruleSets);
@@ -84,9 +87,9 @@ export function show(reply: Reply): string {
 }
 
 /**
- * Runs the commands after `> ` on a new machine, and compares each reply with the line below it.
- * Words are separated by one space; `""` is an empty word. A line `+ 5` lets 5 ms of log time pass,
- * with an entry that changes nothing.
+ * Runs the commands after `> ` on a new machine, and compares each reply with the line below it. Words are separated by
+ * one space; `""` is an empty word. A line `+ 5` advances the machine's clock by 5 ms, with a log entry that changes
+ * nothing else.
  */
 export function play(transcript: string): void {
   const client = new MachineClient();
@@ -113,7 +116,7 @@ function wordsOf(line: string): string[] {
     .map((word) => (word === '""' ? '' : word));
 }
 
-/** Advances log time with an entry that changes nothing else. */
+/** Advances the state machine's clock with a log entry that changes nothing else. */
 export function passTime(machine: StateMachine, passedMs: number): void {
   const logTimeMs = machine.logTimeMs + passedMs;
   run(machine, ['del', 'no such key'], { logTimeMs, session: null });

@@ -31,7 +31,7 @@ import { run, show } from './transcript.js';
 
 type Words = readonly string[];
 
-/** Rule set 2 with much lower limits, so that tests reach them quickly. */
+/** Version 2 of the command rules. `undoing` is a copy of it with much lower limits, so that tests reach them quickly. */
 const second = allRuleSets[1] as RuleSet;
 const undoing: RuleSet = {
   ...second,
@@ -40,12 +40,18 @@ const undoing: RuleSet = {
   publishedBytesMax: 10_000,
 };
 
-/** A state machine, with the events, messages and wake-ups that it would pass to its node. */
+/**
+ * A state machine, together with what it would pass to its node: keyspace events, published messages, and the keys on
+ * which blocked clients should be woken.
+ */
 class Node {
   readonly machine: StateMachine;
   readonly #events: KeyEvent[] = [];
 
-  /** With a small `keysInOneMapMax`, a store shards and packs its keys early. */
+  /**
+   * With a small `keysInOneMapMax`, a few keys are enough to make the store switch to the sharded layout of large
+   * stores.
+   */
   constructor(keysInOneMapMax?: number, rules = undoing) {
     const keyspace = new Keyspace(keysInOneMapMax);
     this.machine = new StateMachine(keyspace, undefined, undefined, [firstRuleSet, rules]);
@@ -99,7 +105,10 @@ const others = fc.constantFrom<Words>(
   ['publish', 'news', 'hello'],
 );
 
-/** A scenario uses commands of one group, so that they touch the same keys. */
+/**
+ * Generates the commands to run before, inside and after a script. They come mostly from one group of related commands,
+ * so that they touch the same keys.
+ */
 const scenario = fc.constantFrom(...groups).chain((calls) => {
   const drawn = fc.oneof(
     fc.oneof(...calls).map(({ words }): Words => words),
@@ -209,7 +218,8 @@ test('a script aborted by a limit has its writes, keyspace events and published 
       const metadata = node.metadata(5, { id: 'client', serial: 1 });
       const reply = node.run(wordsOf([limit, ...counted(calls)]), metadata);
       assert.match(reply, /ERR the script was ended .*; nothing was changed\. script: /);
-      // The twin's script ends before it has written anything. A session keeps the reply, which names the limit.
+      // For comparison, the second machine runs a script that is aborted before it writes anything. The two error
+      // replies may name different limits, so the DEL below replaces the reply that each session has cached.
       twin.run(wordsOf(['steps']), metadata);
       for (const each of [node, twin])
         each.run(['del', 'none'], each.metadata(0, { id: 'client', serial: 2 }));
@@ -224,7 +234,7 @@ test('a script aborted by a limit has its writes, keyspace events and published 
   );
 });
 
-test('a script that returns or raises an error behaves the same with and without rollback support', () => {
+test('a script that returns or raises a Lua error has the same effects whether or not rollback of aborted scripts is enabled', () => {
   fc.assert(
     fc.property(scenario, form, fc.constantFrom('return', 'error'), (drawn, wordsOf, ending) => {
       const { keysInOneMapMax, before, calls, after } = drawn;
@@ -239,7 +249,7 @@ test('a script that returns or raises an error behaves the same with and without
   );
 });
 
-test('an entry that exceeds the step budget of applyIfShort changes nothing, and applies normally when retried', () => {
+test('applyIfShort changes nothing if a log entry needs too many Lua steps, and applies that entry in full on the second call', () => {
   const entry = fc.record({
     ending: fc.constantFrom('return', 'error', 'steps', 'memory'),
     stepsMax: fc.constantFrom(0, 300, 1000, 100_000),
@@ -282,7 +292,7 @@ test('an entry that exceeds the step budget of applyIfShort changes nothing, and
   assert.ok(endedCount > numRuns / 2 && endedCount < numRuns, `${endedCount}`);
 });
 
-test('a payment script aborted halfway is rolled back under rule set 2, but not under rule set 1', () => {
+test('a money transfer script aborted halfway is rolled back under version 2 of the command rules, but not under version 1', () => {
   const payment =
     "redis.call('decrby', 'a', 70) while true do redis.call('get', 'a') end redis.call('incrby', 'b', 70)";
   for (const [ruleSet, balances] of [
@@ -298,7 +308,7 @@ test('a payment script aborted halfway is rolled back under rule set 2, but not 
   }
 });
 
-test('a rolled-back script does not change the WATCH fingerprints of the keys that it wrote', () => {
+test('keys written by a script that is then rolled back do not count as changed for WATCH', () => {
   const node = new Node();
   node.run(['set', 'text', 'a', 'px', '100']);
   node.run(['sadd', 'set', 'a']);
@@ -335,7 +345,7 @@ test('each kind of consumer group change is rolled back when its script is abort
   }
 });
 
-test('pcall cannot catch the error of a limit that only leto-cluster has, but can catch those of Redis', () => {
+test('pcall in a script catches the error of a limit that Redis also has, but not of a limit that only leto-cluster has', () => {
   const ours = [
     "redis.pcall('setrange', 'a', 2^21, 'x')",
     "redis.pcall('setrange', 'a', 2^27, 'x')",

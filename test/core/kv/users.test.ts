@@ -74,7 +74,7 @@ const awkwardUsers: readonly (readonly [name: string, ...rules: string[]])[] = [
 ];
 
 for (const [name, ...rules] of awkwardUsers)
-  test(`the ACL user ${JSON.stringify([name, ...rules])} round-trips through a snapshot and through its text line`, () => {
+  test(`the ACL user ${JSON.stringify([name, ...rules])} is unchanged after being saved and restored, in a snapshot or as a line of ACL text`, () => {
     for (const ruleSet of [1, 2]) {
       const machine = machineWith(name, rules, ruleSet);
       const slices = slicesOf(machine.beginSnapshot(), 100);
@@ -84,14 +84,14 @@ for (const [name, ...rules] of awkwardUsers)
     }
   });
 
-test('under rule set 1, an ordinary ACL user is saved in the snapshot format that older versions read', () => {
+test('under version 1 of the command rules, an ordinary ACL user is saved in the snapshot format that older releases can read', () => {
   const machine = machineWith('ann', ['on', '~a(b)', '+config|get', '(~( +set)']);
   const slices = slicesOf(machine.beginSnapshot(), 100);
   assert.ok(slices[0]?.startsWith('\u00018'));
   assert.deepEqual(stateOf(restore(slices)), stateOf(machine));
 });
 
-test('when an ACL line has a rule with spaces, the ambiguous rules after it grant no permissions', () => {
+test('when a user is restored from a line of ACL text in which one rule contains a space, the rules after that one grant no permissions', () => {
   const [user] = roundTripAsLines(
     machineWith('ann', ['+del', '+get|a b', '+set', '-keys', '(~* +@all)']),
   );
@@ -99,7 +99,7 @@ test('when an ACL line has a rule with spaces, the ambiguous rules after it gran
   assert.deepEqual(user?.selectors, []);
 });
 
-test('an earlier ACL check on a node does not affect which commands a script may call', () => {
+test("denying a user a command outside a script does not change whether that user's script may call the command", () => {
   const machine = machineWith('ann', ['on', '+@connection']);
   const user = machine.keyspace.users.get('ann');
   assert.ok(user && denialOf(user, { name: 'time', kind: null, group: 'server', keys: null }, []));

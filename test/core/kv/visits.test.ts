@@ -1,5 +1,6 @@
 /**
- * Tests that no single log entry can block all nodes for hours, which would recur at each restart.
+ * Tests the limit on how many elements a command may process. Without it, one log entry could block all nodes for
+ * hours, and again at each restart when the log is replayed.
  */
 
 import assert from 'node:assert/strict';
@@ -38,7 +39,7 @@ for (const words of [
     assert.match(reply, /looks at more than \d+ elements/);
   });
 
-test('a script is charged steps for the values that SORT GET looks up', () => {
+test("the values that SORT GET looks up inside a script count toward the script's step limit", () => {
   const script = "return #redis.call('sort', 's', 'by', 'nosort', unpack(ARGV))";
   const sortWith = (patterns: number) =>
     show(client.run(['eval', script, '0', ...times(patterns, ['get', '#'])]));

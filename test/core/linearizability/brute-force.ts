@@ -11,7 +11,7 @@ type State = string | null;
 /** The result of the operations that have been ordered so far. */
 interface Prefix {
   readonly state: State;
-  /** The latest start of an answered operation. */
+  /** The latest start time among the acknowledged operations that have been ordered so far. */
   readonly latestNs: number;
 }
 
@@ -57,5 +57,5 @@ function increment(state: State): readonly [State, State] {
   return [`${count + 1}`, `${count + 1}`];
 }
 
-/** Runs an operation on a key in that state; returns the new state and the answer. */
+/** Runs an operation on a key that has the given value, and returns the key's new value and the reply. */
 export const simulate = run;

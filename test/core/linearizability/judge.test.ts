@@ -209,14 +209,14 @@ const bad: readonly (readonly [
 ];
 
 for (const [name, history] of good) {
-  test(`linearizable: ${name}`, () => {
+  test(`the checker accepts this history as linearizable: ${name}`, () => {
     assert.deepEqual(judge(history, bounds), { type: 'linearizable' });
     assert.deepEqual(judge(history.toReversed(), bounds), { type: 'linearizable' });
   });
 }
 
 for (const [name, history, shown] of bad) {
-  test(`NOT linearizable: ${name}`, () => {
+  test(`the checker rejects this history as not linearizable: ${name}`, () => {
     const verdict = judge(history, bounds);
     assert.ok(verdict.type === 'NOT linearizable');
     assert.equal(verdict.key, 'k');
@@ -258,7 +258,7 @@ test('the report for a counter that goes backwards is reduced to two increments'
   assert.ok(Number(high?.result) > Number(low?.result));
 });
 
-test('minimizing a violation report drops redundant reads before writes', () => {
+test('a violation report for a stale read keeps the two writes and that read, and leaves out the other reads', () => {
   const stale = [set('a', 1, 2), set('b', 5, 6), get('a', 7, 8)];
   const verdict = judge([...stale, get('a', 3, 4), get('a', 9, 10)], bounds);
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: stale });

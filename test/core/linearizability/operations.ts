@@ -46,7 +46,10 @@ export function on(key: string, operation: Operation): Operation {
   return { ...operation, key };
 }
 
-/** A write whose key expires between the two times; without the second, it may outlive the history. */
+/**
+ * Gives a write a TTL, so that its key expires between `fromNs` and `toNs`. If `toNs` is null, the key may not expire
+ * before the history ends.
+ */
 export function expiring(operation: Operation, fromNs: number, toNs: number | null): Operation {
   return { ...operation, ttlMs: 1, expiry: { fromNs, toNs } };
 }

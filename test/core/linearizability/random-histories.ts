@@ -13,7 +13,7 @@ export interface HistorySettings {
 
 interface PlannedEffect {
   readonly operation: Operation;
-  /** The time at which it takes effect; infinite if it never does. */
+  /** The time at which the operation takes effect, or infinity if it never does. */
   readonly atNs: number;
 }
 
@@ -34,7 +34,8 @@ export function drawHistory(prng: Prng, settings: HistorySettings): Operation[] 
 }
 
 /**
- * Generates a linearizable history on an expiring key. As in a real run, no value is written twice.
+ * Generates a linearizable history of operations on one expiring key. As in histories recorded from a real cluster, no
+ * value is written twice.
  */
 export function drawExpiringHistory(prng: Prng, operations: number): Operation[] {
   const planned = Array.from({ length: operations }, (_, at): PlannedEffect => {
@@ -104,7 +105,8 @@ function plan(prng: Prng, settings: HistorySettings): PlannedEffect {
 }
 
 /**
- * Picks from only a few values, so that operations are easily confused. Some values are numbers.
+ * Returns one of only four values, so that a read could often have come from several writes. Two are numbers, so that
+ * INCR can succeed.
  */
 function drawValue(prng: Prng): string {
   return prng.pick(['1', '2', 'a', 'b']);

@@ -1,6 +1,6 @@
 /**
- * Tests that under the latest rule set a script is charged for all slow work, and cannot hide
- * memory from its limit.
+ * Tests that under the latest version of the command rules, all slow work counts toward a script's step limit, and all
+ * memory that it holds counts toward its memory limit.
  */
 
 import assert from 'node:assert/strict';
@@ -73,7 +73,7 @@ const statements: Readonly<Record<string, readonly [string, string, number]>> = 
   'the exponent of a tiny number': ['', 'math.frexp(5e-324)', 100],
 };
 
-test('a Lua statement is charged steps for hidden work, such as __index chains and hash collisions', () => {
+test("hidden work in a Lua statement, such as __index chains and hash collisions, counts toward the script's step limit", () => {
   for (const [what, [preparation, statement, stepsMin]] of Object.entries(statements)) {
     const steps =
       stepsOf(`${preparation}; do ${statement} end`.replace(/^;/, '')) - stepsOf(preparation);
@@ -128,7 +128,7 @@ function stepsOfCommand(machine: StateMachine, ...words: string[]): number {
   return machine.takeSteps();
 }
 
-test('EVAL is charged for compiling a script that is new or has not been used recently', () => {
+test('the cost charged for EVAL includes compiling the script only if the script is new or has not been used recently', () => {
   const machine = latestMachine();
   const script = (at: number) => `return ${at} --${'x'.repeat(warmBytesMax / 4)}`;
   const isCharged = (at: number) =>
@@ -145,7 +145,7 @@ test('EVAL is charged for compiling a script that is new or has not been used re
   ]);
 });
 
-test('FUNCTION LOAD is charged for running the library, and FCALL for recompiling a large one', () => {
+test('the cost charged for FUNCTION LOAD includes running the library, and that of FCALL includes recompiling an evicted library', () => {
   const machine = latestMachine();
   const load = (name: string, code: string) =>
     stepsOfCommand(

@@ -1,6 +1,6 @@
 /**
- * Tests that under every rule set, a script hits a deterministic limit before it can exceed a limit
- * of the JavaScript engine.
+ * Tests that under every version of the command rules, a script hits a limit that is the same on all nodes before it
+ * can exceed a limit of the JavaScript engine.
  */
 
 import assert from 'node:assert/strict';
@@ -31,14 +31,14 @@ const tooLong = [
 ];
 
 for (const { number } of allRuleSets) {
-  test(`under rule set ${number}, a script is aborted before it exceeds JavaScript's maximum string length`, () => {
+  test(`a script is aborted before it exceeds JavaScript's maximum string length (version ${number} of the command rules)`, () => {
     for (const call of tooLong) {
       const reply = ask(number, 'eval', `${references} return #${call}`, '0');
       assert.match(reply, /the script was ended/, call);
     }
   });
 
-  test(`under rule set ${number}, an overlong shebang line is rejected`, () => {
+  test(`EVAL and FUNCTION LOAD reject an overlong shebang line (version ${number} of the command rules)`, () => {
     const header = `#!lua name=l${' '.repeat(shebangBytesMax)}\n`;
     assert.match(ask(number, 'eval', header, '0'), /Invalid script shebang/);
     assert.match(ask(number, 'function', 'load', header), /Invalid library metadata/);
@@ -66,7 +66,7 @@ test('plain string.find returns the right position for a long needle with many n
   );
 });
 
-test('the nesting limit for parentheses counts across recursive metamethod calls', () => {
+test('a script fails with a nesting error if recursive metamethod calls together nest too many parentheses', () => {
   const script = `local m = setmetatable({}, {__add = function(m, depth)
       if depth == 0 then return 0 end
       depth = depth - 1

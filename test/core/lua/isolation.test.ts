@@ -13,7 +13,10 @@ import { drawCase } from '../fuzz/lua-target.js';
 import { restore, slicesOf, stateOf } from '../kv/machine-state.js';
 import { dated, run, show } from '../kv/transcript.js';
 
-/** Lowers the limits so far that most scripts have their memory measured, and many are aborted. */
+/**
+ * Returns the command rules with step and memory limits so low that most scripts trigger a measurement of their memory,
+ * and many are aborted.
+ */
 function withLowLimits(rules: RuleSet): RuleSet {
   return { ...rules, scriptLimits: { ...rules.scriptLimits, steps: 30_000, bytes: 100_000 } };
 }
@@ -27,7 +30,8 @@ function outcomeOf(machine: StateMachine, words: Words) {
  * Runs each command on a machine and on a restored copy with fresh Lua engines, and compares them.
  */
 function compareWithNewEngines(rules: RuleSet, commands: readonly Words[]): void {
-  // Reads use the latest rule set that a machine supports, so give it only this one.
+  // Read-only commands use the latest version of the command rules that a machine supports, so let it support only the
+  // version under test.
   const withRules = ({ keyspace, sessions, parts }: StateMachine) =>
     new StateMachine(Object.assign(keyspace, { rules }), sessions, parts, [rules]);
   const machine = withRules(new StateMachine());
@@ -60,7 +64,7 @@ const library = (body: string) =>
   `#!lua name=l\nlocal calls = 0 redis.register_function('f', function(KEYS, ARGV) calls = calls + 1 ${body} end)`;
 
 for (const rules of allRuleSets.map(withLowLimits)) {
-  test(`under rule set ${rules.number}, Lua state left by one script does not affect the next`, () => {
+  test(`Lua state left by one script does not affect the next script (version ${rules.number} of the command rules)`, () => {
     const pairs = pollutingScripts.flatMap((left) => sensitiveScripts.map((next) => [left, next]));
     const scripts = pairs.flatMap(([left = '', next = ''], at) => [
       ['eval_ro', left, '1', `left ${at}`, 'a'],
@@ -74,7 +78,7 @@ for (const rules of allRuleSets.map(withLowLimits)) {
     compareWithNewEngines(rules, [...scripts, ...functions]);
   });
 
-  test(`under rule set ${rules.number}, random scripts behave the same on a reused Lua engine as on a fresh one`, () => {
+  test(`random scripts behave the same on a reused Lua engine as on a fresh one (version ${rules.number} of the command rules)`, () => {
     const prng = new Prng(Number(process.env.SEED ?? 1));
     compareWithNewEngines(rules, Array.from({ length: 50 }, () => drawCase(prng, 300)).flat());
   });

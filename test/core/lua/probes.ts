@@ -15,7 +15,7 @@ interface Probe {
 
 const folder = new URL('../../../../test/core/lua/probes/', import.meta.url);
 
-/** The names of the files of probes. */
+/** The names of the files in probes/, each of which holds Lua scripts and the replies that Redis gives to them. */
 export const probeFiles = readdirSync(fileURLToPath(folder)).sort();
 
 export function readProbes(file: string): Probe[] {

@@ -85,7 +85,7 @@ test('a leader stays leader while a follower acknowledges new entries, even with
   assert.deepEqual(node.readResults, [], 'but a lease needs an answered round (6.4.1)');
 });
 
-test('a leader steps down if its only responsive follower keeps repeating the same old reply (6.2)', () => {
+test('a leader steps down if its only responsive follower keeps repeating its reply to one old heartbeat (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   for (let passedMs = 0; passedMs < 700; passedMs += 100) {

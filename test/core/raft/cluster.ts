@@ -22,7 +22,7 @@ export interface Member {
   setClock(nowMs: number): void;
   tick(): void;
   step(message: Message): void;
-  /** Runs turns until nothing is left to do, and returns the messages to send. */
+  /** Lets the node do all its pending work, and returns the messages that it wants to send. */
   run(): readonly Message[];
 }
 
@@ -113,7 +113,8 @@ export class Cluster<M extends Member = Node> {
   }
 
   /**
-   * Advances the clock until no leader counts as alive, and fires only the election timer of `id`.
+   * Advances the clock by the maximum election timeout, so that no node still believes in a live leader, and then fires
+   * only the election timer of `id`.
    */
   campaign(id: NodeId): void {
     const { options } = this.member(id);

@@ -32,7 +32,7 @@ function clusterWithLeader() {
   return cluster;
 }
 
-test("a follower is healthy only once it has applied the leader's commit index", () => {
+test("a follower reports itself as healthy only once it has applied the entries up to the leader's commit index", () => {
   const node = new Node();
   assert.equal(ownHealthProblem(node.state), 'outOfTouch');
   assert.equal(healthAfterAppend(node, 25, 325), 'behind');
@@ -40,7 +40,7 @@ test("a follower is healthy only once it has applied the leader's commit index",
   assert.equal(healthAfterAppend(node, 325, 325), null);
 });
 
-test('a follower counts as behind while its leader has not committed an entry of the current term', () => {
+test('a follower reports itself as behind while its leader has not committed an entry of the current term', () => {
   assert.equal(healthAfterAppend(new Node({ log: [1, 1] }), 3, 0), 'behind');
 });
 
@@ -50,7 +50,7 @@ test('a follower that constantly lags by one second under load stays healthy', (
     assert.equal(healthAfterAppend(node, Math.max(1, commit - 20), commit), null, `at ${commit}`);
 });
 
-test('a follower that lags by only one heartbeat counts as healthy', () => {
+test("a follower that keeps trailing the leader's commit index by one heartbeat soon reports itself as healthy", () => {
   const node = new Node();
   assert.deepEqual(
     [healthAfterAppend(node, 1, 2), healthAfterAppend(node, 2, 3), healthAfterAppend(node, 3, 4)],
@@ -58,7 +58,7 @@ test('a follower that lags by only one heartbeat counts as healthy', () => {
   );
 });
 
-test('a follower that fell far behind becomes healthy again once its lag stays small', () => {
+test('a follower that became unhealthy by falling far behind reports itself as healthy once its lag has stayed small for a while', () => {
   const node = new Node();
   let commit = 1;
   while (healthAfterAppend(node, 1, commit) === null && commit < 100) commit += 1;
@@ -87,7 +87,7 @@ test('after a full restart, no node is healthy until it has replayed its log', (
   for (const { state } of cluster.members) assert.equal(ownHealthProblem(state), null);
 });
 
-test('a follower counts as behind while it receives a snapshot, and as healthy once the log makes the snapshot unnecessary', () => {
+test('a follower reports itself as behind while it receives a snapshot, and as healthy if AppendEntries catches it up first', () => {
   const node = new Node();
   assert.equal(healthAfterAppend(node, 1, 1), null);
   node.step(
@@ -115,7 +115,7 @@ test('a node is unhealthy while a disk write takes longer than an election timeo
   assert.equal(ownHealthProblem(node.state), null);
 });
 
-test('a follower whose replies are lost is out of touch for the leader, but considers itself healthy', () => {
+test('the leader reports a follower as unhealthy if its replies are lost, although the follower reports itself as healthy', () => {
   const cluster = clusterWithLeader();
   cluster.cut(n3, n1);
   cluster.advance(700);
@@ -147,7 +147,7 @@ test('a peer that missed a heartbeat is not chosen for a leadership transfer', (
   assert.equal(bestTransferTarget(cluster.leader.state), n3);
 });
 
-test('a follower asked to test its disk writes once, and reports isTestingDisk until that write is synced', () => {
+test('when the leader asks a follower to test its disk, the follower makes one write and replies with isTestingDisk until it is synced', () => {
   const node = new Node();
   healthAfterAppend(node, 1, 1);
   const request = { ...appendEntries(n2, n1, 1, { round: 9 }), diskTest: 9 };

@@ -12,8 +12,8 @@ test('a server that was never added cannot be promoted (4.2.1)', () => {
 });
 
 /**
- * The number of the heartbeat round that begins when n4 joins. Its replies to earlier rounds do not
- * count.
+ * A leader numbers its heartbeats, and this is the number of the first one after n4 joins. The leader ignores replies
+ * from n4 that carry a lower number.
  */
 const round = 2;
 

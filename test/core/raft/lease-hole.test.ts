@@ -41,7 +41,7 @@ test('a follower adopts the higher term of a vote reply once its leader has been
   }
 });
 
-test('a restarted node refuses a first vote in its current term while a leader may still be alive (4.2.3)', () => {
+test('a restarted node that has not voted in its current term refuses to vote for one election timeout, as a leader may be alive (4.2.3)', () => {
   const node = new Node({ id: n2, voters: [n1, n2, n3], currentTerm: 1 });
   // The node may have heard from a leader just before it restarted.
   node.step(requestVote(n3, n2, 1, [0, 0]));
@@ -52,7 +52,7 @@ test('a restarted node refuses a first vote in its current term while a leader m
   assert.deepEqual(node.run(), [requestVoteReply(n2, n3, 1, true)]);
 });
 
-test('a node repeats a vote that it has already granted, even while a leader may be alive', () => {
+test('a restarted node grants a repeated RequestVote from the candidate that it already voted for, even while a leader may be alive', () => {
   const node = new Node({ id: n2, voters: [n1, n2, n3], currentTerm: 1, votedFor: n3 });
   node.step(requestVote(n3, n2, 1, [0, 0]));
   assert.deepEqual(node.run(), [requestVoteReply(n2, n3, 1, true)]);

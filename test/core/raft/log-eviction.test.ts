@@ -13,12 +13,12 @@ import { progressOf } from './snapshot-leader.js';
 
 const bytes = entryBytes(entriesOf([1])[0] as Entry);
 /**
- * With these options a node evicts entries once it has more than four, or more than two that all
- * members hold. It always keeps the last entry.
+ * With these options, a node evicts entries from memory once it has more than four, or more than two that all members
+ * hold. It always keeps the last entry.
  */
 const options = { evictLogBytesMin: 4 * bytes, trailingBytesMax: bytes, shownBytesMin: bytes };
 
-test('applied entries are evicted from memory above evictLogBytesMin, but stay on disk (chapter 5)', () => {
+test('applied entries are evicted from memory once the log exceeds evictLogBytesMin, but stay on disk (chapter 5)', () => {
   const node = new Node({ options });
   const follow = (index: number) => {
     const entries = entriesOf([1], index);
@@ -52,7 +52,7 @@ test('a leader does not evict entries that a peer has not acknowledged (chapter 
   assert.ok(node.state.log.base.index >= 8);
 });
 
-test('nodes evict entries early once all members hold them, but keep entries that a member still lacks (chapter 5)', () => {
+test('entries that all members hold are evicted from memory before the log reaches its size threshold, but others are kept (chapter 5)', () => {
   const early = { options: { shownBytesMin: bytes, evictLogBytesMin: 20 * bytes } };
   const cluster = clusterWith([early, early, early]);
   const writeTen = () => {
@@ -75,7 +75,7 @@ test('nodes evict entries early once all members hold them, but keep entries tha
   assert.deepEqual([state.lastApplied, restored], [42, []], 'n3 has caught up from the log');
 });
 
-test('a node that applies a long log evicts it in a few large batches (chapter 5)', () => {
+test('a node that applies a long log evicts the applied entries from memory in a few large batches (chapter 5)', () => {
   const node = new Node({ options: { ...options, applyEntriesMax: 4 } });
   const entries = entriesOf(Array.from({ length: 2000 }, () => 1));
   node.step(appendEntries(n2, n1, 1, { entries }));

@@ -33,7 +33,7 @@ function indexes(entries: readonly Entry[]): number[] {
   return entries.map((entry) => entry.index);
 }
 
-test('an empty log reports the index and term of the last compacted entry as its last (5.1)', () => {
+test('the lastIndex and lastTerm of an empty log are those of the last compacted entry (5.1)', () => {
   const log = logOf([], { index: 7, term: 3 });
   assert.equal(log.firstIndex, 8);
   assert.equal(log.lastIndex, 7);
@@ -170,7 +170,7 @@ test('a log tracks its latest and previous configuration across appends and trun
   assert.deepEqual(members(), [['n1'], null]);
 });
 
-test('baseAt returns the configuration that was current at the given index (5.1)', () => {
+test('baseAt returns the membership configuration that was in effect at the given log index (5.1)', () => {
   const log = new RaftLog(genesis, [membersEntry(1, ['n1', 'n2']), ...entriesOf([1], 2)]);
   log.append(membersEntry(3, ['n2']));
   const votersAt = (at: number) => log.baseAt(index(at)).configuration.voters;

@@ -22,7 +22,7 @@ function wouldVote(node: Node): boolean {
   return ofType(node.run(), 'PreVoteReply')[0]?.voteGranted === true;
 }
 
-test('a follower neither campaigns nor grants PreVotes during a busy period that its leader announced', () => {
+test('a follower neither campaigns nor grants PreVotes during the time for which its leader announced that it would be busy', () => {
   const node = waitingFollower();
   node.wait(2250);
   assert.equal(node.state.role, 'follower');
@@ -33,7 +33,7 @@ test('a follower neither campaigns nor grants PreVotes during a busy period that
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test("a heartbeat cancels the extra wait that the leader's LongTurn message asked for", () => {
+test('a follower returns to its normal election timeout when a leader that announced it would be busy sends a heartbeat', () => {
   const node = waitingFollower();
   node.wait(100);
   node.step(appendEntries(n1, n2, 1));
@@ -58,7 +58,7 @@ test('a follower stops waiting for a busy leader when a new term begins', () => 
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a follower ignores a LongTurn message that is not from the leader of its current term', () => {
+test('a follower ignores an "I will be busy" message (LongTurn) that is not from the leader of its current term', () => {
   for (const message of [longTurn(n3, n2, 1, 2000), longTurn(n1, n2, 0, 2000)]) {
     const node = new Node({ id: n2 });
     node.step(appendEntries(n1, n2, 1), message);
@@ -67,7 +67,7 @@ test('a follower ignores a LongTurn message that is not from the leader of its c
   }
 });
 
-test('a leader announces a busy period to all peers, capped at longTurnMsMax', () => {
+test('a leader tells all peers how long it will be busy, and never announces more than longTurnMsMax', () => {
   const node = new Node({ options: { longTurnMsMax: 1000 } });
   makeLeader(node);
   node.raft.announceLongTurn(800.2);
@@ -79,7 +79,7 @@ test('a leader announces a busy period to all peers, capped at longTurnMsMax', (
   assert.equal(ofType(node.run(), 'LongTurn')[0]?.forMs, 1000);
 });
 
-test('LongTurn messages are sent after pending heartbeats, which would otherwise cancel them', () => {
+test('a leader sends its "I will be busy" message (LongTurn) after any due heartbeats, which would otherwise cancel it', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(800);
@@ -92,7 +92,7 @@ test('LongTurn messages are sent after pending heartbeats, which would otherwise
   assert.equal(ofType(messages, 'LongTurn')[0]?.forMs, 1000);
 });
 
-test("a leader's announced busy period does not count toward its CheckQuorum deadline (6.2)", () => {
+test("a leader's CheckQuorum deadline is extended by the time for which it announced that it would be busy (6.2)", () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(2000);
@@ -103,7 +103,7 @@ test("a leader's announced busy period does not count toward its CheckQuorum dea
   assert.equal(node.state.role, 'follower');
 });
 
-test('a second, longer busy period extends the CheckQuorum deadline even before any peer has replied (6.2)', () => {
+test('a leader that announces a second, longer busy period extends its CheckQuorum deadline even before any peer has replied (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(400);
@@ -137,7 +137,7 @@ test('a leader stays leader through repeated busy periods if a peer replies betw
   assert.equal(node.state.role, 'leader');
 });
 
-test('a follower announces its busy period to the leader, which extends its CheckQuorum deadline (6.2)', () => {
+test('a leader extends its CheckQuorum deadline when a follower announces that it will be busy (6.2)', () => {
   const follower = new Node({ id: n2 });
   follower.step(appendEntries(n1, n2, 1));
   follower.raft.announceLongTurn(2000);
@@ -150,7 +150,7 @@ test('a follower announces its busy period to the leader, which extends its Chec
   assert.equal(leader.state.role, 'leader');
 });
 
-test("a leader's short busy period does not shorten its wait for a follower that announced a longer one (6.2)", () => {
+test('a leader keeps waiting for a follower that announced a long busy period, even after announcing a shorter one of its own (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.step(longTurn(n2, n1, 1, 2000));
@@ -160,7 +160,7 @@ test("a leader's short busy period does not shorten its wait for a follower that
   assert.equal(node.state.role, 'leader');
 });
 
-test("an announced busy period does not extend the leader's lease (6.4.1)", () => {
+test("a leader's read lease is not extended when the leader announces that it will be busy (6.4.1)", () => {
   const node = new Node();
   makeLeader(node);
   node.step(appendEntriesReply(n2, n1, 1, { round: 1, match: 1 }));

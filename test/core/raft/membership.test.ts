@@ -126,7 +126,7 @@ test('a new leader refuses membership changes until the change that it inherited
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), null);
 });
 
-test('when two successive leaders change the membership during a partition, only the newer change survives (4.1, erratum)', () => {
+test("a membership change that only an isolated leader has logged is discarded in favor of the next leader's change (4.1, erratum)", () => {
   // In a cluster of four, n1 adds n5, but only n1 has that entry. Then n2 is elected and removes
   // n1. If n2 did not have to commit its no-op first, there could be two disjoint majorities: n2
   // and n3 out of three servers, and n1, n4 and n5 out of five.
@@ -181,7 +181,8 @@ test('a leader resets matchIndex to 0 for a server that is removed and added aga
   node.raft.proposeChange({ type: 'remove', id: n3 });
   node.run();
   node.step(appendEntriesReply(n2, n1, 1, { match: 3 }));
-  // n3 is added in the same turn in which its removal commits. It may come back with an empty disk.
+  // n3 is added again right after its removal commits, before the leader does any other work. n3 may come back with an
+  // empty disk, so its old matchIndex must not be reused.
   node.raft.proposeChange({ type: 'addLearner', id: n3 });
   assert.equal(node.state.leadership?.progress.get(n3)?.matchIndex, 0);
   node.run();

@@ -1,6 +1,6 @@
 /**
- * Checks that MemoryDisk, the disk of simulations, behaves like the MemoryStore of the storage
- * tests.
+ * Checks that MemoryDisk, the disk that the simulator uses, behaves like MemoryStore, the in-memory store that the
+ * storage tests use.
  */
 
 import assert from 'node:assert/strict';
@@ -31,7 +31,7 @@ const empty: DurableState = {
   entries: [],
 };
 
-/** Returns a random write with entries of a new term, which start anywhere after the snapshot. */
+/** Returns a random disk write whose entries have a new term, and start at any index after the snapshot. */
 function drawPersist(prng: Prng, { snapshot, lastIndex }: MemoryDisk, number: number): Persist {
   const term = number as Term;
   const first = prng.between(snapshot.index + 1, lastIndex + 2);
@@ -43,7 +43,10 @@ function drawPersist(prng: Prng, { snapshot, lastIndex }: MemoryDisk, number: nu
   return { hardState, entries, snapshot: null };
 }
 
-/** Returns a write of the snapshot chunk that follows `before`. At random it is the last chunk. */
+/**
+ * Returns a disk write with the snapshot chunk that follows the chunks in `before`. Sometimes, at random, that chunk
+ * completes the snapshot.
+ */
 function drawChunk(prng: Prng, disk: MemoryDisk, before: readonly SnapshotChunk[]): Persist {
   const number = before.length;
   const data = `chunk ${number}`;
@@ -73,7 +76,7 @@ function baseAt(disk: MemoryDisk, at: number): LogBase {
   return { ...base, index: at as LogIndex, term };
 }
 
-test('MemoryDisk and MemoryStore hold the same state after the same random writes', async () => {
+test('the two in-memory storage implementations, MemoryDisk and MemoryStore, hold equal state after 2,000 random writes', async () => {
   const prng = new Prng(7);
   const disk = new MemoryDisk(empty);
   const store = new MemoryStore(empty);

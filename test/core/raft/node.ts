@@ -174,7 +174,8 @@ export class Node {
   }
 
   /**
-   * Calls `drainReady` once. Starts the disk write, records the results, and returns the messages.
+   * Takes Raft's pending output with one call of `drainReady`. Starts the disk write that it asks for, records the
+   * committed entries, read results and events, and returns the messages to send.
    */
   take(): readonly Message[] {
     const ready = this.raft.drainReady();
@@ -211,7 +212,7 @@ export class Node {
     });
   }
 
-  /** Runs turns until nothing is left to do, and returns the messages to send. */
+  /** Takes Raft's output and completes its disk writes until no work is left, and returns the messages to send. */
   run(): Message[] {
     const sent: Message[] = [];
     for (;;) {

@@ -133,7 +133,7 @@ test('entries that are truncated while being written do not count as durable (3.
   );
 });
 
-test('an entry that is truncated and appended again during a write is acknowledged only after it is rewritten', () => {
+test('a follower whose entry is truncated and received again during a disk write acknowledges it only after a second disk write', () => {
   const node = new Node({ log: [1] });
   const lost = appendEntries(n2, n1, 1, { prev: [1, 1], entries: entriesOf([1], 2) });
   node.step(lost);
@@ -182,7 +182,7 @@ test('the Raft constructor throws on a stored log with a gap or with decreasing 
   }
 });
 
-test('at most outboxMessagesMax messages are queued while they wait for a disk write', () => {
+test('a node queues at most outboxMessagesMax outgoing messages while it waits for a disk write', () => {
   const node = new Node({ options: { ...bare, outboxMessagesMax: 5 } });
   for (let ask = 0; ask < 20; ask += 1) node.step(requestVote(n2, n1, 1, [0, 0]));
   node.take();

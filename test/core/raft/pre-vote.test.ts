@@ -59,7 +59,7 @@ test('a pre-candidate becomes a follower in the same term once a majority reject
   assert.equal(node.state.currentTerm, 1);
 });
 
-test('a granted PreVote of an earlier campaign does not count (9.6)', () => {
+test('a pre-candidate ignores a granted PreVote reply that belongs to an earlier election attempt (9.6)', () => {
   const node = preCandidate();
   node.step(appendEntries(n2, n1, 2, { prev: [2, 1] }));
   node.run();
@@ -69,7 +69,7 @@ test('a granted PreVote of an earlier campaign does not count (9.6)', () => {
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a granted PreVote changes nothing on a node that does not campaign (9.6)', () => {
+test('a follower that receives granted PreVote replies stays a follower in its current term (9.6)', () => {
   const node = new Node({ log: [1] });
   node.step(preVoteReply(n2, n1, 2, true), preVoteReply(n3, n1, 2, true));
   assert.equal(node.state.role, 'follower');
@@ -201,7 +201,7 @@ test('a mixed cluster, some nodes with PreVote and some without, elects a stable
   }
 });
 
-test('a preCandidate gives its vote to a candidate of a higher term (3.3)', () => {
+test('a pre-candidate becomes a follower and grants its vote when it receives RequestVote with a higher term (3.3)', () => {
   const node = preCandidate();
   node.run();
   node.step(requestVote(n2, n1, 2, [2, 1]));
@@ -209,7 +209,7 @@ test('a preCandidate gives its vote to a candidate of a higher term (3.3)', () =
   assert.deepEqual(node.run(), [requestVoteReply(n1, n2, 2, true)]);
 });
 
-test('a preCandidate that hears from the leader of its term follows it (3.4)', () => {
+test('a pre-candidate becomes a follower when it receives AppendEntries from the leader of its term (3.4)', () => {
   const node = preCandidate();
   node.step(appendEntries(n2, n1, 1, { prev: [2, 1] }));
   assert.equal(node.state.role, 'follower');

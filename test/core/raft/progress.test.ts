@@ -202,7 +202,7 @@ test('duplicated or reordered replies never lower matchIndex or nextIndex (3.5)'
   assert.equal(progressOf(node).matchIndex, 9);
 });
 
-test("a late reply to an old heartbeat does not lower the peer's acknowledged heartbeat number (6.4)", () => {
+test("a late reply to an old heartbeat does not lower the leader's record of the latest heartbeat that the peer answered (6.4)", () => {
   const node = streaming();
   for (const round of [2, 3]) {
     node.wait(50);
@@ -227,7 +227,7 @@ test('a leader ignores a late rejection of an index that the peer has already ac
   );
 });
 
-test('a leader that is probing one index ignores a late rejection of another index (3.5)', () => {
+test("a leader that is probing a peer's log keeps nextIndex unchanged when an outdated rejection of another index arrives (3.5)", () => {
   const node = new Node({ log: [1, 1, 1, 1] });
   makeLeader(node);
   const late = rejection(2, { term: null, index: 1 });
@@ -235,7 +235,7 @@ test('a leader that is probing one index ignores a late rejection of another ind
   assert.equal(progressOf(node).nextIndex, 5);
 });
 
-test('a rejection never lowers nextIndex to an index that is known to match (3.5)', () => {
+test("a rejected AppendEntries never lowers a peer's nextIndex below matchIndex + 1 (3.5)", () => {
   const node = streaming();
   propose(node, 10);
   node.run();
@@ -327,7 +327,7 @@ for (const [size, bytes, copies] of [
   ['small', 10, 4],
   ['large', 50_000, 1],
 ] as const) {
-  test(`when a new leader gets no reply, ${copies} of its next four heartbeats resend the ${size} pending entries`, () => {
+  test(`when a peer does not answer a new leader, a ${size} unacknowledged entry is resent with ${copies} of the next four heartbeats`, () => {
     const node = new Node({ log: [1] });
     makeLeader(node);
     node.raft.propose('x'.repeat(bytes));

@@ -15,7 +15,7 @@ import {
 } from './messages.js';
 import { makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.js';
 
-/** Returns n1 as the leader of term 1, with its no-op committed in round 1. */
+/** Returns n1 as the leader of term 1, with its no-op committed by a reply to its first round of heartbeats. */
 function leader(setup: NodeSetup = {}): Node {
   const node = new Node(setup);
   makeLeader(node);
@@ -46,7 +46,7 @@ test('a read waits until a majority has answered a heartbeat that was sent after
   assert.deepEqual(node.readResults, [{ readId: 7, index: 1 }]);
 });
 
-test('the read index is the commitIndex from when the confirming heartbeats were sent (6.4)', () => {
+test("a read's index is the leader's commitIndex when it sent the heartbeats for that read, not when the replies arrive (6.4)", () => {
   const node = leader();
   node.raft.propose('later');
   node.raft.requestRead(7, 'round');
@@ -140,7 +140,7 @@ test("a learner's heartbeat reply does not confirm a read (4.2.1)", () => {
   assert.deepEqual(node.readResults, []);
 });
 
-test('a deposed leader that is cut off serves no read (6.4)', () => {
+test('an isolated leader fails a pending read once it steps down, instead of serving it (6.4)', () => {
   const cluster = ledByN1();
   cluster.isolate(n1);
   const old = cluster.member(n1);
@@ -150,7 +150,7 @@ test('a deposed leader that is cut off serves no read (6.4)', () => {
   assert.deepEqual(old.readResults, [{ readId: 1, index: null }]);
 });
 
-test('a deposed leader that still believes that it leads serves no read (6.4)', () => {
+test('without CheckQuorum, an isolated leader keeps its role but serves no read, and fails the reads when it rejoins (6.4)', () => {
   const cluster = clusterOf(3, { checkQuorum: false });
   cluster.elect(n1);
   cluster.advance(100);
@@ -292,7 +292,7 @@ test('a lease starts when the heartbeats are sent, not when the replies arrive (
   assert.deepEqual(node.readResults, []);
 });
 
-test('timeDisturbed() cancels the lease until a majority answers a later heartbeat (6.4.1)', () => {
+test('after timeDisturbed() reports an unreliable clock, a leader has no read lease until a majority answers a new heartbeat (6.4.1)', () => {
   const node = leader();
   node.wait(50);
   node.run();

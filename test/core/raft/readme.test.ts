@@ -1,6 +1,6 @@
 /**
- * Checks src/core/raft/README.md: each rule must name its code and a test, and the listed layers
- * must match the imports. test/product/docs/code-references.test.ts checks that the named files and
+ * Checks src/core/raft/README.md: each Raft rule that it lists must name its code and a test, and the module layers
+ * that it lists must match the imports. test/product/docs/code-references.test.ts checks that the named files and
  * functions exist.
  */
 
@@ -22,7 +22,7 @@ const rows = [...readme.matchAll(/^\|.*\| Code \| Test \|\n\|[-|]+\n((?:\|.*\n)+
   .map((line) => line.slice(2, -2).split(' | '))
   .map((cells) => ({ rule: cells[0], code: cells.at(-2) ?? '', tests: cells.at(-1) ?? '' }));
 
-test('every rule in the README of src/core/raft names its code, and tests that exist', () => {
+test('every Raft rule in the tables of src/core/raft/README.md names a source file and an existing test', () => {
   assert.ok(rows.length > 60, `found ${rows.length} rows`);
   for (const { rule, code, tests } of rows) {
     assert.match(code, /\.ts`$/, `${rule}: no code`);
@@ -34,7 +34,7 @@ test('every rule in the README of src/core/raft names its code, and tests that e
   }
 });
 
-test('every file of src/core/raft imports only files of lower layers, as its README lists them', () => {
+test("every file in src/core/raft imports only files that the folder's README lists in a lower layer", () => {
   const lines = readme.slice(readme.indexOf('## Layers')).match(/^\d+\. `.*$/gm) ?? [];
   const layers = lines.map((line) => [...line.matchAll(/`(.+?)`/g)].map(([, file = '']) => file));
   const files = sourceFiles('src/core/raft').map((file) => posix.relative('src/core/raft', file));

@@ -173,7 +173,7 @@ test('a voter that is down can be removed (4.2.2)', () => {
   assert.equal(cluster.leader.state.commitIndex, index);
 });
 
-test('a two-node cluster recovers when the leader restarts with its own removal only in its own log (Figure 4.6)', () => {
+test("a two-node cluster completes the leader's removal even if the leader restarts before replicating that entry (Figure 4.6)", () => {
   const cluster = clusterOf(2);
   cluster.elect(n1);
   cluster.advance(100);
@@ -204,7 +204,7 @@ test('a removed server does not count its own vote (4.2.2)', () => {
   assert.equal(node.state.role, 'preCandidate', 'one of two is no majority');
 });
 
-test('a new leader commits the unfinished membership change in its log (4.2.2)', () => {
+test('a new leader commits a membership change that it inherited uncommitted from the previous leader (4.2.2)', () => {
   const cluster = clusterOf(5);
   cluster.elect(n1);
   cluster.advance(100);

@@ -155,7 +155,7 @@ test("a follower's log is unchanged by an AppendEntries whose entries are all co
   assert.deepEqual(node.log, [2]);
 });
 
-test("the consistency check accepts the snapshot's last entry (5.1)", () => {
+test('a follower accepts an AppendEntries whose prevLogIndex and prevLogTerm match the last entry of its snapshot (5.1)', () => {
   const node = new Node({ base: { index: 5, term: 2 }, currentTerm: 3 });
   node.step(appendEntries(n2, n1, 3, { prev: [5, 2], entries: entriesOf([3], 6) }));
   node.run();
@@ -191,7 +191,7 @@ test('a leader sends AppendEntries to learners as well as voters (4.2.1)', () =>
   );
 });
 
-test('a leader is overloaded when its uncommitted entries reach the limit', () => {
+test("isOverloaded becomes true when a leader's uncommitted entries reach uncommittedBytesMax, and false once they commit", () => {
   const uncommittedBytesMax = 10_000;
   const node = new Node({ log: [1], options: { uncommittedBytesMax } });
   makeLeader(node);

@@ -78,7 +78,7 @@ test('a follower throws instead of truncating a committed entry (3.6)', () => {
   });
 });
 
-test('a voter prefers a candidate with a higher last log term to one with a longer log (3.6.1)', () => {
+test('a voter rejects a candidate with a longer log but an older last term, and accepts one with a shorter log but a newer last term (3.6.1)', () => {
   const node = new Node({ log: [1, 2] });
   node.setClock(300);
   node.step(requestVote(n2, n1, 5, [100, 1]), requestVote(n3, n1, 5, [1, 3]));

@@ -1,5 +1,5 @@
 /**
- * Tests how much a leader sends in one turn, which is one call of `drainReady`. The limits per peer
+ * Tests how much a leader sends in one call of `drainReady`, which returns Raft's pending output. The limits per peer
  * are tested in progress.test.ts.
  */
 
@@ -18,7 +18,8 @@ function streaming(options: NodeSetup['options'] = {}): Node {
 }
 
 /**
- * Runs one turn, and returns the receiver and the entry indexes of each message that has entries.
+ * Takes the leader's pending output once, and returns the receiver and the entry indexes of each message that has
+ * entries.
  */
 function turn(node: Node): string[] {
   const sent = ofType(node.take(), 'AppendEntries').filter(({ entries }) => entries.length > 0);
@@ -32,7 +33,7 @@ test('a leader sends a backlog to its peers in round-robin order', () => {
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test('drainReady stops sending at sendBytesPerTurnMax, and the next call continues from there', () => {
+test('each drainReady() call returns entries to send only up to sendBytesPerTurnMax, and leaves the rest for the next call', () => {
   const node = streaming({ appendBytesMax: 100, sendBytesPerTurnMax: 200 });
   for (let at = 0; at < 3; at += 1) node.raft.propose('x'.repeat(80));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);
@@ -42,7 +43,7 @@ test('drainReady stops sending at sendBytesPerTurnMax, and the next call continu
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test('drainReady sends one message to every peer, even if that exceeds sendBytesPerTurnMax', () => {
+test('one drainReady() call returns a message for every peer, even if together they exceed the byte limit sendBytesPerTurnMax', () => {
   const node = streaming({ sendBytesPerTurnMax: 1 });
   node.raft.propose('x'.repeat(500));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);

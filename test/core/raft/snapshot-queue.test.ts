@@ -37,7 +37,7 @@ test('snapshot chunks that arrive during a disk write are queued, and then writt
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a queued snapshot chunk is not counted as written when a write of log entries completes (chapter 5)', () => {
+test('a snapshot chunk that arrives while log entries are being written is not lost, and the snapshot installs intact (chapter 5)', () => {
   const node = behind();
   const [first, second] = snapshotOf('one,', 'two,', 'three') as [InstallSnapshot, InstallSnapshot];
   node.step(first);

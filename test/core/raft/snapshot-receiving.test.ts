@@ -225,7 +225,7 @@ test('a follower abandons a partly received snapshot once its log has caught up 
   assert.deepEqual(node.restored, []);
 });
 
-test('a follower abandons a snapshot that its log has passed, even if the last chunk is already queued (5.1)', () => {
+test('a follower does not install a snapshot if AppendEntries commits past its index while the last chunk waits to be written (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -236,7 +236,7 @@ test('a follower abandons a snapshot that its log has passed, even if the last c
   assert.deepEqual(node.restored, []);
 });
 
-test('entries that arrive while the last snapshot chunk is being written are kept after the snapshot (5.1)', () => {
+test("a follower keeps the entries beyond a snapshot's index that arrive while it writes the snapshot's last chunk (5.1)", () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -331,9 +331,7 @@ test('a follower that crashes after writing the last chunk restarts with the sna
   assert.equal(theOnly(answers, 'AppendEntriesReply').matchIndex, 9);
 });
 
-/**
- * Returns a follower of n2 that is taking its own snapshot at index 2, and has staged one chunk.
- */
+/** Returns a follower of n2 that is taking its own snapshot at index 2, and has queued one chunk of it for writing. */
 function takingOwnSnapshot(chunk: string, isLast: boolean): Node {
   const node = behind([]);
   receive(node, [appendEntries(n2, n1, 2, { entries: entriesOf([2, 2]), commit: 2 })]);
@@ -362,7 +360,7 @@ test("a follower that is writing the last chunk of its own snapshot finishes it 
   assert.equal(node.state.snapshot.index, 9);
 });
 
-test("a written chunk of the follower's own snapshot is not counted as a chunk of the leader's snapshot (chapter 5)", () => {
+test("a follower that is writing its own snapshot when the leader's snapshot arrives acknowledges only the leader's chunks (chapter 5)", () => {
   const node = takingOwnSnapshot('own,', false);
   node.take();
   node.step(snapshotOf()[0] as Message);

@@ -66,7 +66,7 @@ test('a lost snapshot chunk is resent after an election timeout, and then with e
   assert.deepEqual(numbersOf(answerHeartbeats(node, 350)), [1], 'progress ends the backoff');
 });
 
-test('a snapshot chunk is not resent until the peer has answered a later heartbeat (chapter 5)', () => {
+test('a leader does not resend an unacknowledged snapshot chunk to a peer that answers no heartbeats (chapter 5)', () => {
   const node = leader({ options: { checkQuorum: false } });
   node.run();
   for (let beat = 0; beat < 100; beat += 1) {
@@ -93,7 +93,7 @@ test('a leader resends the first chunk to a peer that has lost its partial snaps
   assert.deepEqual(numbersOf(node.run()), [0]);
 });
 
-test('a leader resends the chunks that a peer lost in a crash, even after a late reply acknowledged them (chapter 5)', () => {
+test('a leader resends a snapshot chunk that was already acknowledged if the peer asks for it again, as after a crash (chapter 5)', () => {
   const chunks = Array.from({ length: 6 }, (_, number) => `chunk ${number}`);
   const node = leader({ chunks });
   node.run();
@@ -140,8 +140,8 @@ test('heartbeat replies from a peer that is receiving a snapshot confirm reads (
 });
 
 /**
- * A leader whose log is half full replaces its snapshot even during a transfer. These options force
- * that case.
+ * A leader normally keeps its snapshot while it is sending it to a peer, but replaces it if its log has reached half of
+ * `logBytesMax`. These options force that case.
  */
 const replacing = { trailingBytesMax: 0, logBytesMax: 1 };
 
@@ -157,7 +157,7 @@ test('if the leader replaces its snapshot during a transfer, it sends the new on
   assert.equal(message.chunk.data, 'new,');
 });
 
-test('after replacing its snapshot, a leader sends the new one even to a peer that acknowledged no chunk (chapter 5)', () => {
+test('a leader that takes a newer snapshot sends it to a peer that never acknowledged a chunk of the older one (chapter 5)', () => {
   const node = leader({ options: replacing });
   node.run();
   node.snapshot('new,', 'and shorter');
@@ -266,7 +266,8 @@ test('a snapshot transfer completes when the network alternately drops and dupli
   cluster.heal();
   const counts = new Map<string, number>();
   for (let turn = 0; turn < 600; turn += 1) {
-    // This loop replaces `cluster.advance`, which would deliver every message.
+    // Advance the clock directly, because `cluster.advance` would deliver every message before the test could drop or
+    // duplicate it.
     cluster.nowMs += 10;
     for (const member of cluster.members) {
       member.setClock(cluster.nowMs);

@@ -9,7 +9,7 @@ import { appendEntriesReply, installSnapshotReply, ofType } from './messages.js'
 import { n1, n2, n3 } from './node.js';
 import { answerHeartbeats, leader, many, numbersOf, progressOf } from './snapshot-leader.js';
 
-test('a leader starts with one snapshot chunk in flight, and each acknowledgement widens the window by one (chapter 5)', () => {
+test('a leader first sends one snapshot chunk, and each acknowledged chunk raises the number allowed in flight by one (chapter 5)', () => {
   const node = leader({ chunks: many });
   assert.deepEqual(numbersOf(node.run()), [0]);
   assert.deepEqual(numbersOf(node.run()), []);
@@ -79,7 +79,7 @@ test('a leader ignores late InstallSnapshotReply messages for chunks that are al
   assert.equal(progressOf(node).sending?.nextChunk, before);
 });
 
-test('a duplicate chunk acknowledgement makes the leader resend the missing chunks once (chapter 5)', () => {
+test('repeated acknowledgements of one snapshot chunk make the leader resend the following chunks only once (chapter 5)', () => {
   const node = leader({ chunks: many });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));

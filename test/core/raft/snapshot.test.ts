@@ -25,7 +25,10 @@ function follower(options: NodeSetup['options'] = {}): Node {
   return node;
 }
 
-/** Returns the node's next disk write. It is stored, but not yet confirmed to the node. */
+/**
+ * Writes the node's next pending write to its disk and returns it, without telling the node that the write has
+ * completed.
+ */
 function nextWrite(node: Node): Persist | null {
   const { persist } = node.raft.drainReady();
   if (persist) node.store.write(persist);
@@ -61,7 +64,7 @@ test('a snapshot takes effect and compacts the log only when its last chunk is w
   assert.deepEqual(node.events.at(-1), { type: 'snapshotTaken', index: 5 });
 });
 
-test('a snapshot keeps its index while later entries are applied during the write (5.1)', () => {
+test("a snapshot's index stays fixed even if the node applies more entries while the snapshot is being written (5.1)", () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all up to', false);
@@ -74,7 +77,7 @@ test('a snapshot keeps its index while later entries are applied during the writ
   assert.deepEqual(indexesOf(node.store.state.entries), [6, 7]);
 });
 
-test('a node limits its snapshot to one chunk per disk write while log entries trickle in (chapter 5)', () => {
+test('a node that has just received log entries queues only one chunk of its own snapshot per disk write (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -120,7 +123,7 @@ test('snapshot chunks are numbered, and each carries a running checksum (chapter
   assert.equal(node.store.chunks.at(-1)?.checksum, 0xe3069283, 'that of 123456789');
 });
 
-test('the last snapshot chunk is written without entries, which follow in the next write (chapter 5)', () => {
+test("the disk write with a snapshot's last chunk contains no log entries, which are deferred to the next write (chapter 5)", () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all', true);
@@ -132,7 +135,7 @@ test('the last snapshot chunk is written without entries, which follow in the ne
   assert.deepEqual(indexesOf(nextWrite(node)?.entries ?? []), [6]);
 });
 
-test('up to trailingBytesMax of the entries that a snapshot covers stay in the log for lagging peers', () => {
+test('after a snapshot, the log keeps up to trailingBytesMax bytes of the entries that the snapshot covers', () => {
   const bytes = entryBytes(entriesOf([1])[0] as Entry);
   for (const [trailingBytesMax, baseIndex] of [
     [0, 5],
@@ -151,7 +154,7 @@ test('up to trailingBytesMax of the entries that a snapshot covers stay in the l
   }
 });
 
-test('a large trailingBytesMax does not move the start of the log back before an earlier compaction (5.1)', () => {
+test('entries that an earlier snapshot compacted do not return to the log, however large trailingBytesMax is (5.1)', () => {
   const before = follower();
   before.snapshot('all');
   const node = new Node({ base: before.state.snapshot, options: { trailingBytesMax: 1_000_000 } });
@@ -299,7 +302,7 @@ test('entries after a snapshot may still be truncated (3.5, 5.1)', () => {
   assert.equal(node.state.durable.lastIndex, 6);
 });
 
-test('a node with a fully compacted log compares candidates with the last entry of its snapshot (3.6.1)', () => {
+test("a node whose log is fully compacted uses its snapshot's last index and term to decide if a candidate is up to date (3.6.1)", () => {
   const node = follower();
   node.snapshot('all');
   const { log } = node.state;
@@ -327,7 +330,7 @@ test('a leader keeps replicating and committing entries while it writes a snapsh
   assert.equal(node.state.snapshot.index, 1);
 });
 
-test('a new snapshot waits while a backup reads the previous one, until that backup stalls (chapter 5)', () => {
+test('a new snapshot does not replace one that a backup is reading until the backup has stopped reading for a while (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('before', true);
@@ -345,7 +348,7 @@ test('a new snapshot waits while a backup reads the previous one, until that bac
 });
 
 for (const isLast of [false, true]) {
-  test(`the log stays intact when the disk drops a snapshot at its ${isLast ? 'last' : 'first'} chunk (5.1)`, () => {
+  test(`a node keeps its whole log when the disk gives up writing the node's snapshot at the ${isLast ? 'last' : 'first'} chunk (5.1)`, () => {
     const node = follower();
     node.raft.beginSnapshot();
     node.raft.stageChunk('dropped', isLast);

@@ -51,7 +51,7 @@ test('a leader sends TimeoutNow only once per transfer (3.10)', () => {
   assert.deepEqual(ofType(node.run(), 'TimeoutNow'), []);
 });
 
-test('transferTarget names the target during a transfer, so that callers stop proposing commands (3.10, step 1)', () => {
+test('transferTarget is null until a leadership transfer starts, and then names the target node (3.10, step 1)', () => {
   const node = leader();
   assert.equal(node.raft.transferTarget, null);
   node.raft.transferLeadership(n2);
@@ -241,7 +241,7 @@ test('a leader stops using its lease once it has sent TimeoutNow, even after the
   assert.equal(old.readResults.length, 1, 'the TimeoutNow may still be under way');
 });
 
-test('a late TimeoutNow still elects its target, and the old leader serves no stale read (3.10)', () => {
+test('when a delayed TimeoutNow elects its target unnoticed, the old leader does not serve a read from its lease (3.10)', () => {
   const cluster = clusterOfThree();
   const { leader: old } = cluster;
   old.raft.transferLeadership(n2);
@@ -266,7 +266,7 @@ test('a leader refuses to transfer leadership to a server whose removal is pendi
   assert.ok(!node.raft.transferLeadership(n3));
 });
 
-test('a leader that is deposed during a transfer drops the transfer (3.3)', () => {
+test('a leader that is deposed during a leadership transfer cancels the transfer (3.3)', () => {
   const cluster = clusterOfThree();
   cluster.isolate(n2);
   const old = cluster.leader;

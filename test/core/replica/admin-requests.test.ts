@@ -62,7 +62,7 @@ test('a member can be removed (4.2)', () => {
   assert.deepEqual(votersOf(cluster), [n1, n2]);
 });
 
-test('a leader that removes itself still answers the request after stepping down (4.2.2)', () => {
+test('a leader that is asked to remove itself reports success, although the removal makes it step down (4.2.2)', () => {
   const cluster = threeReplicas();
   assert.deepEqual(outcomeOf(cluster, { type: 'remove', id: n1 }), done);
   assert.notEqual(cluster.leader.id, n1);
@@ -140,7 +140,7 @@ test('addVoter times out, and the new member stays a learner, if it never catche
   assert.deepEqual(cluster.leader.state.configuration, { voters: [n1, n2, n3], learners: [n4] });
 });
 
-test('a forced membership change without a quorum times out (4.1)', () => {
+test('a membership change with the force option times out when the leader cannot reach a majority (4.1)', () => {
   const cluster = threeReplicas({ checkQuorum: false });
   cluster.isolate(n2, n3);
   const request = cluster.member(n1).sendAdmin({ type: 'addLearner', id: n4, force: true });
@@ -168,7 +168,8 @@ test('a membership change is not reported as done when a different entry commits
   assert.equal(cluster.leader.state.commitIndex, 2);
   const entry = cluster.leader.state.log.entryAt(cluster.leader.state.commitIndex);
   assert.ok(entry);
-  // In one turn the old leader learns of the new one, of its entry, and that it is committed.
+  // A single message tells the old leader about the new leader, the new leader's entry, and that this entry is
+  // committed.
   const news = { prev: [1, 1], entries: [entry], commit: 2 } as const;
   old.step(appendEntries(n2, n1, entry.term, news));
   old.run();
@@ -220,7 +221,7 @@ test('a transfer fails when the old leader has stepped down and nobody takes ove
   assert.deepEqual(old.adminOutcome(request), { type: 'failed' });
 });
 
-test('during a transfer the leader rejects writes without a leader hint, and accepts them again if it fails (3.10, step 1)', () => {
+test('a leader rejects writes during a leadership transfer, and accepts writes again after the transfer fails (3.10, step 1)', () => {
   const cluster = threeReplicas();
   cluster.isolate(n3);
   const { leader } = cluster;
@@ -235,7 +236,7 @@ test('during a transfer the leader rejects writes without a leader hint, and acc
   assert.deepEqual(leader.outcome(taken), ok, 'it failed, so all is as before');
 });
 
-test('writes sent before a transfer are answered before leadership moves, none as uncertain (3.10)', () => {
+test('all writes that a leader received before a leadership transfer succeed, and none is left with an unknown outcome (3.10)', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const client = connection();
@@ -270,7 +271,7 @@ test('a snapshot command takes a snapshot only on the node that receives it, eve
   assert.equal(cluster.leader.store.state.snapshot.index, 0);
 });
 
-test('a snapshot command answers nothingNew when nothing was applied since the last one (5)', () => {
+test('a snapshot command answers nothingNew when no entry was applied since the previous snapshot (5)', () => {
   const node = oneReplica();
   node.sendAdmin({ type: 'snapshot' });
   node.run();
@@ -279,7 +280,7 @@ test('a snapshot command answers nothingNew when nothing was applied since the l
   assert.deepEqual(node.adminOutcome(again), { type: 'nothingNew' });
 });
 
-test('a snapshot command sent during another snapshot waits for a new one that covers the latest write (5)', () => {
+test('a snapshot command that arrives while a snapshot is being written causes a second snapshot, which includes the latest write (5)', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 10 });
   const client = connection();
   node.send(client, `set a ${'x'.repeat(100)}`);
@@ -297,7 +298,7 @@ test('a snapshot command sent during another snapshot waits for a new one that c
   assert.equal(node.store.state.snapshot.index, write.client.lastWriteIndex);
 });
 
-test('a removal is rejected, naming the unreachable voter, if the new majority would depend on that voter', () => {
+test('removing a voter is refused if the reachable voters that remain would not be a majority', () => {
   const cluster = threeReplicas();
   cluster.isolate(n3);
   const refused = { type: 'refused', reason: 'noQuorum', silent: [n3] };
@@ -306,7 +307,7 @@ test('a removal is rejected, naming the unreachable voter, if the new majority w
   assert.deepEqual(outcomeOf(cluster, { type: 'remove', id: n3 }), done);
 });
 
-test('an unreachable learner is not promoted if the new majority would depend on it', () => {
+test('promoting an unreachable learner is refused if the reachable voters would then not be a majority', () => {
   const cluster = threeReplicas();
   join(cluster, n4);
   outcomeOf(cluster, { type: 'addLearner', id: n4 });
@@ -316,7 +317,7 @@ test('an unreachable learner is not promoted if the new majority would depend on
   assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n4 }), refused);
 });
 
-test('membership changes keep their order while an earlier one waits for the voters to respond', () => {
+test('a remove command and an immediately following addVoter command for one node take effect in that order', () => {
   const cluster = threeReplicas();
   cluster.leader.sendAdmin({ type: 'remove', id: n3 });
   assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n3 }), done);

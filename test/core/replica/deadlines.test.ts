@@ -12,12 +12,12 @@ function waitForNextDeadline(node: ReplicaNode): void {
   node.tick();
 }
 
-test("without pending requests, a replica's next deadline is its election timeout", () => {
+test('a follower without pending requests asks to be woken (nextDeadlineMs) at its election timeout', () => {
   const node = new ReplicaNode();
   assert.equal(node.replica.nextDeadlineMs, node.state.electionDeadlineMs);
 });
 
-test('an uncommitted write is answered as uncertain when it times out', () => {
+test('a leader wakes at the timeout of an uncommitted write, and answers that the outcome of the write is unknown', () => {
   const { leader } = threeReplicas({ requestTimeoutMs: 20 });
   const write = leader.send(connection(), 'set a b');
   assert.equal(leader.replica.nextDeadlineMs, leader.state.nowMs + 20);
@@ -28,7 +28,7 @@ test('an uncommitted write is answered as uncertain when it times out', () => {
   assert.deepEqual(leader.uncertain, [{ from: 2, to: 2, reason }]);
 });
 
-test('an unanswered ReadIndex is resent at its deadline, and the read fails at the request timeout', () => {
+test('a follower wakes to resend an unanswered ReadIndex request, and wakes again to fail the read at the request timeout', () => {
   const options = { requestTimeoutMs: 150, electionTimeoutMsMin: 1000, electionTimeoutMsMax: 2000 };
   const node = new ReplicaNode({ options });
   node.step(appendEntries(n2, n1, 1));
@@ -44,7 +44,7 @@ test('an unanswered ReadIndex is resent at its deadline, and the read fails at t
   assert.deepEqual(node.outcome(read), notLeader(null));
 });
 
-test('a read that waits for its read index to be applied keeps a deadline until it times out', () => {
+test("a follower whose read waits for entries to be applied asks to be woken (nextDeadlineMs) at the read's timeout", () => {
   const options = { requestTimeoutMs: 150, electionTimeoutMsMin: 1000, electionTimeoutMsMax: 2000 };
   const node = new ReplicaNode({ options });
   node.step(appendEntries(n2, n1, 1));
@@ -58,7 +58,7 @@ test('a read that waits for its read index to be applied keeps a deadline until 
   assert.ok(node.replica.nextDeadlineMs > 150);
 });
 
-test('a pending admin command is answered by its deadline', () => {
+test('a leader with pending admin commands asks to be woken at adminTimeoutMs, and has answered them by then', () => {
   const { leader } = threeReplicas({ adminTimeoutMs: 20 });
   const request = leader.sendAdmin({ type: 'addLearner', id: n1 });
   const other = leader.sendAdmin({ type: 'addLearner', id: n2 });
@@ -69,7 +69,7 @@ test('a pending admin command is answered by its deadline', () => {
   for (const each of [request, other]) assert.ok(leader.adminOutcome(each));
 });
 
-test('an idle leader schedules a tick for the next key expiry', () => {
+test('an idle leader wakes itself in time to expire a key', () => {
   const leader = oneReplica();
   leader.send(connection(), 'set a b px 20');
   leader.run();

@@ -9,23 +9,23 @@ import type { Cluster } from '../raft/cluster.js';
 import { n1, n2, n3 } from '../raft/node.js';
 import { connection, notLeader, ok, type ReplicaNode, threeReplicas } from './replica-node.js';
 
-/** Parts are 100 bytes in these tests, so this value is split into about 20 of them. */
+/**
+ * In these tests a log entry holds at most 100 bytes of a command, so a write of this value is split across about 20
+ * entries.
+ */
 const large = 'x'.repeat(2000);
 
 function clusterWithParts(options: Partial<ReplicaOptions> = {}): Cluster<ReplicaNode> {
   return threeReplicas({ commandBytesPerEntryMax: 100, ...options });
 }
 
-/**
- * Returns the part number of each entry after the first no-op, or -1 for an entry that is not a
- * part.
- */
+/** For each log entry after the first no-op, returns which part of a split command it holds, or -1 if it holds none. */
 function partNumbers({ state: { log } }: ReplicaNode): number[] {
   const entries = log.slice(2 as LogIndex, log.lastIndex, Number.POSITIVE_INFINITY);
   return entries.map(({ data }) => decodePart(data)?.number ?? -1);
 }
 
-test('a large write is stored on all nodes, and answered once its last part is committed', () => {
+test('a write that is split across many log entries is acknowledged, and its value is stored on all nodes', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   const request = leader.send(connection(), `set k ${large}`);
@@ -41,7 +41,7 @@ test('a large write is stored on all nodes, and answered once its last part is c
   );
 });
 
-test('a command is split only if it exceeds the maximum entry size', () => {
+test('a command is split across several log entries only if it exceeds the maximum entry size', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   leader.send(connection(), `set k ${'x'.repeat(99)}`);
@@ -52,7 +52,7 @@ test('a command is split only if it exceeds the maximum entry size', () => {
   assert.deepEqual(partNumbers(leader), [-1, 0, 1]);
 });
 
-test('writes of other clients are committed between the parts of a large write', () => {
+test('writes of other clients are committed between the log entries into which a large write is split', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   const first = leader.send(connection(), `set k ${large}`);
@@ -66,7 +66,7 @@ test('writes of other clients are committed between the parts of a large write',
   assert.ok(parts.indexOf(-1) > 0 && parts.indexOf(-1) < parts.length - 1, String(parts));
 });
 
-test('a leader without a quorum appends at most four parts of a large write', () => {
+test('a leader without a quorum appends only the first four of the log entries into which a large write is split', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   cluster.isolate(n1);
@@ -75,7 +75,7 @@ test('a leader without a quorum appends at most four parts of a large write', ()
   assert.equal(partNumbers(leader).length, 4);
 });
 
-test("a connection's later requests run after its large write", () => {
+test('requests that follow a large write on one connection run after that write', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   const client = connection();
@@ -133,7 +133,7 @@ test('a leader deposed midway through a large write rejects the write, and it ne
   assert.deepEqual(cluster.member(n2).outcome(next), ok);
 });
 
-test('a large write is answered as uncertain if the leader is deposed after appending its last part', () => {
+test('a write that is split across log entries is answered as "outcome unknown" if the leader is deposed after appending the last of them', () => {
   const cluster = clusterWithParts();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -168,15 +168,15 @@ test('a stalled large write is rejected after the timeout, along with the writes
   assert.equal(leader.value('k'), undefined);
 });
 
-test('when a large write times out, the next write of an order-preserving client is rejected too', () => {
+test("when a large write times out, the client's next write is rejected too if the client requires its writes to stay in order", () => {
   const cluster = clusterWithParts({ checkQuorum: false, requestTimeoutMs: 2000 });
   const { leader } = cluster;
   const client: RequestClient = { ...connection(), writeOrder: 'kept' };
   cluster.isolate(n1);
   const request = leader.send(client, `set k ${large}`);
   cluster.advance(1990);
-  // The timeout and the next write arrive in one turn, so the client cannot have seen the
-  // rejection.
+  // The large write times out and the next write arrives before the leader has sent any reply, so the client cannot
+  // have seen the rejection.
   leader.setClock(leader.state.nowMs + 10);
   leader.tick();
   const [next, other] = [leader.send(client, 'set k 1'), leader.send(connection(), 'set k 2')];

@@ -9,7 +9,7 @@ import { readIndexReply, requestVoteReply, theOnly, timeoutNow } from '../raft/m
 import { n1, n2 } from '../raft/node.js';
 import { connection, missing, threeReplicas } from './replica-node.js';
 
-test('a follower whose ReadIndex is rejected by the old leader serves the read itself if it has just been elected', () => {
+test('a follower that is elected just as the old leader rejects its ReadIndex request serves the read itself', () => {
   const cluster = threeReplicas();
   const next = cluster.member(n2);
   const read = next.send(connection(), 'get k');
@@ -19,7 +19,7 @@ test('a follower whose ReadIndex is rejected by the old leader serves the read i
   next.step(timeoutNow(n1, n2, next.state.currentTerm));
   cluster.collect();
   const term = next.state.currentTerm;
-  // The refusal and the vote come in one turn.
+  // n2 receives the rejection of its ReadIndex and the vote that elects it together, before it can act on either.
   next.step(readIndexReply(n1, n2, term, readId, null));
   next.step(requestVoteReply(n1, n2, term, true));
   assert.equal(next.state.role, 'leader');

@@ -1,6 +1,6 @@
 /**
- * Tests that log time never runs ahead, so that no key expires early, and that absolute times are
- * never converted with a clock that lags.
+ * Tests log time, the cluster's clock that log entries carry and by which keys expire. It must never run ahead, or keys
+ * would expire early. Absolute times, as in PEXPIREAT, must never be converted to it while it lags.
  */
 
 import assert from 'node:assert/strict';
@@ -18,8 +18,8 @@ type Replicas = Cluster<ReplicaNode>;
 const startMs = 1_700_000_000_000;
 
 /**
- * Asserts that the key `lock` expires, and not early. The tolerance is the drift that Redlock
- * allows.
+ * Asserts that the key `lock` expires, but not before `lifetimeMs` has passed. The tolerance, 1% plus 2 ms, is the
+ * clock drift that the Redlock locking algorithm allows.
  */
 function assertLifetime(cluster: Replicas, sentAtMs: number, lifetimeMs: number): void {
   const isThere = () => cluster.leader.value('lock') !== undefined;
@@ -90,7 +90,7 @@ const logs: Record<string, [Partial<ReplicaOptions>, string]> = {
 };
 
 for (const [name, [options, line]] of Object.entries(logs)) {
-  test(`timestamps and TTLs are correct in the first writes after all nodes restart with ${name}`, () => {
+  test(`after all nodes restart with ${name}, the new leader's first commands get correct timestamps and TTLs`, () => {
     const cluster = withDates(options);
     writeFor(cluster, 30_000, line);
     for (const node of cluster.members) node.restart();
@@ -98,9 +98,9 @@ for (const [name, [options, line]] of Object.entries(logs)) {
   });
 }
 
-test('a new leader whose log time is behind its inherited entries continues from their time', () => {
+test('a new leader computes correct timestamps and TTLs even if its log has timestamps that go backwards', () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
-  // Version 0.1.0 could send and log an earlier time than its log held.
+  // A leader of release 0.1.0 could send and log a timestamp that was lower than one already in its log.
   node.step(appendEntries(1, 200, [timeEntry(1, 30_000), timeEntry(2, 200)]));
   node.run();
   const others = [n1, n3].map((id) => new ReplicaNode({ id, voters: [n1, n2, n3] }));
@@ -109,7 +109,7 @@ test('a new leader whose log time is behind its inherited entries continues from
   assertDatesAreRight(cluster, win(cluster, n2));
 });
 
-test('the log time of an entry recovered at restart is discarded once a leader overwrites that entry', () => {
+test('a restarted node stops basing its key expiry clock on a logged timestamp once a new leader overwrites that entry', () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 60_000, [timeEntry(1, 60_000)]));
   node.run();
@@ -122,7 +122,7 @@ test('the log time of an entry recovered at restart is discarded once a leader o
   assert.equal(win(cluster, n2).replica.logTimeMs, 1000 + cluster.nowMs);
 });
 
-test('a follower that started before its leader does not expire a lock early when it takes over', () => {
+test('a follower that has been running longer than its leader does not expire a key early after it becomes leader', () => {
   const cluster = threeReplicas();
   for (const node of cluster.members) node.restart();
   cluster.isolate(n1, n2, n3);
@@ -136,7 +136,7 @@ test('a follower that started before its leader does not expire a lock early whe
   assertLifetime(cluster, sentAtMs, 4000);
 });
 
-test('a follower with a fast clock does not expire a lock early when it takes over', () => {
+test('a follower whose clock runs fast does not expire a key early after it becomes leader', () => {
   const cluster = threeReplicas();
   const fast = cluster.member(n2);
   const setClock = fast.setClock.bind(fast);
@@ -149,8 +149,8 @@ test('a follower with a fast clock does not expire a lock early when it takes ov
 });
 
 /**
- * Returns a cluster in which n3's log time is ahead: it keeps counting while isolated, and the
- * others restart and so lose `lostMs` of log time.
+ * Returns a cluster in which n3's log time (the clock by which keys expire) is `lostMs` ahead. n3 keeps counting while
+ * it is isolated, whereas the others restart and fall back to the last timestamp in their logs.
  */
 function withN3Ahead(lostMs: number, options: Partial<ReplicaOptions> = {}): Replicas {
   const cluster = threeReplicas(options);
@@ -161,7 +161,7 @@ function withN3Ahead(lostMs: number, options: Partial<ReplicaOptions> = {}): Rep
   return cluster;
 }
 
-test('a follower whose log time is ahead resets it from a snapshot alone, so a lock does not expire early', () => {
+test("a follower whose key expiry clock is ahead corrects it from the leader's snapshot, and expires no key early once it leads", () => {
   const cluster = withN3Ahead(60_000, { trailingBytesMax: 0 });
   const { leader } = cluster;
   const sentAtMs = cluster.nowMs;
@@ -182,7 +182,7 @@ test('a follower whose log time is ahead resets it from a snapshot alone, so a l
   assertLifetime(cluster, sentAtMs, 4000);
 });
 
-test("a follower adopts a new leader's log time only after its own conflicting entries are replaced", () => {
+test("a follower sets its key expiry clock to a new leader's only after its own conflicting entries are replaced", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 1000, [timeEntry(1, 1000)]));
   node.step({ ...appendEntries(2, 60_000), from: n3 });
@@ -192,7 +192,7 @@ test("a follower adopts a new leader's log time only after its own conflicting e
   assert.equal(node.replica.logTimeMs, 60_000);
 });
 
-test('a session survives a takeover by a node whose log time had run ahead by more than the session TTL', () => {
+test('a retried write is still deduplicated under a new leader whose clock had been ahead by more than the session TTL', () => {
   const cluster = withN3Ahead(2 * sessionTtlMs);
   const session = { id: 'client', serial: 1 };
   cluster.leader.send(connection(), 'incr n', session);
@@ -204,7 +204,7 @@ test('a session survives a takeover by a node whose log time had run ahead by mo
   assert.equal(cluster.leader.value('n'), '1');
 });
 
-test("a duplicate or reordered AppendEntries does not move a follower's log time backwards", () => {
+test("a duplicate or reordered AppendEntries does not move a follower's key expiry clock backwards", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 1000));
   node.setClock(100);
@@ -227,7 +227,7 @@ test("a new leader whose wall clock is slightly behind the old leader's does not
   assertDatesAreRight(cluster, cluster.leader);
 });
 
-test("a follower's PEXPIRETIME returns the exact time again once its wall clock is close to the leader's", () => {
+test("a follower's PEXPIRETIME returns the time that was set if its wall clock is 30 ms ahead of the leader's, but is shifted at 70 ms", () => {
   const cluster = withDates();
   const dueMs = startMs + 1_000_000;
   cluster.leader.send(connection(), `set a 1 pxat ${dueMs}`);

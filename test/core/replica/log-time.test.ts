@@ -1,4 +1,4 @@
-/** Tests that keys expire in idle clusters, because the leader logs the time. */
+/** Tests that keys expire even in an idle cluster, because the leader appends entries that carry only the current time. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,7 +14,7 @@ test('in an idle cluster a key expires on every node when it is due', () => {
   for (const node of cluster.members) assert.equal(node.replica.machine.store.size, 0);
 });
 
-test('an idle leader appends a time entry every 500 ms, but only while some key has a TTL', () => {
+test('an idle leader appends a timestamp-only log entry every 500 ms, but only while some key has a TTL', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set a b px 100000');
   cluster.advance(100);
@@ -28,7 +28,7 @@ test('an idle leader appends a time entry every 500 ms, but only while some key 
   assert.equal(cluster.leader.state.log.lastIndex, idle, 'no key has a deadline any more');
 });
 
-test('one time entry expires all keys that are due together', () => {
+test('an idle leader appends a single timestamp-only log entry to expire several keys that are due together', () => {
   const cluster = threeReplicas();
   for (const key of ['a', 'b', 'c']) cluster.leader.send(connection(), `set ${key} 1 px 200`);
   cluster.advance(100);
@@ -87,7 +87,7 @@ test('a restart of all nodes extends the TTL of a key by at most one second', ()
   for (const node of cluster.members) assert.equal(node.value('k'), undefined);
 });
 
-test('a leader without a quorum appends at most one time entry', () => {
+test('an isolated leader appends at most one timestamp-only log entry, even when a key is due to expire', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   leader.send(connection(), 'set a b px 200');
@@ -98,7 +98,7 @@ test('a leader without a quorum appends at most one time entry', () => {
   assert.ok(leader.state.log.lastIndex <= lastIndex + 1);
 });
 
-test('log time does not go backwards under a new leader', () => {
+test('the replicated clock by which keys expire does not go backwards under a new leader', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   old.send(connection(), 'set a b px 1000');

@@ -15,7 +15,7 @@ for (const line of [
   'sunionstore d s s s',
   'zrangestore d z 0 -1',
 ])
-  test(`a replica yields after at most three slow commands, so that heartbeats can be sent: ${line}`, () => {
+  test(`a replica answers at most three slow commands before it yields to the event loop, so that heartbeats can be sent: ${line}`, () => {
     const node = oneReplica({ maxMemoryBytes: 1_000_000_000 });
     const client = connection();
     node.send(client, `sadd s ${members}`);

@@ -1,6 +1,6 @@
 /**
- * Tests that a replica warns its peers (announces a long turn) before it copies a large value, and
- * not for other commands on that value.
+ * Tests that a replica warns its peers that it will be busy (a LongTurn message) before it copies a large value, but
+ * not before other commands on that value.
  */
 
 import assert from 'node:assert/strict';
@@ -14,7 +14,7 @@ import { bulk, connection, oneReplica, type ReplicaNode } from './replica-node.j
 const value = 'x'.repeat(longCopyBytesMin);
 const options = { maxMemoryBytes: 1_000_000_000 };
 
-/** Runs a command to its end, and returns how many long turns the node announced meanwhile. */
+/** Runs a command to its end, and returns how many times the node warned its peers meanwhile that it would be busy. */
 function announcementsFor(node: ReplicaNode, line: string): number {
   const before = node.state.announcementCount;
   const request = node.send(connection(), line);
@@ -23,11 +23,11 @@ function announcementsFor(node: ReplicaNode, line: string): number {
   return node.state.announcementCount - before;
 }
 
-test('the smallest copy that counts as long is estimated above the threshold for warning peers', () => {
+test('the estimated time to copy longCopyBytesMin bytes is long enough that a node warns its peers of the pause', () => {
   assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.foreseenUsMax);
 });
 
-test('only the first command that reads inside a large string after a write warns peers of a pause', () => {
+test('after a large string is written, a node warns its peers of a pause before the first GETRANGE or GETBIT on it, but not the second', () => {
   const node = oneReplica(options);
   assert.equal(announcementsFor(node, `set a ${value}`), 1);
   for (const line of ['getrange a 1 2', 'getbit a 1', 'transaction_ro 0 4 getrange a 1 2']) {
@@ -40,7 +40,7 @@ test('only the first command that reads inside a large string after a write warn
   assert.equal(announcementsFor(node, 'setrange a 1 z'), 1);
 });
 
-test('a large MSET of short arguments warns peers of a pause once', () => {
+test('a node warns its peers of a pause exactly once for an MSET of 30,000 short keys and values', () => {
   const node = oneReplica(options);
   const pairs = Array.from(
     { length: 30_000 },
@@ -49,7 +49,7 @@ test('a large MSET of short arguments warns peers of a pause once', () => {
   assert.equal(announcementsFor(node, `mset ${pairs.join(' ')}`), 1);
 });
 
-test('taking a snapshot warns peers of a pause just before it reads each large value', () => {
+test('a node that is taking a snapshot warns its peers of a pause just before it copies each large value', () => {
   const node = oneReplica(options);
   for (const line of [`set a ${value}`, 'set b 1', `rpush c ${value.replaceAll('x', 'y')}`])
     announcementsFor(node, line);

@@ -9,7 +9,7 @@ import { connection, oneReplica, type ReplicaNode, threeReplicas } from './repli
 
 const members = Array.from({ length: 2000 }, (_, at) => `m${at}`).join(' ');
 
-/** Runs one turn of the leader with a heartbeat due, and delivers the followers' replies. */
+/** Runs one pass of the leader's event loop with a heartbeat due, and delivers the followers' replies. */
 function turnOfLeader(cluster: Cluster<ReplicaNode>, isOverdue?: () => boolean) {
   const { leader } = cluster;
   cluster.nowMs += leader.options.heartbeatIntervalMs;
@@ -27,7 +27,7 @@ for (const lines of [
   ['sunionstore d s', 'sunionstore e s', 'sunionstore f s'],
   ['smembers s', 'sunionstore d s', 'smembers s', 'sunionstore e s'],
 ])
-  test(`the leader's last message before each slow command is a LongTurn warning: ${lines.join(', ')}`, () => {
+  test(`a leader warns its followers of a pause (a LongTurn message) right before each slow command: ${lines.join(', ')}`, () => {
     const cluster = threeReplicas({ foreseenUsMax: 1000 });
     const { leader } = cluster;
     leader.send(connection(), `sadd s ${members}`);
@@ -42,7 +42,7 @@ for (const lines of [
     }
   });
 
-test('a follower sends its leader a LongTurn warning before it applies a slow entry', () => {
+test('a follower warns its leader of a pause (a LongTurn message) right before it applies a slow command', () => {
   const cluster = threeReplicas({ foreseenUsMax: 1000 });
   const { leader } = cluster;
   const follower = cluster.member(n2);
@@ -65,7 +65,8 @@ test('a follower sends its leader a LongTurn warning before it applies a slow en
 });
 
 /**
- * A loop that exceeds the step budget of a trial run. It uses tabs because `send` splits on spaces.
+ * A node first tries a script with a small step budget, and warns its peers only if the script needs more. This Lua
+ * loop exceeds that budget. It uses tabs because `send` splits on spaces.
  */
 const loop = 'for\ti=1,6e5\tdo\tend\t';
 const counting = `local\tn=redis.call('incr','n')\t${loop}return\tn`;
@@ -82,7 +83,7 @@ for (const [title, line, isAnnounced] of [
   ],
   ['a long script that only reads', `eval_ro ${loop} 0`, true],
 ] as const)
-  test(`${title} takes effect once, ${isAnnounced ? 'right after a' : 'without a'} LongTurn warning`, () => {
+  test(`${title} takes effect once, ${isAnnounced ? 'right after a' : 'without a'} warning to followers that the leader will pause`, () => {
     const cluster = threeReplicas();
     cluster.leader.send(connection(), line);
     let before: string | undefined;
@@ -111,7 +112,7 @@ for (const line of ['eval TEXT 0', 'script load TEXT'])
     assert.match(node.outcome(request)?.type ?? '', /null|bulk/);
   });
 
-test('a leader that is slow to apply scripts warns its peers, and no committed write times out', () => {
+test('a leader with a long backlog of slow scripts keeps warning its peers of pauses, and none of the scripts times out', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const count = (2 * leader.options.requestTimeoutMs) / leader.options.heartbeatIntervalMs;
@@ -125,7 +126,7 @@ test('a leader that is slow to apply scripts warns its peers, and no committed w
   for (const request of requests) assert.equal(leader.outcome(request)?.type, 'integer');
 });
 
-test('applying 100 plain SETs never calls the isOverdue clock check', () => {
+test('a leader applies 100 plain SETs without ever checking the clock to see whether it should yield to the event loop', () => {
   const cluster = threeReplicas();
   for (let at = 0; at < 100; at += 1) cluster.leader.send(connection(), 'set a 1');
   while (cluster.leader.answers.length < 100) turnOfLeader(cluster, () => assert.fail('asked'));

@@ -1,4 +1,4 @@
-/** Tests the repair of a follower that returns with less than it had acknowledged. */
+/** Tests how a leader repairs a follower that restarts with fewer log entries than it had acknowledged. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -48,7 +48,7 @@ function repliesDuring(cluster: Replicas, act: () => void): AppendEntriesReply[]
   return replies;
 }
 
-test('a follower that lost acknowledged entries is repaired in an idle cluster, with a followerLostEntries event', () => {
+test('an idle leader resends acknowledged entries that a follower has lost, and emits a followerLostEntries event', () => {
   const cluster = threeReplicas();
   write(cluster, 20);
   lose(cluster, n2, 5);
@@ -64,7 +64,7 @@ test('a follower that lost acknowledged entries is repaired in an idle cluster, 
   assert.deepEqual(cluster.leader.outcome(request), ok, 'n2 counts for a majority again');
 });
 
-test('a follower that lost acknowledged entries is repaired while writes continue', () => {
+test('a follower that lost acknowledged entries gets them back from the leader while writes continue', () => {
   const cluster = threeReplicas();
   write(cluster, 20);
   lose(cluster, n2, 20);
@@ -73,7 +73,7 @@ test('a follower that lost acknowledged entries is repaired while writes continu
   assert.equal(losses(cluster).length, 1);
 });
 
-test('a follower that lost its log is sent a snapshot if the leader has evicted those entries', () => {
+test('a follower that lost acknowledged entries is sent a snapshot if the leader no longer holds them in memory', () => {
   const cluster = threeReplicas({ evictLogBytesMin: 0, shownBytesMin: 0 });
   write(cluster, 5);
   const follower = cluster.member(n2);
@@ -86,7 +86,7 @@ test('a follower that lost its log is sent a snapshot if the leader has evicted 
   assert.equal(losses(cluster).length, 1);
 });
 
-test('a learner that lost its whole log is repaired', () => {
+test('a learner that lost its whole log gets it back from the leader', () => {
   const cluster = threeReplicas();
   const learner = join(cluster, n4);
   cluster.leader.sendAdmin({ type: 'addLearner', id: n4 });
@@ -98,7 +98,7 @@ test('a learner that lost its whole log is repaired', () => {
   assert.equal(losses(cluster).length, 1);
 });
 
-test('a follower whose acknowledged entry reverted to an older one on disk is repaired', () => {
+test('a follower catches up again after its disk has replaced acknowledged entries with entries of an older term', () => {
   const cluster = threeReplicas();
   cluster.leader.sendAdmin({ type: 'transfer', target: n3 });
   cluster.advance(100);
@@ -112,7 +112,7 @@ test('a follower whose acknowledged entry reverted to an older one on disk is re
   assert.equal(losses(cluster).length, 1);
 });
 
-test('late, duplicate or reordered rejections are not mistaken for lost entries', () => {
+test('late, duplicate or reordered AppendEntries rejections do not make the leader conclude that a follower lost entries', () => {
   const cluster = threeReplicas();
   cluster.isolate(n2);
   write(cluster, 2);
@@ -124,7 +124,7 @@ test('late, duplicate or reordered rejections are not mistaken for lost entries'
   assert.deepEqual(losses(cluster), []);
 });
 
-test('after a follower loses entries, commitIndex does not fall and its delayed acknowledgements are ignored', () => {
+test('after a follower loses entries, the leader ignores its delayed acknowledgements of them, and does not lower commitIndex', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const acknowledgements = repliesDuring(cluster, () => write(cluster, 5));

@@ -1,4 +1,4 @@
-/** Tests that a leader logs the addresses that members announce (4.1). */
+/** Tests that when a member announces its network address, the leader records that address in the log (4.1). */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,7 +26,7 @@ function addressesOf(node: ReplicaNode) {
   return node.state.configuration.addresses;
 }
 
-test('a leader logs the new address that a member announces, and all nodes keep it across restarts (4.1)', () => {
+test('when a member tells the leader its new address, all nodes store the address and keep it across restarts (4.1)', () => {
   const cluster = threeAtAddresses();
   announce(cluster.leader, n3, 'b:3');
   cluster.advance(200);
@@ -38,7 +38,7 @@ test('a leader logs the new address that a member announces, and all nodes keep 
   }
 });
 
-test('a leader appends a configuration entry only when an announced address has changed', () => {
+test('a leader appends a configuration entry only when the address that a member reports differs from the stored one', () => {
   const cluster = threeAtAddresses();
   const { lastIndex } = cluster.leader.state.log;
   for (const [id, address] of Object.entries(addresses))
@@ -52,7 +52,7 @@ test('a leader appends a configuration entry only when an announced address has 
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex + 1);
 });
 
-test('a follower logs the announced addresses, including its own, only once it becomes leader', () => {
+test('a follower adds the new addresses that members have reported to it to the configuration only once it becomes leader', () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n2, 'b:2');
@@ -79,7 +79,7 @@ test('an address change waits until the previous configuration change is committ
   assert.deepEqual(addressesOf(cluster.member(n2)), { ...addresses, n3: 'c:3' });
 });
 
-test('an isolated follower does not log an announced address', () => {
+test('an isolated follower leaves its configuration unchanged when a member reports a new address', () => {
   const cluster = threeAtAddresses();
   const next = cluster.member(n2);
   cluster.isolate(n2);
@@ -88,7 +88,7 @@ test('an isolated follower does not log an announced address', () => {
   assert.deepEqual(addressesOf(next), addresses);
 });
 
-test("an announced address is forgotten when the peer's connection closes", () => {
+test('a follower forgets the address that a peer reported once their connection closes, and does not store it after being elected', () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n3, 'b:3');
@@ -100,7 +100,7 @@ test("an announced address is forgotten when the peer's connection closes", () =
   assert.deepEqual(addressesOf(cluster.leader), { ...addresses, n3: 'c:3' });
 });
 
-test('an address swap between two members is logged only once both have announced it', () => {
+test('when two members swap addresses, the configuration changes only after both have reported their new address', () => {
   const cluster = threeAtAddresses();
   announce(cluster.leader, n2, 'a:3');
   cluster.advance(200);
@@ -110,7 +110,7 @@ test('an address swap between two members is logged only once both have announce
   assert.deepEqual(addressesOf(cluster.leader), { n1: 'a:1', n2: 'a:3', n3: 'a:2' });
 });
 
-test('one member announcing an address that is taken does not block other address changes', () => {
+test("a member that reports another member's address as its own does not block the address changes of other members", () => {
   const cluster = threeAtAddresses();
   announce(cluster.leader, n2, 'a:1');
   announce(cluster.leader, n3, 'b:3');
@@ -119,7 +119,7 @@ test('one member announcing an address that is taken does not block other addres
   assert.deepEqual(addressesOf(cluster.leader), { ...addresses, n3: 'b:3' }, 'n4 is no member');
 });
 
-test('a cluster whose configuration has no addresses ignores announced ones', () => {
+test('a leader whose configuration stores no addresses appends no entry when a member reports its address', () => {
   const cluster = threeReplicas();
   const { lastIndex } = cluster.leader.state.log;
   announce(cluster.leader, n3, 'b:3');

@@ -1,4 +1,4 @@
-/** Unit tests of the table of waiting writes. */
+/** Unit tests of the table in which a leader keeps the client writes that are waiting for their reply. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,7 +17,7 @@ function request(): Request {
   return { command: { spec, args: ['k', 'v'] }, client: connection(), session: null };
 }
 
-/** Five writes at the indexes 1 to 5, which expire at 100, 200, ... */
+/** Returns a table of five waiting writes at the log indexes 1 to 5, which time out at 100 ms, 200 ms and so on. */
 function five() {
   const writes = new PendingWrites();
   const requests = [1, 2, 3, 4, 5].map(() => request());
@@ -27,7 +27,7 @@ function five() {
   return { writes, requests, entries: entriesOf([1, 1, 1, 1, 1]) };
 }
 
-test('take() returns each pending write once, and only in log order', () => {
+test('PendingWrites.take(entry) returns the client request for a log entry only once, and only in log order', () => {
   const { writes, requests, entries } = five();
   const [first, second] = entries as [Entry, Entry];
   assert.equal(writes.take(second), null);
@@ -37,7 +37,7 @@ test('take() returns each pending write once, and only in log order', () => {
   assert.equal(writes.size, 3);
 });
 
-test('take() returns null for entries without a pending write, across 30,000 entries', () => {
+test('PendingWrites.take(entry) returns the right client request for each of 30,000 log entries, or null if the entry has none', () => {
   const writes = new PendingWrites();
   const entries = entriesOf(Array.from({ length: 30_000 }, () => 1));
   for (const [at, entry] of entries.entries()) {
@@ -50,14 +50,14 @@ test('take() returns null for entries without a pending write, across 30,000 ent
   assert.equal(writes.nextDeadlineMs, Number.POSITIVE_INFINITY);
 });
 
-test('take() does not match a pending write to an entry of another term', () => {
+test('PendingWrites.take(entry) returns null for an entry with the index of a pending write but a different term', () => {
   const { writes } = five();
   const [other] = entriesOf([2], 3);
   assert.equal(writes.take(other as Entry), null);
   assert.equal(writes.size, 5);
 });
 
-test('visit() yields the unfinished writes from a given index on, newest first', () => {
+test('PendingWrites.visit(index) yields the pending writes at or after that log index, newest first', () => {
   const { writes, entries } = five();
   writes.take(entries[0] as Entry);
   const visited = (from: number) => {
@@ -69,7 +69,7 @@ test('visit() yields the unfinished writes from a given index on, newest first',
   assert.deepEqual(visited(1), [5, 4, 3, 2]);
 });
 
-test('writes expire at their deadlines, the oldest first', () => {
+test('PendingWrites.takeExpired() returns each write once its deadline has passed, oldest first', () => {
   const { writes, requests } = five();
   const all = requests.map((one, at) => ({ request: one, index: at + 1 }));
   assert.deepEqual(writes.takeExpired(99), []);

@@ -57,7 +57,7 @@ const allowed: Partial<Record<Outcome['type'], readonly number[]>> = {
   uncertain: [0, 1],
 };
 
-test('under network faults, an acknowledged write applies once, a rejected one never, and an uncertain one at most once', () => {
+test('under network faults, an acknowledged write is applied once, a rejected write never, and a write with unknown outcome at most once', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed += 1) {
     const { cluster, sent } = disturbedRun(seed);

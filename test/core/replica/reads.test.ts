@@ -69,7 +69,7 @@ test('a follower answers a read only after it has applied the read index (6.4)',
   assert.deepEqual(follower.outcome(read), bulk('v'));
 });
 
-test("a follower's read sees a write whose commit arrives in the same batch as the ReadIndex reply (6.4)", () => {
+test("a follower's read sees a write whose commit index arrives together with the ReadIndex reply (6.4)", () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k old');
   cluster.advance(100);
@@ -103,7 +103,7 @@ test('a read sees the writes that its own connection sent before it', () => {
   }
 });
 
-test('a read sees the earlier write of its connection when both come in one batch', () => {
+test("a read sees its connection's previous write even if the read arrives just as that write reaches the disk", () => {
   const node = oneReplica();
   const client = connection();
   node.send(client, 'set k v');
@@ -168,7 +168,7 @@ test('a read whose ReadIndex is sent and answered twice is answered once (6.4)',
   assert.deepEqual(follower.outcome(read), missing);
 });
 
-test('a follower that knows no leader rejects reads without a leader hint (6.4)', () => {
+test('an isolated follower rejects a read with a notLeader error that names no leader (6.4)', () => {
   const cluster = threeReplicas();
   cluster.isolate(n2);
   const follower = cluster.member(n2);
@@ -314,7 +314,7 @@ test('a read that timed out is not answered again once the leader is reachable',
   assert.deepEqual(old.outcome(read), notLeader(null));
 });
 
-test('a local read needs no other node and may be stale (6.4)', () => {
+test('in the "local" read mode, an isolated follower answers from its own state, which may be stale (6.4)', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k old');
   cluster.advance(100);
@@ -356,7 +356,7 @@ test("a follower serves lease reads using its leader's lease (6.4.1)", () => {
   assert.deepEqual(follower.outcome(read), bulk('v'));
 });
 
-test('reads of one batch share one ReadIndex (6.4)', () => {
+test('reads that reach a follower together share one ReadIndex request per read mode (6.4)', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   for (let at = 0; at < 100; at += 1) follower.send(connection(), 'get k');

@@ -73,14 +73,18 @@ export class ReplicaNode implements Member {
   readonly uncertain: UncertainWrites[] = [];
   replica: Replica;
   /**
-   * The rule sets that it supports after its next restart. A test changes them to upgrade the node.
+   * The versions of the command rules that the node supports after its next restart. A test changes them to simulate an
+   * upgrade.
    */
   ruleSets: StateMachine['ruleSets'];
   /**
    * How far the wall clock is ahead of the node's monotonic clock. Null if it has no wall clock.
    */
   dateAheadMs: number | null = null;
-  /** Makes its disk drop optional snapshots. */
+  /**
+   * When set, the disk discards the snapshots that the node takes itself, and reports this as the reason. Snapshots
+   * from a leader are still written.
+   */
   snapshotDrop: SnapshotDrop | null = null;
 
   constructor(setup: ReplicaSetup = {}) {
@@ -134,7 +138,10 @@ export class ReplicaNode implements Member {
     }
   }
 
-  /** Takes effects once and carries them out. */
+  /**
+   * Runs one pass of the node's event loop: takes the work that the replica asks for, such as disk writes and replies,
+   * and carries it out.
+   */
   turn(isOverdue?: () => boolean): Effects {
     const effects = this.replica.takeEffects(isOverdue);
     for (const answer of effects.answers) this.answers.push(answer);

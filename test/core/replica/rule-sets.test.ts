@@ -1,6 +1,6 @@
 /**
- * Tests how a cluster upgrades to a newer rule set. Here, rule set 2 differs only in a much lower
- * step limit for scripts.
+ * Tests how a cluster upgrades to a newer rule set, which is a numbered version of the limits and costs under which
+ * commands run. In these tests, version 2 differs from version 1 only in a much lower step limit for scripts.
  */
 
 import assert from 'node:assert/strict';
@@ -15,7 +15,7 @@ import { connection, join, ReplicaNode } from './replica-node.js';
 const scriptLimits = { ...firstRuleSet.scriptLimits, steps: 1000 };
 const ruleSets = [firstRuleSet, { ...firstRuleSet, number: 2, scriptLimits }];
 
-/** Sets its key under rule set 1, and is aborted before that under rule set 2. */
+/** A script that sets its key under version 1 of the command rules. Under version 2, it hits the lower step limit first. */
 const script = "for\ti=1,5000\tdo\tend\tredis.call('set',KEYS[1],'done')";
 
 type Replicas = Cluster<ReplicaNode>;
@@ -49,7 +49,7 @@ function snapshot(cluster: Replicas, node: ReplicaNode): void {
   cluster.advance(200);
 }
 
-test('a new rule set takes effect with the first write after every member has announced support for it', () => {
+test('a new version of the command rules takes effect with the first write after every member has announced support for it', () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2);
   write(cluster);
@@ -68,7 +68,7 @@ test('a new rule set takes effect with the first write after every member has an
   );
 });
 
-test('a disconnected member or an older learner blocks the upgrade to a new rule set', () => {
+test('a disconnected member, or a learner that has not announced support, blocks the upgrade to a new version of the command rules', () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2, n3);
   announce(cluster, null, n3);
@@ -83,21 +83,21 @@ test('a disconnected member or an older learner blocks the upgrade to a new rule
   assert.equal(cluster.member(n4).value('k'), 'v');
 });
 
-test('a leader never activates a rule set newer than it supports itself', () => {
+test('a leader upgrades the command rules only to the newest version that it supports, even if its peers support a newer one', () => {
   const cluster = threeUpgraded();
   announce(cluster, 3, n2, n3);
   write(cluster);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
 });
 
-test('with peersRunSameVersion, the first write activates the new rule set, even if it is split into parts', () => {
+test('with peersRunSameVersion, the first write upgrades the command rules to the newest version, even if it spans several log entries', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true, commandBytesPerEntryMax: 40 });
   write(cluster, `set k ${'v'.repeat(200)}`);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
   assert.equal(cluster.member(n3).value('k'), 'v'.repeat(200));
 });
 
-test('after a restart, each entry replays under the rule set with which it was written', () => {
+test('after a restart, each log entry is replayed under the version of the command rules that was active when it was written', () => {
   const cluster = threeUpgraded();
   write(cluster, `eval ${script} 1 before`);
   announce(cluster, 2, n2, n3);
@@ -112,7 +112,7 @@ test('after a restart, each entry replays under the rule set with which it was w
   }
 });
 
-test('the active rule set survives snapshots, restarts and leader changes', () => {
+test('the active version of the command rules survives snapshots, restarts and leader changes', () => {
   const cluster = threeUpgraded({ trailingBytesMax: 0 });
   announce(cluster, 2, n2, n3);
   write(cluster);
@@ -130,7 +130,7 @@ test('the active rule set survives snapshots, restarts and leader changes', () =
   for (const node of cluster.members) assert.equal(node.value('later'), undefined);
 });
 
-test('an older version rejects a log or snapshot that uses a newer rule set with LETO_DATA_FOREIGN', () => {
+test('a node fails with LETO_DATA_FOREIGN on a log or snapshot that uses a newer version of the command rules than it supports', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true });
   write(cluster);
   snapshot(cluster, cluster.leader);

@@ -4,7 +4,7 @@ import { findCommand } from '../../../src/core/kv/index.js';
 import type { Request } from '../../../src/core/replica/index.js';
 import { connection, oneReplica, type ReplicaNode } from './replica-node.js';
 
-/** A script that exceeds the step budget of one turn. */
+/** A script that needs more steps than a node runs in one pass of its event loop. */
 const long = 'for i = 1, 1.5e6 do end return 1';
 
 function evaluate(node: ReplicaNode, name: 'eval' | 'eval_ro'): Request {

@@ -11,7 +11,7 @@ import { bulk, connection, ok, oneReplica, threeReplicas } from './replica-node.
 const session = (serial: number, id = 'client') => ({ id, serial });
 const integer = (value: bigint): Outcome => ({ type: 'integer', value });
 
-test('a command that is sent again gets the same reply and takes effect once (6.3)', () => {
+test('a command that is sent twice with one session serial number gets identical replies and takes effect once (6.3)', () => {
   const node = oneReplica();
   const outcomes = [1, 1, 2, 2].map((serial) => {
     const request = node.send(connection(), 'incr n', session(serial));
@@ -36,7 +36,7 @@ test('the serial numbers of different sessions are independent (6.3)', () => {
   assert.equal(node.value('n'), '3');
 });
 
-test('an uncertain write that is sent again to the next leader takes effect once (6.3)', () => {
+test('a write with unknown outcome takes effect once when its session retries it on the next leader (6.3)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   const first = old.send(connection(), 'incr n', session(1));
@@ -54,7 +54,7 @@ test('an uncertain write that is sent again to the next leader takes effect once
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('a retried write whose first entry was lost with its leader takes effect once (6.3)', () => {
+test('a write that only an isolated old leader has logged takes effect once when its session retries it on the new leader (6.3)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -121,7 +121,7 @@ test('sessions are the same on all nodes (6.3)', () => {
   for (const other of others) assert.deepEqual(other, first);
 });
 
-test('a read is not deduplicated by its session serial number', () => {
+test('a read that reuses a session serial number returns the current value, not a cached reply', () => {
   const node = oneReplica();
   node.send(connection(), 'set k old', session(1));
   node.run();
@@ -133,7 +133,7 @@ test('a read is not deduplicated by its session serial number', () => {
   assert.deepEqual(node.outcome(read), bulk('new'));
 });
 
-test("log time advances with the leader's monotonic clock, and needs no wall clock", () => {
+test("the timestamps of log entries advance with the leader's monotonic clock, and need no wall clock", () => {
   const node = oneReplica();
   const sinceMs = node.state.nowMs;
   for (const ms of [0, 10, 250, 5000]) {
@@ -144,7 +144,7 @@ test("log time advances with the leader's monotonic clock, and needs no wall clo
   }
 });
 
-test('log time is in whole milliseconds', () => {
+test('the timestamp of a log entry is rounded down to whole milliseconds', () => {
   const node = oneReplica();
   node.setClock(Math.floor(node.state.nowMs) + 10.75);
   node.send(connection(), 'incr n');
@@ -152,7 +152,7 @@ test('log time is in whole milliseconds', () => {
   assert.equal(node.replica.machine.logTimeMs, Math.floor(node.state.nowMs));
 });
 
-test('the next leader continues from the highest log time that it has applied', () => {
+test('after a leadership transfer, the timestamps of new log entries continue from those of the previous leader', () => {
   const cluster = threeReplicas();
   cluster.advance(5000);
   cluster.leader.send(connection(), 'incr n');
@@ -169,7 +169,7 @@ test('the next leader continues from the highest log time that it has applied', 
   assert.ok(next >= logTimeMs && next < logTimeMs + 1000, `${next} after ${logTimeMs}`);
 });
 
-test('log time never goes backwards, even under a new leader that has not yet applied its log', () => {
+test('the timestamps of log entries never go backwards, even under a new leader that has not yet applied its log', () => {
   const cluster = threeReplicas();
   cluster.advance(3000);
   cluster.leader.send(connection(), 'set k v');
@@ -190,7 +190,7 @@ test('log time never goes backwards, even under a new leader that has not yet ap
   assert.ok(next.replica.machine.logTimeMs >= before);
 });
 
-test('a key expires by log time on every node, even without further writes', () => {
+test('a key with a TTL expires on every node, even if no client writes afterwards', () => {
   const cluster = threeReplicas();
   const set = cluster.leader.send(connection(), 'set k v px 1000');
   cluster.settle();

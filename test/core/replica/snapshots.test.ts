@@ -41,7 +41,7 @@ function receiving(node: ReplicaNode, data: readonly string[]) {
   return last;
 }
 
-test('a snapshot is taken after a number of applied entries (5.1)', () => {
+test('a node takes a snapshot each time it has applied snapshotLogEntriesMin entries (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   const client = connection();
   const indexes = new Set<number>();
@@ -71,7 +71,7 @@ for (const [snapshotLogEntriesPerKey, writes] of [
   });
 }
 
-test('a store with many keys waits for more entries between snapshots (5.1)', () => {
+test('a node with many keys applies more than the minimum number of entries between snapshots (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   const client = connection();
   node.send(client, `mset${Array.from({ length: 100 }, (_, at) => ` key${at} x`).join('')}`);
@@ -84,7 +84,7 @@ test('a store with many keys waits for more entries between snapshots (5.1)', ()
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
-test('a store with a few large values waits for more entries between snapshots (5.1)', () => {
+test('a node with a large value applies more than the minimum number of entries between snapshots (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10, maxMemoryBytes: 2 ** 24 });
   const client = connection();
   node.send(client, `set large ${'x'.repeat(2 ** 20 + 25_000)}`);
@@ -97,7 +97,7 @@ test('a store with a few large values waits for more entries between snapshots (
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
-test('wantsSnapshotAtStop is true only while the log since the last snapshot is long', () => {
+test('a node asks for a snapshot at shutdown (wantsSnapshotAtStop) only if it has logged enough bytes since its last snapshot', () => {
   const node = oneReplica({ snapshotLogBytesMin: 64 * 2000 });
   writeValues(node, 3);
   assert.equal(node.replica.wantsSnapshotAtStop, false);
@@ -108,7 +108,7 @@ test('wantsSnapshotAtStop is true only while the log since the last snapshot is 
   assert.equal(node.replica.wantsSnapshotAtStop, false);
 });
 
-test('a snapshot is taken after a number of applied bytes (5.1)', () => {
+test('a node takes a snapshot once the entries that it has applied add up to snapshotLogBytesMin (5.1)', () => {
   const node = oneReplica({ snapshotLogBytesMin: 2000 });
   writeValues(node, 3);
   assert.equal(node.store.state.snapshot.index, 0);
@@ -116,7 +116,7 @@ test('a snapshot is taken after a number of applied bytes (5.1)', () => {
   assert.equal(node.store.state.snapshot.index, 5);
 });
 
-test('a snapshot is not taken before the log is as large as the state (5.1)', () => {
+test('a node takes no automatic snapshot until the log since its last snapshot is as large as the stored data (5.1)', () => {
   const node = oneReplica({ snapshotLogBytesMin: 2000 });
   for (let key = 0; key < 8; key += 1) node.send(connection(), `set key${key} ${'x'.repeat(500)}`);
   node.run();
@@ -158,7 +158,7 @@ function writeValues(node: ReplicaNode, count: number): void {
   }
 }
 
-test('without enough entries or bytes no snapshot is taken', () => {
+test('with the default thresholds, 500 small writes do not trigger a snapshot', () => {
   const node = oneReplica();
   for (let write = 0; write < 500; write += 1) node.send(connection(), 'incr n');
   node.run();
@@ -166,7 +166,7 @@ test('without enough entries or bytes no snapshot is taken', () => {
   assert.equal(node.store.state.entries.length, 501);
 });
 
-test('a snapshot is written in numbered chunks, and the replica asks for more turns until it is complete', () => {
+test('a replica writes a snapshot in consecutively numbered chunks, and does not go idle until the snapshot is complete', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 16 });
   node.send(connection(), `set k ${'x'.repeat(100)}`);
   node.run();
@@ -185,7 +185,7 @@ test('a snapshot is written in numbered chunks, and the replica asks for more tu
   assert.ok(node.store.chunks.every(({ data }) => data.length <= 16));
 });
 
-test('during a disk write, one snapshot chunk is prepared per turn, up to snapshotChunksPerWriteMax', () => {
+test('while the disk is busy, each takeEffects() call prepares one more snapshot chunk, up to snapshotChunksPerWriteMax', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 8, snapshotChunksPerWriteMax: 3 });
   node.send(connection(), `set k ${'x'.repeat(100)}`);
   node.run();
@@ -208,7 +208,7 @@ test('during a disk write, one snapshot chunk is prepared per turn, up to snapsh
   assert.equal(node.replica.takeEffects().persist?.snapshot?.chunks.length, 3);
 });
 
-test('a snapshot holds the state of one index, whatever is applied meanwhile (5.1)', () => {
+test('a snapshot does not include writes that are applied while it is being written (5.1)', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 8, trailingBytesMax: 0 });
   const client = connection();
   for (let key = 0; key < 20; key += 1) node.send(client, `set key${key} old`);
@@ -316,8 +316,8 @@ test('a node abandons its own snapshot when the leader sends one (5)', () => {
   node.run();
   assert.equal(node.value('a'), '1');
   assert.equal(node.state.snapshot.index, 9);
-  // A state machine allows one snapshot at a time, so the next would fail if the first were still
-  // open.
+  // A state machine allows only one snapshot at a time, so the snapshot requested below would fail if the node had not
+  // closed the one that it abandoned.
   node.step(
     appendEntries(n2, n1, 1, { prev: [9, 1], entries: oneEntry(10), commit: 10, round: 2 }),
   );
@@ -398,7 +398,7 @@ test('all nodes converge to the same state after a mix of snapshots, partitions 
   for (const other of others) assert.deepEqual(other, first);
 });
 
-/** Returns everything that a client could read. */
+/** Returns the node's values for all keys that these tests write. */
 function stateOf(node: ReplicaNode): (string | undefined)[] {
   const keys = ['k', 'last', ...Array.from({ length: 11 }, (_, at) => `key${at}`)];
   return keys.map((key) => node.value(key));
@@ -408,7 +408,7 @@ for (const [drop, outcome] of [
   ['failed', { type: 'refused', reason: 'diskFailed' }],
   ['busy', { type: 'done' }],
 ] as const) {
-  test(`when a ${drop} disk drops a snapshot, writes continue and the snapshot request ends as "${outcome.type}"`, () => {
+  test(`when the disk skips a snapshot with the reason "${drop}", writes continue and the snapshot command ends as "${outcome.type}"`, () => {
     const cluster = threeReplicas({ snapshotChunkBytesMax: 12, snapshotLogEntriesMin: 3 });
     const node = cluster.member(n1);
     node.snapshotDrop = drop;
@@ -429,7 +429,7 @@ for (const [drop, outcome] of [
   });
 }
 
-test('a snapshot from the leader is installed even while the disk drops optional snapshots', () => {
+test("a follower installs the leader's snapshot even while its disk skips writing the follower's own snapshots", () => {
   const node = new ReplicaNode();
   node.snapshotDrop = 'failed';
   node.step(receiving(node, snapshotOf('set a 1')));
@@ -437,7 +437,7 @@ test('a snapshot from the leader is installed even while the disk drops optional
   assert.equal(node.value('a'), '1');
 });
 
-test('a log that filled up while snapshots were dropped accepts writes again once the disk recovers', () => {
+test('a leader whose log filled up because its disk was too busy for snapshots accepts writes again once the disk recovers', () => {
   const cluster = threeReplicas({
     snapshotLogBytesMin: 2000,
     logBytesMax: 8000,

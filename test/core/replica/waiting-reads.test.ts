@@ -40,7 +40,7 @@ function applyThrough(node: ReplicaNode, last: number): void {
   node.run();
 }
 
-test('a read is answered once its index is applied (6.4)', () => {
+test('a follower answers a read once it has applied the log up to the read index (6.4)', () => {
   const node = follower();
   const reads = [3, 5, 3].map((index) => readAt(node, index));
   const outcomes = () => reads.map((read) => node.outcome(read));
@@ -52,13 +52,13 @@ test('a read is answered once its index is applied (6.4)', () => {
   assert.deepEqual(outcomes(), [missing, missing, missing]);
 });
 
-test('a read whose index is already applied is answered immediately (6.4)', () => {
+test('a follower answers a read immediately if it has already applied the log up to the read index (6.4)', () => {
   const node = follower();
   applyThrough(node, 5);
   assert.deepEqual(node.outcome(readAt(node, 4)), missing);
 });
 
-test('each read that waits for its index expires at its own deadline', () => {
+test('each read that waits for a follower to apply its read index times out at its own deadline', () => {
   const node = follower();
   const early = readAt(node, 5);
   node.setClock(200);

@@ -1,4 +1,4 @@
-/** Tests writes from the request to the answer. */
+/** Tests how a replica handles a client's write, from the request to the reply. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -51,7 +51,7 @@ test('a follower rejects a write and redirects to the leader', () => {
   for (const node of cluster.members) assert.equal(node.state.log.lastIndex, 1);
 });
 
-test('a node that knows no leader rejects a write without a leader hint', () => {
+test('a node that knows no leader rejects a write with a notLeader error that names no leader', () => {
   const node = new ReplicaNode();
   const request = node.send(connection(), 'set k v');
   node.run();
@@ -59,7 +59,7 @@ test('a node that knows no leader rejects a write without a leader hint', () => 
   assert.equal(node.state.log.lastIndex, 0);
 });
 
-test('a leader that loses its quorum answers pending writes as uncertain, not as rejected', () => {
+test('a leader that loses its quorum answers pending writes with "outcome unknown", not with a rejection', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -71,7 +71,7 @@ test('a leader that loses its quorum answers pending writes as uncertain, not as
   assert.deepEqual(old.uncertain, [{ from: 2, to: 3, reason: { type: 'leadershipLost' } }]);
 });
 
-test('a leader that sees a higher term immediately answers its pending writes as uncertain', () => {
+test('a leader that sees a higher term immediately answers its pending writes with "outcome unknown"', () => {
   const cluster = threeReplicas();
   cluster.isolate(n1);
   const request = cluster.member(n1).send(connection(), 'set k v');
@@ -84,7 +84,7 @@ test('a leader that sees a higher term immediately answers its pending writes as
   });
 });
 
-test('a write that reaches no quorum is answered as uncertain after the timeout', () => {
+test('a write that reaches no quorum is answered with "outcome unknown" after the request timeout', () => {
   const cluster = threeReplicas({ checkQuorum: false, requestTimeoutMs: 2000 });
   cluster.isolate(n1);
   const old = cluster.member(n1);
@@ -112,7 +112,7 @@ test('each pending write times out at its own deadline', () => {
   assert.equal(old.outcome(late)?.type, 'uncertain');
 });
 
-test('a write that is committed after an uncertain answer is applied and not answered again', () => {
+test('a write that commits after its client was told "outcome unknown" is applied, and gets no second answer', () => {
   const cluster = threeReplicas({ checkQuorum: false, requestTimeoutMs: 200 });
   cluster.isolate(n2, n3);
   cluster.cut(n2, n3);
@@ -129,7 +129,7 @@ test('a write that is committed after an uncertain answer is applied and not ans
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('an uncertain write that the next leader commits is applied once', () => {
+test('a write that was answered with "outcome unknown" is applied once if the next leader commits it', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   const request = old.send(connection(), 'incr n');
@@ -162,7 +162,7 @@ test('uncommitted writes of a leader that was cut off vanish from its log and st
   }
 });
 
-test("a write is answered as uncertain when another leader's entry replaces it at the same index", () => {
+test('a write is answered with "outcome unknown" when another leader\'s entry overwrites its log entry', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -254,7 +254,7 @@ for (const commandBytesPerEntryMax of [1000, 100]) {
   });
 }
 
-test('a leader without a quorum accepts a bounded backlog and answers overloaded beyond it', () => {
+test('a leader without a quorum rejects further writes as overloaded once its uncommitted entries reach uncommittedBytesMax', () => {
   const cluster = threeReplicas({ uncommittedBytesMax: 2000, checkQuorum: false });
   cluster.isolate(n1);
   const old = cluster.member(n1);
@@ -308,7 +308,7 @@ test('an entry that cannot be decoded stops the node instead of being skipped', 
   assert.throws(() => node.run(), { code: 'LETO_DATA_FOREIGN' });
 });
 
-test('with fast failover a lost connection to the leader counts as an election timeout', () => {
+test('with fastFailover, followers that lose their connection to the leader elect a new one without waiting for the election timeout', () => {
   const cluster = threeReplicas({ fastFailover: true });
   cluster.isolate(n1);
   for (const id of [n2, n3]) cluster.member(id).replica.handle({ type: 'peerLost', peer: n1 });

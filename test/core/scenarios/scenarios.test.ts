@@ -9,7 +9,7 @@ import { replay } from './transcript.js';
 const folder = new URL('../../../../test/core/scenarios/', import.meta.url);
 const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
 
-test('the folder has at least 20 scenario transcripts', () => {
+test('test/core/scenarios contains at least 20 scenario transcripts to replay', () => {
   assert.ok(names.length >= 20, `found ${names.length}`);
 });
 

@@ -17,7 +17,7 @@ import { ScenarioNode } from './scenario-node.js';
 
 type MessageFilter = (message: Message) => boolean;
 
-/** Marks a line about a message. */
+/** The text that identifies a transcript line as describing a message between nodes. */
 export const arrow = ' <- ';
 
 /** The longest virtual time that the command `times out` waits for a node's election timer. */

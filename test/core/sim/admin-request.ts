@@ -7,8 +7,8 @@ import type { AdminAnswer, AdminRequest } from '../../../src/core/replica/index.
 import type { SimNode } from './node.js';
 
 /**
- * An admin command sent to one incarnation of a node, with what the operator and the checkers know
- * about it.
+ * An admin command sent to a node, with what the simulated operator and the invariant checkers know about it. `life`
+ * tells which run of the node, between two restarts, received it.
  */
 export interface SimAdminRequest extends AdminRequest {
   readonly node: SimNode;
@@ -20,9 +20,9 @@ export interface SimAdminRequest extends AdminRequest {
   handledAtMs: number;
   appliedIndex: number;
   term: number;
-  /** The leader's latest round of heartbeats at that time. */
+  /** The number of the leader's latest round of heartbeats when it handled the command. */
   round: number;
-  /** How many writes each node's disk had finished by then. */
+  /** How many writes each node's disk had finished when the command was handled. */
   writeNumbers: ReadonlyMap<NodeId, number>;
   outcome: AdminAnswer['outcome'] | null;
 }

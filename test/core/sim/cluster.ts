@@ -1,6 +1,6 @@
 /**
- * The nodes of a simulation and the events between them. disturbed-cluster.ts adds clients, operators and
- * faults; driver.ts runs one turn of one node.
+ * The nodes of a simulation and the events between them. disturbed-cluster.ts adds clients, admin commands and faults,
+ * and driver.ts makes one node handle its queued inputs.
  */
 
 import type { Prng } from '../../../src/core/base/prng.js';
@@ -71,7 +71,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   readonly network: Network;
   readonly checkers: Checkers;
   readonly trace: Trace | null;
-  /** The number of turns that nodes have taken, plus the number of faults. */
+  /** The length of the run so far: the number of input batches that nodes have handled, plus the number of faults. */
   steps = 0;
   crashes = 0;
   wipes = 0;
@@ -83,7 +83,10 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   readonly time: SharedTime | null;
   /** True once all faults have ended. */
   protected isCalm = false;
-  /** The leader to cut off as its TimeoutNow arrives. Null when there is none. */
+  /**
+   * The leader that will be isolated when its TimeoutNow reaches the transfer target. Null when no such fault is
+   * planned.
+   */
   protected leaderToCutOff: SimNode | null = null;
   readonly #byId: ReadonlyMap<NodeId, SimNode>;
   readonly #createReplica: CreateReplica;
@@ -148,7 +151,10 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     return this.#byId.get(id);
   }
 
-  /** Kills the node, between two inputs or while its effects are carried out. */
+  /**
+   * Kills the node, either between two inputs or midway through sending its messages and writes. It restarts after
+   * `deadMs`.
+   */
   crash(node: SimNode, deadMs = this.#drawDeadMs()): void {
     if (node.replica === null) return;
     const isWritten = node.disk.writing !== null && this.prng.chance(0.5);
@@ -194,7 +200,8 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   jumpClock(node: SimNode, byMs: number): void {
     if (!(node.clock instanceof PrivateClock)) return;
     node.clock.jump(byMs);
-    // A clock jump is not real waiting time for clients, so their deadlines move with it.
+    // No real time passes in a clock jump, so the deadlines by which the node must answer its open requests move with
+    // the clock.
     for (const operation of node.openOperations)
       if (operation.dueAtMs !== null) operation.dueAtMs += byMs;
     if (node.replica) this.scheduleTick(node, node.replica);
@@ -225,8 +232,8 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   protected start(node: SimNode): void {
     node.clock = this.time?.begin(node) ?? this.#newPrivateClock();
     const { replica: limits, mixesPreVote } = this.settings;
-    // The spread does not come first, because V8 would then give each of these objects a different
-    // shape, which is slow.
+    // The spread `...limits` is deliberately not the first property. If it were, V8 would give each options object a
+    // different hidden class, which is slow.
     const options = {
       id: node.id,
       prngSeed: this.prng.below(Number.MAX_SAFE_INTEGER),
@@ -278,14 +285,14 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     return this.#drawBusyMs() + turnBytes * this.settings.driver.msPerByte + longTurnMs;
   }
 
-  /** Draws how long the node stays busy with other work after a turn. */
+  /** Returns a random time for which a node stays busy with other work after it has handled a batch of inputs. */
   #drawBusyMs(): number {
     const { busyChance, busyMsMax } = this.settings.driver;
     const isBusy = !this.isCalm && busyChance > 0 && this.prng.chance(busyChance);
     return isBusy ? this.prng.next() * busyMsMax : 0;
   }
 
-  /** Draws how long a node stays dead, which is often 0. */
+  /** Returns a random time for which a crashed node stays dead. It is often 0. */
   #drawDeadMs(): number {
     return this.prng.chance(0.3) ? 0 : this.prng.next() * this.settings.faults.lastsMsMax;
   }
@@ -296,7 +303,10 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     super.finishWrite(node);
   }
 
-  /** A slow disk sometimes writes only the log, and drops the node's own snapshot. */
+  /**
+   * Sometimes makes a slow disk skip the node's own snapshot and write only the log entries. Returns the reason to
+   * report to the node, or null if nothing was skipped.
+   */
   #maybeDropSnapshot({ disk, diskSlowness }: SimNode): SnapshotDrop | null {
     if (diskSlowness === 1 || !disk.writing?.snapshot?.isOptional) return null;
     if (!this.prng.chance(snapshotDropChance)) return null;
@@ -372,8 +382,8 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   }
 
   /**
-   * Schedules the node's next tick for shortly after its next deadline, because an idle tick would
-   * waste a step.
+   * Schedules the node's next timer tick for shortly after its next deadline. Ticking at regular intervals would waste
+   * simulation steps on ticks with nothing to do.
    */
   protected override scheduleTick(node: SimNode, replica: Replica): void {
     const { tickMsMax } = this.settings.driver;

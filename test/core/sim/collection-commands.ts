@@ -5,7 +5,10 @@
 
 import type { Prng } from '../../../src/core/base/prng.js';
 
-/** Draws the arguments of a command. `key` draws a key of any type, and `value` is unique in the run. */
+/**
+ * Generates random arguments for a command. `key()` returns a random key of any type, and `value` is a string that is
+ * unique in the run.
+ */
 export type Draw = (prng: Prng, key: () => string, value: string) => readonly string[];
 
 /**

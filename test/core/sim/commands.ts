@@ -22,7 +22,7 @@ function kind(name: string, draw: Draw): Kind {
 
 const get = assertPresent(findCommand('get'), 'unknown command get');
 
-/** A kind that is listed more often is drawn more often. */
+/** Reads of string keys. A command that is listed more often is chosen more often. */
 const stringReads: readonly Kind[] = [
   kind('get', (_, key) => [key()]),
   kind('get', (_, key) => [key()]),
@@ -106,7 +106,7 @@ const rare = {
   write: kindsOf([...otherWrites, ...scriptWrites]),
 };
 
-/** The number of databases that are used. */
+/** The number of Redis databases that the generated commands use. */
 const databases = 3;
 
 /** Invalid commands, which are rejected before they reach the log. */
@@ -131,9 +131,9 @@ export function drawCommand(prng: Prng, settings: WorkloadSettings, number: numb
 }
 
 /**
- * Sometimes replaces a read by a rarer read or a write by a rarer write, and sometimes picks
- * another database. `prng` must not be used for anything else, so that these choices barely affect
- * the rest of a run.
+ * Sometimes replaces a command with a rarely used one of the same kind (read or write), and sometimes moves it to
+ * another database. `prng` must be a dedicated generator, so that these choices do not shift the other random numbers
+ * of a run.
  */
 export function maybeReplace(
   command: Command,

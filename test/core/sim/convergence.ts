@@ -25,18 +25,24 @@ import { longTurnMsMaxOf, type Settings, timerLateMsMax } from './settings.js';
 import { Violation, violate } from './violation.js';
 import { leaderOf } from './workload.js';
 
-/** The number of election timeouts within which a leader must exist and all must have caught up. */
+/**
+ * The number of election timeouts after the last fault within which a leader must be elected and all members must catch
+ * up.
+ */
 const electionsMax = 20;
 /**
- * The virtual time allowed for each entry that a node may lack, because tiny limits send one entry
- * at a time. `pieceMsOf` allows more when a leader's turns take longer.
+ * The simulated time allowed for replicating each entry that a node lacks. It is per entry because some seeds have
+ * limits so small that entries are sent one at a time. `pieceMsOf` allows more in runs with a slow leader.
  */
 const catchUpMs = 20;
 /** The share of runs that pass through a partial partition before the network finally heals. */
 const partialShare = 0.2;
 /** The share of runs in which clients keep sending for a while after the last fault. */
 const underLoadShare = 0.2;
-/** How often all members must catch up with what is committed while clients write. */
+/**
+ * In runs where clients keep writing during recovery, how many times in a row all members must catch up with the commit
+ * index.
+ */
 const targetsUnderLoad = 3;
 /**
  * A run counts as stuck after this many events. Even sending a log entry by entry to slow disks
@@ -44,7 +50,7 @@ const targetsUnderLoad = 3;
  */
 const eventsMax = 2_000_000;
 
-/** Frees memory for the last write. */
+/** FLUSHALL is sent first, so that the final test write is not rejected for lack of memory. */
 export const flush = { spec: assertPresent(findCommand('flushall'), 'FLUSHALL'), args: [] };
 export const set = { spec: assertPresent(findCommand('set'), 'SET'), args: ['last', 'word'] };
 const expire = { spec: assertPresent(findCommand('pexpire'), 'PEXPIRE'), args: ['last', '10'] };
@@ -99,14 +105,15 @@ function followUnderLoad(world: DisturbedCluster): void {
   const { committed } = world.checkers;
   const { electionTimeoutMsMax } = world.settings.replica;
   for (let target = 0; target < targetsUnderLoad; target += 1) {
-    // Clients may write faster than long turns let a node apply, so the backlog differs for each target.
+    // The time limit is recomputed on each pass, because clients may write faster than a node applies slow commands,
+    // which grows the backlog.
     const limitMs = limitOf(world);
     const { lastIndex } = committed;
     const isCaughtUp = () =>
       leaderOf(world.nodes) !== null &&
       membersOf(world).every(({ replica }) => hasApplied(replica, lastIndex));
-    // Clients may grow the state, and with it the snapshot that a member needs, far beyond what
-    // `limitMs` allowed for.
+    // The limit may be extended by the time to send a snapshot, because clients may meanwhile grow the data far beyond
+    // what `limitMs` allowed for.
     runUntil(
       world,
       limitMs,
@@ -133,9 +140,9 @@ function hasApplied(replica: SimNode['replica'], index: number): boolean {
 }
 
 /**
- * Returns how long recovery may take. The limit allows for elections, and for sending the longest
- * log and the snapshot in the smallest pieces. It adds time for large writes that are not logged
- * yet, for pending operations of slow disks, and for one long turn per unapplied entry.
+ * Returns how long recovery may take. The limit allows for elections, and for sending the longest log and the snapshot
+ * in the smallest pieces. It adds time for large writes that are not logged yet, for pending operations of slow disks,
+ * and for each unapplied entry to be a slow command.
  */
 export function limitOf(world: DisturbedCluster): number {
   const { nowMs, nodes, settings } = world;
@@ -217,8 +224,8 @@ function serveInPartialPartition(world: DisturbedCluster, limitMs: number): void
   try {
     sendUntilDone(world, limitMs, () => leaderOf(nodes), flush, 'FLUSHALL in a partial partition');
   } catch (error) {
-    // A membership change may arrive after the cut, and leave the connected nodes without a
-    // majority.
+    // A timeout is acceptable if a membership change took effect after the links were cut, and left the connected nodes
+    // without a majority.
     const isLate = error instanceof Violation && error.invariant === 'convergence';
     if (!isLate || areStillMajority(connected)) throw error;
   }
@@ -269,7 +276,10 @@ function sendUntilDone(
   }
 }
 
-/** Advances the world until `isDone`. When `limitMs` has passed, `extensionMsOf` may extend the limit once. */
+/**
+ * Runs the simulation until `isDone` returns true, and reports a violation if that takes longer than `limitMs`.
+ * `extensionMsOf` may extend the limit once.
+ */
 function runUntil(
   world: DisturbedCluster,
   limitMs: number,

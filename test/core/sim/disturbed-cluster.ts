@@ -1,6 +1,6 @@
 /**
- * A whole simulation: the nodes of cluster.ts with the clients, operators and faults that act on
- * them. All randomness comes from one seed.
+ * A whole simulation: the nodes of cluster.ts with the clients, admin commands and faults that act on them. All
+ * randomness comes from one seed.
  */
 
 import type { Prng } from '../../../src/core/base/prng.js';

@@ -1,6 +1,6 @@
 /**
- * Runs the turns of nodes as the driver of a real node does, except that disk, network and clock
- * are virtual and that a node may crash before any of its effects.
+ * Feeds inputs to simulated nodes and carries out their effects (disk writes, messages and answers), as the event loop
+ * of a real node does. Here the disk, network and clock are simulated, and a node may crash before any effect.
  */
 
 import type { Prng } from '../../../src/core/base/prng.js';
@@ -42,7 +42,7 @@ interface DriverContext {
   readonly disk: DiskSettings;
   readonly settings: Settings;
   readonly drainsEffects: boolean;
-  /** True when a turn takes virtual time in proportion to the bytes that it handles. */
+  /** True when a node needs simulated time to handle its inputs, in proportion to the bytes involved. */
   readonly workTakesTime: boolean;
   write(node: SimNode, persist: Persist, ms: number): void;
   read(node: SimNode, request: ChunkRequest, ms: number): void;
@@ -54,7 +54,7 @@ interface DriverContext {
   answered(operation: Operation): void;
 }
 
-/** The most calls of `takeEffects` in one turn. */
+/** The most calls of `takeEffects` that may follow one batch of inputs. */
 const turnsMax = 10_000;
 const overdueOneIn = 16;
 
@@ -105,13 +105,13 @@ export class Driver {
   }
 
   /**
-   * Takes the effects of a turn. In runs where work takes virtual time, also records how much work
-   * the turn did.
+   * Collects the disk writes, messages and answers that the replica has ready. In runs where work takes simulated time,
+   * also records how much work they represent.
    */
   #takeEffects(node: SimNode, replica: Replica): Effects {
     const { workTakesTime, settings, prng } = this.#world;
-    // Some turns end early, as on a busy machine. The hash chooses them, so that no random number
-    // is consumed.
+    // Sometimes tells the replica that its time slice is used up, as on a busy machine. The run's hash decides when, so
+    // that no random number is consumed.
     const isOverdue = () => this.hash % overdueOneIn === 0;
     if (!workTakesTime) return replica.takeEffects(isOverdue);
     const { lastApplied } = replica.raftState;
@@ -198,7 +198,7 @@ export class Driver {
     return true;
   }
 
-  /** Schedules a crash shortly before or after the install becomes durable. */
+  /** Schedules a crash shortly before or after the disk write that installs a snapshot completes. */
   #crashAtInstall(node: SimNode, writeMs: number): void {
     const { prng, queue, nowMs } = this.#world;
     node.crashesAtInstall = false;
@@ -237,7 +237,7 @@ export class Driver {
     this.#maybeRepeatLate(node, to, message);
     const arrivals = network.isDuplicated() ? 2 : 1;
     for (let copy = 0; copy < arrivals; copy += 1) {
-      // Messages are sent only after a long turn has ended.
+      // If the node has just run a slow command, the message leaves only after that command has finished.
       const atMs = network.arrivalMs(node.index, to.index, nowMs + node.longTurnMs, message);
       trace?.add(nowMs, node.id, `-> ${messageText(message)}${atMs === null ? ' LOST' : ''}`);
       if (atMs !== null) queue.add(atMs, 'message', to, node.index, message);

@@ -21,7 +21,7 @@ interface FaultTarget {
   pause(node: SimNode, untilMs: number): void;
   jumpClock(node: SimNode, byMs: number): void;
   notifyPeerLost(node: SimNode, peer: SimNode): void;
-  /** Returns whether the node has certainly left the cluster, so that its disk may be lost. */
+  /** Returns whether the node has certainly left the cluster, in which case wiping its disk is safe. */
   mayWipe(node: SimNode): boolean;
   wipe(node: SimNode): void;
   /**
@@ -31,7 +31,7 @@ interface FaultTarget {
   loseTail(node: SimNode): void;
   /** Suppresses other faults until `untilMs`. */
   suspendFaults(untilMs: number): void;
-  /** Starts a leadership transfer, and cuts the leader off as the target is about to campaign. */
+  /** Starts a leadership transfer, and isolates the leader just before the target starts its election. */
   transferAndCut(leader: SimNode, target: SimNode): void;
   /** Makes the node's election timer expire now. */
   campaign(node: SimNode): void;
@@ -210,7 +210,8 @@ export class Faults {
     network.cut(leader.index, candidate.index);
     network.cut(candidate.index, leader.index);
     const untilDueMs = Math.max(candidate.clock.worldMsUntil(raft.electionDeadlineMs, nowMs), 0);
-    // The shared clock is stopped or very slow, so the timeout is too far away.
+    // Skips the rest of this fault if the follower's election timeout is too far away, which happens when the shared
+    // clock is stopped or very slow.
     if (untilDueMs > this.#settings.electionMsMax * 2) return;
     const strikeAtMs = nowMs + untilDueMs * (1 - this.#prng.next() * 0.1);
     this.#schedule(world, strikeAtMs, () => {
@@ -250,7 +251,7 @@ export class Faults {
       network.cutWhere((from) => from === leader.index);
       this.#electSoonest(world, others, majority(voters.length));
     });
-    // The leader's incoming links are cut later, so that the replies to that heartbeat still
+    // The leader's incoming links are cut later than its outgoing ones, so that the replies to its last heartbeat still
     // arrive.
     const deafAtMs = cutAtMs + electionTimeoutMsMin / 4;
     if (!isLate)

@@ -11,11 +11,11 @@ import type { SimNode } from './node.js';
 import { violate } from './violation.js';
 
 const share = 0.3;
-/** How many entries a follower misses. */
+/** How many writes a follower misses while it is stopped. */
 const missedWrites = 6;
 /** How long a snapshot chunk occupies a slow link, in minimum election timeouts. */
 const chunkTimeouts = 2.5;
-/** A larger snapshot would make the run too long on a slow link. */
+/** The slow-link check is skipped for a snapshot with more chunks than this, because sending it would take too long. */
 const slowChunksMax = 40;
 
 /** @throws {Violation} of `health` or `slow-links` */
@@ -59,8 +59,8 @@ function catchUp(world: DisturbedCluster, leader: SimNode, follower: SimNode): v
  */
 function crossSlowLink(world: DisturbedCluster, leader: SimNode, follower: SimNode): void {
   const { network, settings } = world;
-  // The follower's election timer expires between two chunks. Without PreVote that would depose the
-  // leader.
+  // On the slow link, the follower's election timer expires between two chunks. Without PreVote that would depose the
+  // leader, so such runs skip this check.
   if (!settings.replica.preVote || settings.mixesPreVote) return;
   if (!leaveBehind(world, leader, [follower])) return;
   const { chunks, snapshot } = leader.disk;
@@ -83,8 +83,8 @@ function crossSlowLink(world: DisturbedCluster, leader: SimNode, follower: SimNo
 }
 
 /**
- * Stops the followers, and lets the leader compact entries that they lack. Returns whether they now need its snapshot,
- * which depends on the seed's limits.
+ * Stops the followers, and makes the leader write more entries and take a snapshot. Returns whether the followers now
+ * need that snapshot, which depends on how many old entries the leader keeps in this run.
  */
 export function leaveBehind(
   world: DisturbedCluster,

@@ -1,14 +1,14 @@
 /**
- * Adds special settings to some seeds. The main one is load: work takes virtual time, values are
- * large, and the limits are in the same proportions as the defaults. The basic settings are in
- * settings.ts.
+ * Adds special settings to some seeds. The main one simulates a heavy load: work takes simulated time, values are
+ * large, and the limits on message and write sizes are scaled-down versions of the production defaults. The basic
+ * settings are in settings.ts.
  */
 
 import type { Prng } from '../../../src/core/base/prng.js';
 import { nodesMax, type Settings } from './settings.js';
 import { sharesTime } from './time-faults.js';
 
-/** The share of the seeds in which work takes time. */
+/** The share of the seeds in which nodes need simulated time to process entries and snapshots. */
 const loadShare = 0.15;
 
 /** The share of the seeds with more than 5 voters at the start. */
@@ -18,8 +18,8 @@ const manyVotersShare = 0.08;
 const fewSessionsShare = 0.1;
 
 /**
- * The share of the seeds that use the packed key layout of large databases. Such a seed runs many
- * times as long.
+ * The share of the seeds that store short keys packed into byte arrays, which normally only large databases do. The
+ * share is small because such a seed takes many times longer to run.
  */
 const packedKeysShare = 0.01;
 
@@ -29,13 +29,10 @@ const lateRepliesShare = 0.15;
 /** The share of the seeds in which disks lose entries that they have synced. */
 const lostTailsShare = 0.15;
 
-/**
- * The most bytes that a leader handles in one turn with the limits below: what it writes, sends and
- * applies.
- */
+/** The most bytes that a leader writes, sends and applies for one batch of inputs, given the `limits` below. */
 const turnBytesMax = 1500;
 
-/** The default limits, all scaled down by about the same factor. */
+/** The production limits on the sizes of entries, messages and disk writes, all scaled down by about the same factor. */
 const limits = {
   commandBytesPerEntryMax: 50,
   appendBytesMax: 100,
@@ -93,8 +90,8 @@ export function withLostTails(settings: Settings, prng: Prng): Settings {
 }
 
 /**
- * Uses the packed key layout in some seeds. Its snapshot has a field for each of 1,024 hash maps,
- * so it needs larger chunks.
+ * In some seeds, stores short keys packed into byte arrays, which normally only large databases do. A snapshot then has
+ * a field for each of 1,024 shards, so these seeds also get larger snapshot chunks.
  */
 export function withPackedKeys(settings: Settings, prng: Prng): Settings {
   const { replica, workload, driver } = settings;
@@ -107,19 +104,19 @@ export function withPackedKeys(settings: Settings, prng: Prng): Settings {
 }
 
 /**
- * Makes work take virtual time in some seeds. A turn that respects its limits takes at most a
- * quarter of the minimum election timeout. Handling a large value in a single turn would take
- * longer than the whole timeout.
+ * In some seeds, makes nodes need simulated time for each byte that they handle. A batch of work within the size limits
+ * takes at most a quarter of the minimum election timeout. A node that handled a large value in one batch would stall
+ * for longer than the whole timeout.
  */
 export function withLoad(settings: Settings, prng: Prng): Settings {
-  // Runs with a shared clock get no load, because at high speed a node could not finish its work
+  // Seeds with a shared clock are left unchanged, because when that clock is sped up, a node could not finish its work
   // between two heartbeats.
   if (!prng.chance(loadShare) || sharesTime(settings.faults.kinds)) return settings;
   const { replica, driver, workload } = settings;
   const { electionTimeoutMsMin } = replica;
   const heartbeatIntervalMs = electionTimeoutMsMin / 8;
-  // With these options, even a command that visits a single element may take a third of an election
-  // timeout.
+  // These options make a node treat even a command that visits a single element as slow. Such a command may take a
+  // third of an election timeout.
   const longTurns = { foreseenUsMax: 0, slownessMax: (1000 * electionTimeoutMsMin) / 3 };
   return {
     ...settings,
@@ -127,7 +124,7 @@ export function withLoad(settings: Settings, prng: Prng): Settings {
     driver: {
       ...driver,
       msPerByte: electionTimeoutMsMin / 4 / turnBytesMax,
-      // The real driver also handles other inputs between two turns.
+      // Lets new inputs arrive between two batches of work, as they do in a real node.
       drainsEffects: false,
       tickMsMax: heartbeatIntervalMs * 0.1,
       busyMsMax: heartbeatIntervalMs * 0.1,

@@ -13,20 +13,20 @@ export interface NodeClock {
   at(worldMs: number): number;
   /** Returns how much simulator time passes until the clock reads `clockMs`. */
   worldMsUntil(clockMs: number, worldMs: number): number;
-  /** Passes the time to the replica at the start of a turn. */
+  /** Tells the replica the current time before it handles a batch of inputs. */
   update(replica: Replica, worldMs: number): void;
   /** The last date that was passed to the replica, in ms since 1970. */
   readonly lastDateMs: number;
-  /** True when the replica will learn at its next turn that time was disturbed. */
+  /** True when the shared clock was changed or a node was paused, and this node's replica has not been told yet. */
   readonly wasDisturbed: boolean;
-  /** Called when the node's election timer is forced. */
+  /** Records that the node's election timeout was forced, so that nodes that share this clock drop their read leases. */
   countChange(): void;
 }
 
 /**
- * The clock of a separate machine. It starts at a random value, and runs slightly fast or slow. It
- * keeps running while the node is paused, so the node sees it jump afterwards. The date is off by
- * the clock's starting offset.
+ * The clock of a node on a separate machine. It starts at a random value, and runs slightly fast or slow. It keeps
+ * running while the node is paused, so the node sees it jump afterwards. The node's wall clock is off by the same
+ * random starting value.
  */
 export class PrivateClock implements NodeClock {
   readonly wasDisturbed = false;
@@ -43,7 +43,7 @@ export class PrivateClock implements NodeClock {
     this.#rate = rate;
   }
 
-  /** Does nothing, because other nodes have separate clocks and are not notified. */
+  /** Does nothing, because a node on a separate machine cannot tell other nodes that its election timeout was forced. */
   countChange(): void {}
 
   /** Moves the monotonic clock forward. The date may stay the same, go back or move forward. */

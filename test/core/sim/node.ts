@@ -11,8 +11,8 @@ export class SimNode extends VirtualNode {
   /** Counts the disks that the node has had. A new disk is not bound by earlier votes. */
   diskNumber = 0;
   /**
-   * The event sequence number when the disk was wiped. Earlier messages are dropped, because a new
-   * server has new connections.
+   * The simulation's event sequence number at the moment when the disk was wiped. Messages sent before that are
+   * dropped, because a new server has new connections.
    */
   wipedAtSequence = 0;
   /** How often its disk has lost synced entries, and the highest index among them. */
@@ -21,15 +21,15 @@ export class SimNode extends VirtualNode {
   /** The end of its latest pause. */
   pausedUntilMs = 0;
   /**
-   * The number of bytes that the last turn handled. Counted only in runs where work takes virtual
-   * time.
+   * The number of bytes that the node handled in its last batch of work. Counted only in runs where work takes
+   * simulated time.
    */
   turnBytes = 0;
-  /** `lastApplied` when the last turn began. */
+  /** The node's `lastApplied` before it handled its last batch of inputs. */
   appliedBeforeTurn = 0;
-  /** How long the last turn took because of an expensive command. */
+  /** How long a slow command blocked the node during its last batch of work. */
   longTurnMs = 0;
-  /** How many effects the node still carries out before it crashes. -1 when no crash is planned. */
+  /** How many more disk writes, messages and answers the node issues before it crashes. -1 when no crash is planned. */
   effectsUntilCrash = -1;
   /** The factor by which the disk is slower than usual. */
   diskSlowness = 1;
@@ -37,7 +37,7 @@ export class SimNode extends VirtualNode {
   writeDelayMs = 0;
   /** How much longer each read of a snapshot chunk takes. */
   readDelayMs = 0;
-  /** Why the disk dropped the snapshot of its last write, if it did. */
+  /** Why the disk skipped the snapshot that was part of its last write. Null if it skipped nothing. */
   snapshotDrop: SnapshotDrop | null = null;
   /** When the last operation that its disk has begun will be complete. */
   diskBusyUntilMs = 0;

@@ -12,7 +12,7 @@ import type { SimNode } from './node.js';
 export interface Operation extends Request {
   readonly number: number;
   readonly connection: Connection;
-  /** The position on its connection, from 0. */
+  /** How many requests were sent on the same connection before this one. */
   readonly position: number;
   /** The highest log index whose effect any client had seen before this was sent. */
   readonly observedIndex: number;
@@ -22,11 +22,11 @@ export interface Operation extends Request {
    */
   handledAtMs: number;
   /**
-   * The extended deadline of a request that may outlast its timeout, by the node's clock. Null
-   * until that timeout has passed.
+   * The final deadline, by the node's clock, of a request that is allowed to outlast the normal timeout, such as a
+   * read. Null until the normal timeout has passed.
    */
   dueAtMs: number | null;
-  /** The index at which its node logged it, or 0. */
+  /** The log index at which the node appended this request, or 0 if it has not. */
   index: number;
   term: number;
   status: 'open' | 'done' | 'failed' | 'unknown';
@@ -41,7 +41,7 @@ export interface Operation extends Request {
  */
 export class SimClient implements RequestClient {
   readonly readMode: ReadMode;
-  /** The indexes that no checker has seen yet. */
+  /** The log indexes of this client's writes that no checker has seen yet. */
   newWriteIndexes: LogIndex[] = [];
   #lastWriteIndex = beforeLog;
 
@@ -59,7 +59,7 @@ export class SimClient implements RequestClient {
   }
 }
 
-/** A client's connection to one incarnation of a node. Its requests are pipelined. */
+/** A client's connection to a node, which lasts at most until that node crashes. Its requests are pipelined. */
 export interface Connection {
   readonly node: SimNode;
   readonly life: number;

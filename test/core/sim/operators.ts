@@ -1,4 +1,4 @@
-/** Operators who send admin commands to the nodes of a simulation. */
+/** Simulates administrators, who send random admin commands to the nodes. */
 
 import type { Prng } from '../../../src/core/base/prng.js';
 import {
@@ -20,7 +20,7 @@ const unknownId = nodeId('n99');
 
 type ChangeType = 'addVoter' | 'addLearner' | 'promote' | 'remove';
 
-/** A type that is listed more often is drawn more often. */
+/** The types of membership change. A type that is listed more often is chosen more often. */
 const changeTypes: readonly ChangeType[] = [
   'addVoter',
   'addVoter',

@@ -9,15 +9,18 @@ import { startDateMs } from './node-clock.js';
 
 const { hash, list, set, zset, stream, member, score } = drawPart;
 
-/** Draws a stream id from the range of log times at which entries may have been added. */
+/**
+ * Returns a random stream ID. Generated IDs are timestamps, so it is chosen from the times at which a run may have
+ * added stream entries.
+ */
 const streamId = (prng: Prng) => String(prng.below(3000));
 const position = (prng: Prng) => String(prng.below(6) - 2);
 const hyperLogLog = (prng: Prng) => `pf${prng.below(2)}`;
 const dateMs = (prng: Prng) => startDateMs + prng.below(5000);
 
 /**
- * The timeout of blocking commands. They usually find data, and otherwise return what they would
- * wait for.
+ * The timeout argument of blocking commands such as BLPOP. They never really block here: if they find no data, the
+ * reply only says what they would wait for.
  */
 const waitSeconds = '0.1';
 

@@ -26,7 +26,7 @@ interface Batch {
 export interface BatchResult {
   readonly first: number;
   readonly totals: Totals;
-  /** A line for each seed. */
+  /** One line of output for each seed. */
   readonly lines: readonly string[];
   /** The first seed that failed, after which the batch ends. Null when none failed. */
   readonly failedSeed: number | null;

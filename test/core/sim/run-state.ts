@@ -9,7 +9,7 @@ export interface RunState {
   readonly steps: number;
   readonly nextSeed: number;
   readonly totals: Totals;
-  /** The total over all invocations that used this file. */
+  /** The running time, summed over all invocations that used this progress file. */
   readonly elapsedMs: number;
 }
 

@@ -15,8 +15,8 @@ const writingScripts = [
   "return redis.call('set', KEYS[1], math.random(1000))",
   "return redis.call('time')",
   "return redis.call('nonsense')",
-  // This script would store any state that a read-only script had leaked into one node's Lua
-  // engine.
+  // This script stores values that depend on the Lua engine's settings. If a read-only script has changed them on one
+  // node, that node's data diverges and the checkers notice.
   "return redis.call('set', KEYS[1], cjson.encode(1 / 3) .. tostring({}) .. math.random(1000))",
   // This script exceeds a limit and is aborted, so its writes are undone.
   "redis.call('del', KEYS[1], 'h') redis.call('rpush', 'l', ARGV[1]) return ('x'):rep(1e9)",

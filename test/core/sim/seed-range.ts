@@ -11,7 +11,7 @@ export const steps = 1000;
 
 export function testSeeds(first: number, last: number): void {
   const seeds = last - first + 1;
-  test(`seeds ${first} to ${last} violate no invariant, and most runs include elections, writes and reads`, async () => {
+  test(`simulations with seeds ${first} to ${last} violate no invariant, and most of them include elections, writes and reads`, async () => {
     const { totals, failedSeed } = await run(first, seeds);
     const { invariant, message } = failedSeed
       ? (simulate({ seed: failedSeed, steps }).failure ?? {})
@@ -27,8 +27,8 @@ export function testSeeds(first: number, last: number): void {
 }
 
 async function run(first: number, count: number) {
-  // A few seeds run in this thread, because a new thread would take as long to warm up as they take
-  // to run.
+  // A small range of seeds runs in this thread, because warming up worker threads would take as long as running the
+  // seeds.
   if (count <= quickSeeds) return runBatch({ first, count, steps });
   let totals = noTotals;
   const failedSeed = await simulateAll({ first, count, steps, batchSeeds: 20 }, (batch) => {

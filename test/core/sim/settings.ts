@@ -1,4 +1,4 @@
-/** Draws everything that a seed decides before its first step. */
+/** Derives from a seed all the random settings that are fixed before a simulation starts. */
 
 import type { Prng } from '../../../src/core/base/prng.js';
 import { StateMachine } from '../../../src/core/kv/index.js';
@@ -27,12 +27,15 @@ export interface Settings {
   readonly faults: FaultSettings;
 }
 
-/** Controls how inputs queue up before a node handles them, as they do in the real driver. */
+/** Controls how inputs queue up before a simulated node handles them, as they do in a real node's event loop. */
 export interface DriverSettings {
   /** The probability that a node stays busy for a while after a step, so that inputs queue up. */
   readonly busyChance: number;
   readonly busyMsMax: number;
-  /** True when a turn takes all effects that are ready; false when inputs may come in between. */
+  /**
+   * True when a node finishes all its pending work before it handles new inputs. False when inputs may arrive in
+   * between.
+   */
   readonly drainsEffects: boolean;
   readonly tickMsMax: number;
   /**
@@ -75,8 +78,8 @@ export interface WorkloadSettings {
   readonly largeValueChance: number;
   readonly largeValueBytesMax: number;
   /**
-   * The probability that a command is a rarely used one. With half this probability it runs on a
-   * random database.
+   * The probability that a command is replaced with a rarely used one. Half of this value is the probability that a
+   * command runs on a random database.
    */
   readonly rareShare: number;
   /** The seed of the generator that draws the rare commands. */
@@ -89,7 +92,7 @@ export interface WorkloadSettings {
   readonly sessionCount: number;
   /** The number of sessions that the state machine keeps. */
   readonly sessionsKeptMax: number;
-  /** True when databases use the packed key layout of large databases from their first key on. */
+  /** True when databases pack short keys into byte arrays from the start. Normally only large databases do so. */
   readonly packsKeys: boolean;
 }
 
@@ -131,7 +134,7 @@ export type FaultKind =
 export interface FaultSettings {
   readonly kinds: readonly FaultKind[];
   readonly everyMsMean: number;
-  /** The longest time that a node stays dead, or that a pause or a clogged link lasts. */
+  /** The longest time that a node stays dead or paused, or that a link holds back its messages. */
   readonly lastsMsMax: number;
   readonly electionMsMax: number;
   /** The longest jump of a clock. */
@@ -206,8 +209,8 @@ export function drawSettings(prng: Prng): Settings {
 }
 
 /**
- * Draws how commands are split into entries, and how much is sent at a time. It uses a separate
- * random generator, so that a seed's other settings do not depend on these draws.
+ * Chooses random limits for the size of a log entry, and for how much a leader sends at a time. It uses a separate
+ * random generator, so that a seed's other settings do not depend on these choices.
  */
 export function withParts(settings: Settings, prng: Prng): Settings {
   const rarely = rareDraw(prng, 0.25);
@@ -235,8 +238,8 @@ export function withEviction(settings: Settings, prng: Prng): Settings {
 }
 
 /**
- * Adds faults that target leases and leadership transfers. These also use a separate random
- * generator.
+ * Adds faults that target leases and leadership transfers. It uses a separate random generator, so that a seed's other
+ * settings do not depend on these choices.
  */
 export function withAimedFaults(settings: Settings, prng: Prng): Settings {
   const aimed: FaultKind[] = ['electAtLeaseEnd', 'lateTimeoutNow'];
@@ -345,7 +348,8 @@ function drawWorkload(prng: Prng, heartbeatMs: number, { kinds }: FaultSettings)
     pipelineMax: prng.pick([1, 2, 5]),
     readShare: prng.pick([0.2, 0.4, 0.6]),
     findsLeaderChance: prng.pick([0.3, 0.6, 0.9]),
-    // Leases rely on clocks that run at about the same speed (6.4.1).
+    // Runs with clock jumps make no lease reads, because leases rely on clocks that run at about the same speed
+    // (6.4.1).
     leaseShare: kinds.includes('clockJump') ? 0 : prng.pick([0.1, 0.4, 0.8]),
     localShare: prng.pick([0, 0.1]),
     largeValueChance: prng.pick([0, 0.1]),
@@ -379,7 +383,10 @@ function drawFaults(
   };
 }
 
-/** Leaves some kinds out of each seed (swarm testing), so that the others also occur alone. */
+/**
+ * Chooses a random subset of the fault kinds for a seed (swarm testing), so that each kind also occurs without the
+ * others masking it.
+ */
 function drawFaultKinds(prng: Prng, severity: Severity, changesMembers: boolean): FaultKind[] {
   const share = { calm: 0.2, rough: 0.4, brutal: 0.7 }[severity];
   if (prng.chance(0.25)) return [prng.pick(faultKinds), 'heal'];
@@ -396,14 +403,17 @@ export function newMachine({ workload }: Settings): StateMachine {
   return new StateMachine(keyspace, new Sessions(workload.sessionsKeptMax));
 }
 
-/** Returns how long one long turn may take. Returns 0 for a run that has no long turns. */
+/**
+ * Returns the longest time for which a slow command may block a node. Returns 0 for a run that does not simulate slow
+ * commands.
+ */
 export function longTurnMsMaxOf({ foreseenUsMax, longTurnMsMax }: Settings['replica']): number {
   return foreseenUsMax === Number.POSITIVE_INFINITY ? 0 : longTurnMsMax;
 }
 
 /**
- * Returns how late a node may handle a timer that is due: the timer itself is late, and the node may
- * be busy, or in the middle of a turn.
+ * Returns how late a node may handle a timer that is due. The timer itself may fire late, and the node may be busy or
+ * in the middle of a batch of work.
  */
 export function timerLateMsMax({ replica, driver }: Pick<Settings, 'replica' | 'driver'>): number {
   const turnMsMax = driver.msPerByte > 0 ? replica.electionTimeoutMsMin / 4 : 0;

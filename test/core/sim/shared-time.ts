@@ -1,7 +1,7 @@
 /**
- * The clock of a cluster that runs in one process, which a user can slow down, stop and step. The
- * clock and the held messages use the production code. The rest imitates the supervisor and the
- * drivers (src/engines/cluster/time/time.ts, src/node/runtime/driver.ts). time-faults.ts decides
+ * The clock of a cluster that runs in one process, which a user can slow down, stop and step. The clock, and the queue
+ * of messages that wait while it is stopped, are the production code. The rest imitates how the main thread and the
+ * nodes' event loops react to it (src/engines/cluster/time/time.ts, src/node/runtime/driver.ts). time-faults.ts decides
  * when the clock changes.
  */
 
@@ -49,7 +49,8 @@ export class SharedTime {
   }
 
   /**
-   * Returns the clock for a node that is starting, and drops the messages held before its crash.
+   * Returns the clock for a node that is starting. Messages that were waiting for the node while time was stopped are
+   * dropped, because it has crashed since.
    */
   begin(node: SimNode): NodeClock {
     this.#held[node.index] = this.#noMessages();
@@ -70,14 +71,14 @@ export class SharedTime {
     }
   }
 
-  /** Must be called when a node is paused, and when it resumes. */
+  /** Makes all nodes drop their read leases. Must be called when a node is paused, and when it resumes. */
   countChange(): void {
     this.#clock.countChange();
   }
 
   /**
-   * Holds the message if time is stopped or earlier messages are still held. Returns whether it
-   * did.
+   * Queues the message instead of delivering it if time is stopped, or if earlier messages are still queued. Returns
+   * whether it did.
    */
   maybeHold(node: SimNode, message: Message): boolean {
     const held = this.#heldAt(node);
@@ -86,14 +87,20 @@ export class SharedTime {
     return true;
   }
 
-  /** Delivers a node's held messages, once it has been notified that time runs again. */
+  /**
+   * Delivers the messages that were queued for a node while time was stopped, once the node has learned that time runs
+   * again.
+   */
   release(node: SimNode): void {
     for (const message of this.#heldAt(node).takeAll()) {
       this.#world.deliver(node, { type: 'message', message });
     }
   }
 
-  /** Releases the next held event: the first message to arrive, or else the next timer. */
+  /**
+   * Advances the stopped cluster by one event: delivers the oldest queued message, or fires the next timer if there is
+   * none.
+   */
   step(): void {
     const held = this.#running().flatMap((node) =>
       this.#heldAt(node)
@@ -122,7 +129,7 @@ export class SharedTime {
     this.#world.deliver(next, { type: 'tick' });
   }
 
-  /** The nodes that answer the supervisor: those that are neither dead nor paused. */
+  /** Returns the nodes that are neither dead nor paused. */
   #running(): SimNode[] {
     const { nodes, nowMs } = this.#world;
     return nodes.filter(({ replica, busyUntilMs }) => replica !== null && busyUntilMs <= nowMs);

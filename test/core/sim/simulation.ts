@@ -70,7 +70,7 @@ export interface Failure {
   readonly settings: Settings;
 }
 
-/** A run in which too little has happened continues for up to this many times its steps. */
+/** A run with too few elections, writes or reads is extended, up to this multiple of the requested number of steps. */
 const stepsFactorMax = 3;
 
 /** These constants derive the seeds of a run's additional random generators from its main seed. */
@@ -101,7 +101,8 @@ export function simulate(options: SimulationOptions): SimulationResult {
   ].reduce((sum, withMore) => withMore(sum, load), timed);
   const settings = withDrift(withFaults(loaded, options.faultKinds));
   const world = new DisturbedCluster(settings, prng, { trace, createReplica });
-  // Raft must also work for a caller that never reports slow writes.
+  // Only half of the runs tell nodes that a disk write is taking long, because Raft must also work without those
+  // notices.
   world.reportsDiskWaits = load.chance(0.5);
   const failure = failureOf(settings, () => run(world, options.steps));
   const statistics = statisticsOf(world);

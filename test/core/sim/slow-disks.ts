@@ -12,9 +12,7 @@ import { violate } from './violation.js';
 import { leaderOf } from './workload.js';
 
 const slowShare = 0.3;
-/**
- * The time allowed for an election, as a multiple of the slowest write plus one election timeout.
- */
+/** An election on slow disks may take this many times the sum of the slowest disk write and one election timeout. */
 const writesMax = 30;
 /**
  * A leader whose disk hangs must be replaced within this many election timeouts, which allows for
@@ -62,8 +60,8 @@ function handOver(world: DisturbedCluster, leader: SimNode): void {
 }
 
 /**
- * Checks that a leader whose disk hangs is replaced even if it cannot commit, because too many
- * voters wait for its snapshot.
+ * Checks that a leader whose disk hangs is replaced even when it cannot commit anything, which is the case while too
+ * many voters are waiting for its snapshot.
  */
 function handOverWithoutSnapshot(
   world: DisturbedCluster,
@@ -79,8 +77,8 @@ function handOverWithoutSnapshot(
 }
 
 /**
- * Checks that a leader does not hand over to peers whose disks hang too, even if their writes
- * finish first.
+ * Checks that a leader whose disk hangs does not transfer leadership when the disks of all other voters hang too, even
+ * if those are slightly faster.
  */
 function stay(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode[]): void {
   for (const node of voters) slowDown(world, node, node === leader ? 16 : 12);

@@ -13,10 +13,13 @@ export type TimeFault = (typeof timeFaults)[number];
 
 /** The speeds that users may choose. The usual one is listed more often. */
 const speeds = [0.01, 0.1, 0.5, 1, 1, 1, 2, 10];
-/** The most steps that are taken while time stands still. */
+/** The most events that a simulated user steps through, one at a time, while the clock is stopped. */
 const stepsMax = 40;
 
-/** Lets the nodes of some seeds share one clock, which users change. */
+/**
+ * In some seeds, makes all nodes share one clock, and adds faults in which a simulated user changes its speed or stops
+ * it.
+ */
 export function withTimeFaults(settings: Settings, prng: Prng): Settings {
   if (!prng.chance(0.25)) return settings;
   const others = settings.faults.kinds.filter((kind) => kind !== 'clockJump');
@@ -25,7 +28,10 @@ export function withTimeFaults(settings: Settings, prng: Prng): Settings {
   return { ...settings, faults: { ...settings.faults, kinds } };
 }
 
-/** Returns whether the nodes of a seed with these faults share one clock. */
+/**
+ * Returns whether all nodes share one clock in a simulation with these kinds of faults. They do if any fault
+ * manipulates time.
+ */
 export function sharesTime(kinds: readonly FaultKind[]): boolean {
   return timeFaults.some((kind) => kinds.includes(kind));
 }

@@ -1,4 +1,7 @@
-/** Counts the bytes that a turn handles, which decide how long it takes (see cluster.ts). */
+/**
+ * Counts the bytes that a simulated node handles in one event loop turn. The simulator derives the turn's duration from
+ * that count (see cluster.ts).
+ */
 
 import {
   entryBytes,
@@ -10,8 +13,8 @@ import {
 import type { Effects, Input, Replica, ReplicaOptions } from '../../../src/core/replica/index.js';
 
 /**
- * Returns the size of the entries or the chunk in an input. A message from an older term is
- * rejected without being read, so it counts as 0 bytes.
+ * Returns the size of the log entries or the snapshot chunk in a node's input. A message from an older term is rejected
+ * without being read, so it counts as 0 bytes.
  */
 export function bytesOfInput(input: Input, { currentTerm }: Readonly<RaftState>): number {
   if (input.type === 'chunk') return input.chunk?.data.length ?? 0;
@@ -20,8 +23,8 @@ export function bytesOfInput(input: Input, { currentTerm }: Readonly<RaftState>)
 }
 
 /**
- * Returns the size of what a node writes, sends and applies. `lastAppliedBefore` is the last entry
- * that it had applied before.
+ * Returns how many bytes a node writes, sends and applies in one event loop turn. `lastAppliedBefore` is the index of
+ * the last entry applied before that turn.
  */
 export function bytesOfEffects(
   { persist, messages }: Effects,
@@ -42,8 +45,8 @@ export function bytesOfEffects(
 type ReplicaLimits = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax' | 'longTurnMsMax'>;
 
 /**
- * Returns how long applying the next entry may keep the node silent, in ms. Returns 0 if the entry
- * is too cheap to be announced as a long turn.
+ * Returns how long applying the next entry may block the node, in ms. Returns 0 if the entry is so cheap that the node
+ * does not warn its peers of a pause.
  */
 export function longTurnMsOf(
   { machine, raftState }: Replica,

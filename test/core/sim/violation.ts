@@ -1,4 +1,4 @@
-/** The invariants that the checkers watch. README.md says what each of them means. */
+/** The invariants that the simulator checks. README.md says what each of them means. */
 
 /** The names of the invariants, as failures and mutants use them. */
 export const invariants = [

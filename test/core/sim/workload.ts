@@ -15,10 +15,10 @@ const connectionOperationsMax = 30;
 /** While this many requests are unanswered in the cluster, no more are sent. */
 const openOperationsMax = 100;
 
-/** The factor by which a client waits longer after a refusal. */
+/** After a rejected request, a client waits this many times longer than usual before it sends the next. */
 const refusedDelayFactor = 4;
 
-/** Draws bursts of commands, sent mostly to the leader. */
+/** Generates random bursts of client commands, most of which are sent to the leader. */
 export class Workload {
   readonly #prng: Prng;
   readonly #rarePrng: Prng;
@@ -65,7 +65,7 @@ export class Workload {
     return maybeReplace(command, this.#rarePrng, this.#settings, this.#lastNumber);
   }
 
-  /** Returns the next request of a session, which sends one at a time. */
+  /** Returns the next request of a client that uses a session. Such a client has only one write outstanding at a time. */
   #drawOfSession(
     session: SessionClient,
     connection: Connection,
@@ -85,7 +85,10 @@ export class Workload {
     return [operation];
   }
 
-  /** Returns the factor by which the client waits longer than usual. */
+  /**
+   * Returns the multiplier for the client's delay before its next requests. It is above 1 if the last request failed or
+   * none was sent.
+   */
   delayFactor(client: number): number {
     const last = this.#connections[client]?.operations.at(-1);
     return last === undefined || last.status === 'failed' ? refusedDelayFactor : 1;

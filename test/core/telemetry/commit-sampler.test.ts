@@ -17,7 +17,7 @@ function newCluster() {
   return { cluster, leader, sampler, commit };
 }
 
-test('the sampled entryCommitted event names the entry and the voters that store it', () => {
+test('an entryCommitted event names the committed entry and the voters that store it', () => {
   const { cluster, commit } = newCluster();
   cluster.isolate(n3);
   assert.deepEqual(commit(0), [
@@ -30,7 +30,7 @@ test('the sampled entryCommitted event names the entry and the voters that store
   ]);
 });
 
-test('the sampler emits no event without a new commit, or on a follower', () => {
+test('CommitSampler emits no entryCommitted event on a follower, or on a leader that has committed nothing new', () => {
   const { cluster, leader, sampler, commit } = newCluster();
   commit(0);
   assert.deepEqual(sampler.take(leader.state, assert.fail), []);

@@ -1,4 +1,4 @@
-/** Tests what a node records in its ledger (its per-entry history) after each turn. */
+/** Tests what a node records in its ledger (the history of each log entry) after it handles a batch of inputs. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,7 @@ import { appendEntries } from '../raft/messages.js';
 import { entriesOf, type NodeSetup, n1, n2, storeOf } from '../raft/node.js';
 import { connection, replicaDefaults } from '../replica/replica-node.js';
 
-/** Node n1 with a ledger. A test runs its turns one at a time. */
+/** Node n1 with a ledger (the history of each log entry). A test feeds it one batch of inputs at a time. */
 class Turns {
   readonly ledger = new Ledger();
   readonly replica: Replica;
@@ -49,7 +49,7 @@ function leader(): Turns {
   return turns;
 }
 
-test("a leader's ledger records an entry's client, its reply, and each step from proposal to apply", () => {
+test("a leader's history of a log entry records the client, the reply, and each stage from proposed to applied", () => {
   const turns = leader();
   const client = { ...connection(), port: 50_000 };
   const last = turns.replica.raftState.log.lastIndex;
@@ -63,7 +63,7 @@ test("a leader's ledger records an entry's client, its reply, and each step from
   assert.deepEqual([committed?.nodes, committed?.term], [0b1, 1]);
 });
 
-test('500 entries received together are recorded as one ledger mark per step', () => {
+test("a follower's entry history records 500 entries that arrive together as one index range, not as 500 records", () => {
   const turns = new Turns({ log: [1], currentTerm: 2 });
   const entries = entriesOf(
     Array.from({ length: 500 }, () => 2),
@@ -76,7 +76,7 @@ test('500 entries received together are recorded as one ledger mark per step', (
   assert.deepEqual([received?.from, received?.to], [2, 501]);
 });
 
-test("a follower's ledger records dropped entries and the entry that replaced them", () => {
+test("a follower's history of a log index shows that its entry was truncated, and that a replacement was received", () => {
   const turns = new Turns({ log: [1, 1, 1], currentTerm: 2 });
   const entries = entriesOf([2], 2);
   turns.take({ type: 'message', message: appendEntries(n2, n1, 2, { prev: [1, 1], entries }) });
@@ -85,7 +85,7 @@ test("a follower's ledger records dropped entries and the entry that replaced th
   assert.deepEqual(turns.kindsOf(3), ['began', 'recovered', 'dropped']);
 });
 
-test('heartbeats add nothing to the ledger', () => {
+test("heartbeats add nothing to a follower's history of its log entries", () => {
   const turns = new Turns({ log: [1], currentTerm: 2 });
   const heartbeat = {
     type: 'message',

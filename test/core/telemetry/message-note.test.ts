@@ -62,6 +62,6 @@ for (const [message, text] of details) {
   });
 }
 
-test('the summary of a lost message is marked as lost', () => {
+test('the display summary of a message that the network lost has isLost set', () => {
   assert.ok(toMessageNote(timeoutNow(n1, n2, 3), true).isLost);
 });

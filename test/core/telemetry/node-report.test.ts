@@ -58,13 +58,13 @@ test('a non-voting member reports the role learner', () => {
   assert.deepEqual({ role, voter }, { role: 'learner', voter: false });
 });
 
-test('reported log indexes include the entries that the snapshot covers', () => {
+test("a node's reported lastLogIndex counts the entries that were compacted into its snapshot", () => {
   const node = new Node({ base: { index: 7, term: 2 }, log: [2, 3] });
   const { snapshotIndex, lastLogIndex, lastLogTerm } = toNodeReport(node.state, counts);
   assert.deepEqual([snapshotIndex, lastLogIndex, lastLogTerm], [7, 9, 3]);
 });
 
-test('a report lists the first index of each recent term in the log', () => {
+test("a node's status report lists the first log index of each recent term", () => {
   const node = new Node({ base: { index: 7, term: 2 }, log: [2, 3, 3, 4] });
   const runs = [
     { from: 8, term: 2 },

@@ -6,13 +6,13 @@ import { exampleEvent } from '../control/example-events.js';
 const refusal = exampleEvent('preVoteRefused');
 const later = exampleEvent('preVoteRefused', { reason: { ...refusal.reason, heardMsAgo: 90 } });
 
-test('a repeated PreVote refusal that differs only in its timing is reported once', () => {
+test('repeated PreVote refusals for one candidate, term and reason produce only one event', () => {
   const filter = new RefusalFilter();
   assert.deepEqual(filter.filter([refusal, later], 0), [refusal]);
   for (const nowMs of [400, 4000, 8000]) assert.deepEqual(filter.filter([later], nowMs), []);
 });
 
-test('a vote refusal is reported again for a different candidate, term or reason, or after a pause', () => {
+test('a vote refusal is not filtered as a repeat if its candidate, term or reason differs, or if several seconds have passed', () => {
   const filter = new RefusalFilter();
   const news = [
     refusal,

@@ -8,7 +8,7 @@ import { clusterWith } from '../raft/cluster.js';
 import { change } from '../raft/members.js';
 import { n1, n2, n3 } from '../raft/node.js';
 
-test("RowWriter updates a node's shared status row after each change, and skips unchanged rows", () => {
+test("RowWriter writes a node's Raft status to the shared-memory status table after each change, and not when nothing changed", () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const rows = new ClusterRows();
   const writers = cluster.members.map(() => new RowWriter(rows));

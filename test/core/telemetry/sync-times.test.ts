@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SyncTimes } from '../../../src/core/telemetry/sync-times.js';
 
-test('the p99 sync time is null before the first write', () => {
+test('the p99 of disk sync times is null before the first disk write', () => {
   assert.equal(new SyncTimes().p99Ms, null);
 });
 

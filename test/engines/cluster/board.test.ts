@@ -13,7 +13,10 @@ function newBoard(counters = new ClusterCounters()): Board {
   return new Board({ ...clusterView(), events: [] }, counters, new ClusterRows());
 }
 
-/** A board on which these events were recorded in this order, each `agoMs` after it happened. */
+/**
+ * Returns a Board (the collected state and events of a cluster) that received these events in this order, each `agoMs`
+ * after it happened.
+ */
 function boardOf(...events: readonly (readonly [order: number, agoMs: number])[]): Board {
   const board = newBoard();
   for (const [order, agoMs] of events) {
@@ -36,7 +39,7 @@ async function passTimeUntil(t: TestContext, promise: Promise<void>, eachSecond 
 
 const ordersOf = (board: Board) => board.view.events.map(({ order }) => order);
 
-test('an event is held back until all earlier events have arrived', () => {
+test("the cluster's event list does not show an event until all events with lower sequence numbers have arrived", () => {
   const board = boardOf([1, 4], [4, 1], [3, 2]);
   assert.deepEqual(ordersOf(board), [1]);
   board.record(n1, exampleEvent('killed'), 2, sharedNowMs - 3);
@@ -48,11 +51,11 @@ test('event timestamps never decrease, even if threads read their clocks out of 
   assert.deepEqual(times, [...times].sort());
 });
 
-test('eventsComplete() resolves when no event is missing', async () => {
+test("eventsComplete() resolves when the sequence numbers of the cluster's events have no gap", async () => {
   await boardOf([1, 1]).eventsComplete();
 });
 
-test('a missing event delays later events only until a timeout, and is inserted if it arrives late', async (t) => {
+test("the cluster's event list skips a missing event after a timeout, and inserts it in order if it arrives later", async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1], [5, 1]);
   await passTimeUntil(t, board.eventsComplete());
@@ -61,7 +64,7 @@ test('a missing event delays later events only until a timeout, and is inserted 
   assert.deepEqual(ordersOf(board), [1, 2, 3, 5], 'late, it still gets its place');
 });
 
-test('new events do not extend the timeout for a missing event', async (t) => {
+test("newly arriving events do not extend how long the cluster's event list waits for a missing earlier event", async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1]);
   let order = 4;

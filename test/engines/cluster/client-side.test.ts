@@ -1,4 +1,4 @@
-/** Tests what watchers of a real cluster see of its client requests and keys. */
+/** Tests what a UI that watches a real cluster is shown about client requests and stored keys. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -14,10 +14,7 @@ async function startReady(t: TestContext, hideValues: boolean): Promise<LocalClu
   return cluster;
 }
 
-/**
- * Sends the commands to a watched node, and returns the requests and keys shown after the last
- * reply.
- */
+/** Sends the commands to n1, and returns the requests and keys that the cluster's view shows after the last reply. */
 async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Promise<string[]> {
   const node = () => cluster.view().nodes[0];
   await cluster.waitUntil(() => Boolean(node()?.store), waitTimeoutMs, 'the keys');
@@ -38,7 +35,7 @@ async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Prom
   ];
 }
 
-test('requests and keys are reported only while the cluster is watched, and passwords never are', async (t) => {
+test('nodes report client requests and stored keys only while a watch() subscriber exists, and never report passwords', async (t) => {
   const cluster = await startReady(t, false);
   await withClient(cluster, 'n1', (client) => client.set('early', '1'));
   assert.ok(cluster.view().nodes.every(({ requests, store }) => !requests && !store));
@@ -61,7 +58,7 @@ test('requests and keys are reported only while the cluster is watched, and pass
   await cluster.waitUntil(isCleared, waitTimeoutMs, 'the end of the reports');
 });
 
-test('with hideValues, watchers see no values in requests, replies or keys', async (t) => {
+test('with hideValues, the requests, replies and keys that watch() subscribers see show "(hidden)" in place of values', async (t) => {
   const cluster = await startReady(t, true);
   cluster.watch(() => {});
   assert.deepEqual(await shownAfter(cluster, ['SET lamp on', 'GET lamp']), [

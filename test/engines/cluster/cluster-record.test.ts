@@ -22,7 +22,7 @@ const damages: Record<string, (text: string) => string | null> = {
   'with a path for a node': (text) => text.replace('"n2"', '".."'),
 };
 
-test('a damaged cluster.json is rejected with an error that contains valid replacement contents', async (t) => {
+test('the error for a damaged cluster.json includes a line of JSON that repairs the file when pasted into it', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const clusterId = await createClusterData({ dataDir, nodes: 2 }, async (clusterId, nodes) => {
     for (const { folder, nodeId } of nodes)
@@ -42,7 +42,8 @@ test('a damaged cluster.json is rejected with an error that contains valid repla
     );
     assert.ok(message.includes(file), `${what}: ${message}`);
     assert.deepEqual(fileListing(dataDir), before);
-    // The user may write it with PowerShell, or with the smart quotes of TextEdit.
+    // The error message contains the JSON that repairs the file. A user may save it with PowerShell (as UTF-16) or with
+    // TextEdit (with smart quotes).
     const line = message.slice(message.indexOf('{'));
     const typed = `\ufeff${line.replace(/"([^"]*)"/g, '“$1”')}\r\n`;
     writeFileSync(file, text === null ? Buffer.from(typed, 'utf16le') : line);

@@ -12,7 +12,7 @@ import { steadyTiming } from '../../helpers/timing.js';
 
 const folder = temporaryFolder(fileScope());
 
-test('closing a cluster while a node is being added removes its temporary data folder', async (t) => {
+test("closing a cluster deletes the cluster's temporary data folder, even while a node is being added", async (t) => {
   const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
   await cluster.waitForReady();
   const added = assert.rejects(cluster.add());
@@ -22,7 +22,7 @@ test('closing a cluster while a node is being added removes its temporary data f
   assert.ok(!existsSync(cluster.dataDir));
 });
 
-test('pause and resume return the affected nodes, also when the target is `leader`', async () => {
+test("pause('leader') and resume('all') return the ids of the nodes that they paused or resumed", async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const { nodes } = await cluster.pause('leader');
@@ -65,7 +65,7 @@ test('the timeout error of waitForReady names the condition that it waited for',
   await assert.rejects(cluster.waitForReady(50), { code: 'LETO_TIMED_OUT', message });
 });
 
-test('the error for a port in use names the port', async (t) => {
+test('starting a cluster on a port that is in use fails with an error that names the port', async (t) => {
   const first = await reservePorts(2);
   const port = await holdPort(t, first + 1);
   const dataDir = join(folder, 'never');

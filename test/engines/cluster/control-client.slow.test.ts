@@ -29,7 +29,7 @@ async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await shortPause();
 }
 
-test('a watch client that stops reading from the control socket is disconnected', async (t) => {
+test('a client that subscribes to cluster updates on the control socket is disconnected if it stops reading them', async (t) => {
   const socket = endWithTest(t, connect(socketPath(name))).on('error', () => {});
   let isCut = false;
   socket.once('close', () => {
@@ -39,7 +39,7 @@ test('a watch client that stops reading from the control socket is disconnected'
   socket.write(`Content-Length: ${request.length}\r\n\r\n${request}`);
   await until(() => cluster.view().rates.length > 0);
   socket.pause();
-  // Each round produces one view change and one event.
+  // Each round sends the paused client one state change and one event, so its unread messages exceed the limit.
   for (let round = 0; round < unreadMax; round += 1) {
     await cluster.link('n1', 'n2', { delayMs: round % 2 });
     if (round % 100 === 0) await shortPause();

@@ -1,6 +1,6 @@
 /**
- * Tests the connection that both ends of the control socket use. control-client.slow.test.ts tests
- * the rest.
+ * Tests the message connection that both the client and the server of a cluster's control socket use.
+ * control-client.slow.test.ts tests the rest of that socket.
  */
 
 import assert from 'node:assert/strict';

@@ -23,7 +23,7 @@ const causes: Readonly<Record<string, Cause>> = {
 };
 
 for (const [name, cause] of Object.entries(causes)) {
-  test(`a watcher sees a follower's election timer count down when ${name}`, async () => {
+  test(`a watch() subscriber sees a follower's election timer count down when ${name}`, async () => {
     await using cluster = await LocalCluster.start({ electionTimeoutMs, port: 0 });
     const leader = await leaderAfter(cluster, null);
     const [follower = ''] = othersThan(cluster, leader);

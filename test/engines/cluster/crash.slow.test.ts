@@ -39,7 +39,7 @@ const crashes = [
 ];
 
 for (const { name, reason } of crashes) {
-  test(`a node thread with the fault "${name}" is reported dead with the reason, and the others keep serving`, async () => {
+  test(`a node whose thread crashes (${name}) is reported as dead with the error, and the other nodes keep serving`, async () => {
     await using cluster = await startWithFault(name);
     const crash = () => cluster.view().events.find(({ event }) => event === 'crashed');
     await cluster.waitUntil(() => crash() !== undefined, waitTimeoutMs, 'the crash');
@@ -52,14 +52,14 @@ for (const { name, reason } of crashes) {
   });
 }
 
-test('a node that crashes while the main thread is busy is reported with its reason', async (t) => {
+test("a crashed node's error is reported even if the main thread sees the node's thread exit before it reads the thread's messages", async (t) => {
   const { run } = Piscina.prototype;
   t.mock.method(
     Piscina.prototype,
     'run',
     function (this: Piscina, task: NodeTask | boolean, options: object) {
       const result = run.call(this, task, options);
-      // The main thread then learns of the thread's exit before it reads the thread's messages.
+      // Block the main thread, so that it learns of the node thread's exit before it reads that thread's messages.
       if (typeof task === 'object' && task.settings.id === 'n2')
         Atomics.wait(task.pauseCell, 0, 0, 2000);
       return result;

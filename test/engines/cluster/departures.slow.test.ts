@@ -1,4 +1,4 @@
-/** The running nodes and cluster.json follow the committed configuration. */
+/** Tests that the set of running nodes and the file cluster.json follow the committed Raft configuration. */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -21,7 +21,7 @@ async function assertN2Leaves(cluster: LocalCluster, dataDir: string): Promise<v
   assert.deepEqual({ nodes, former }, { nodes: ['n1', 'n3'], former: ['n2'] });
 }
 
-test('a removal that would lose the quorum needs force, and completes when it commits later', async (t) => {
+test('a node removal that would lose the quorum is refused unless forced, and a forced one completes once the dead voter restarts', async (t) => {
   const dataDir = temporaryFolder(t, 'late');
   await using cluster = await LocalCluster.start(await optionsFor(dataDir));
   await cluster.waitForReady();
@@ -38,7 +38,7 @@ test('a removal that would lose the quorum needs force, and completes when it co
   assert.deepEqual((await cluster.add()).nodes, ['n2']);
 });
 
-test('LEAVE removes a node from the running cluster, or at the next start if cluster.json is out of date', async (t) => {
+test('a node that is removed with the LEAVE command stays out of the cluster after a restart, even if cluster.json still lists it', async (t) => {
   const dataDir = temporaryFolder(t, 'leave');
   await using first = await LocalCluster.start(await optionsFor(dataDir));
   await first.waitForReady();
@@ -51,7 +51,7 @@ test('LEAVE removes a node from the running cluster, or at the next start if clu
   await assertN2Leaves(second, dataDir);
 });
 
-test('stop, kill and remove succeed at any point after a node has left with LEAVE', async () => {
+test('stop(), kill() and remove() succeed on a node that was removed with the LEAVE command, whether or not it has shut down yet', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   await cluster.transfer('n1');
@@ -70,7 +70,7 @@ test('stop, kill and remove succeed at any point after a node has left with LEAV
   }
 });
 
-test('kill works on a node that left with LEAVE and was added again', async () => {
+test('kill() works on a node that was removed with the LEAVE command and then added again', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   await cluster.transfer('n1');
@@ -81,8 +81,9 @@ test('kill works on a node that left with LEAVE and was added again', async () =
   assert.equal(cluster.view().nodes[2]?.state, 'dead');
 });
 
-test('a new node is shut down when its `add` is rejected', async () => {
-  // Without CheckQuorum the leader stays, so no new term can cancel the change.
+test('when add() fails for lack of a quorum, the node that it had started is taken out of the cluster again', async () => {
+  // Without CheckQuorum the leader does not step down when its followers die, so no new term can cancel the membership
+  // change.
   const options = { ...steadyTiming, ...(await clusterPorts()), checkQuorum: false };
   await using cluster = await LocalCluster.start(options);
   await cluster.waitForReady();

@@ -1,6 +1,6 @@
 /**
- * Tests that disks behave the same with and without flushing, under faults and while Node's thread
- * pool is busy.
+ * Tests that a node's storage behaves the same whether `flush` is on or off, both under disk faults and while Node's
+ * thread pool is busy.
  */
 
 import assert from 'node:assert/strict';
@@ -18,7 +18,7 @@ import {
   write,
 } from '../../product/releases/library-helpers.js';
 
-/** Runs `task` while every thread of the pool waits for a named pipe. */
+/** Runs `task` while every thread of Node's thread pool is blocked on opening a named pipe. */
 async function withBusyPool(t: TestContext, task: () => Promise<void>): Promise<void> {
   const pipe = join(temporaryFolder(t), 'pipe');
   execFileSync('mkfifo', [pipe]);
@@ -46,7 +46,7 @@ for (const flush of [false, true]) {
     await using cluster = await startCluster({ nodes: 1, flush });
     const snapshotIndex = () => cluster.view().nodes[0]?.report?.snapshotIndex ?? 0;
     await withBusyPool(t, async () => {
-      // A snapshot is due after 64 MiB.
+      // Write 80 MiB, because a node starts a snapshot after 64 MiB.
       for (let count = 0; count < 80; count += 1)
         await write(cluster, 'n1', 'key', 'x'.repeat(2 ** 20));
       assert.ok(readdirSync(join(cluster.dataDir, 'n1', 'raft-log', 'segments')).length >= 20);
@@ -57,7 +57,7 @@ for (const flush of [false, true]) {
     assert.deepEqual(await keysAfterRestart(cluster), ['key']);
   });
 
-  test(`with flush=${flush}, only a disk that fakes its syncs loses writes, and a full or failing disk stops its node`, async () => {
+  test(`with flush=${flush}, a killed node loses writes only if its disk faked the syncs, and a node stops if its disk is full or failing`, async () => {
     await using cluster = await startCluster({ nodes: 1, flush });
     for (const fault of [
       { type: 'ok' },

@@ -12,7 +12,7 @@ function newSequence(t: TestContext) {
   return { released, sequence };
 }
 
-test('later events wait for an earlier event that its thread reports seconds late', (t) => {
+test('later events are not delivered before an earlier event, even if that event arrives five seconds late', (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 4]) sequence.add({ order });
   t.mock.timers.tick(5000);
@@ -21,7 +21,7 @@ test('later events wait for an earlier event that its thread reports seconds lat
   assert.deepEqual(released, [1, 2, 3, 4]);
 });
 
-test('an event lost with a dead thread is skipped after 250 ms, while later gaps are still awaited', async (t) => {
+test('a missing event is skipped after 250 ms if a thread died that may have held it, but later missing events are still awaited', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 5]) sequence.add({ order });
   sequence.threadEnded(3);
@@ -35,7 +35,7 @@ test('an event lost with a dead thread is skipped after 250 ms, while later gaps
   assert.deepEqual(released, [1, 3, 4, 5]);
 });
 
-test('an event that arrives while the main thread is stalled is still released in order', async (t) => {
+test('a missing event is delivered in order if it arrives just as its timeout fires, as after a stall of the main thread', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3]) sequence.add({ order });
   t.mock.timers.tick(10_000);
@@ -44,7 +44,7 @@ test('an event that arrives while the main thread is stalled is still released i
   assert.deepEqual(released, [1, 2, 3]);
 });
 
-test('held events are released after a timeout if the missing ones never arrive', async (t) => {
+test('events that wait behind missing earlier events are delivered after a timeout if the missing ones never arrive', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [2, 4]) sequence.add({ order });
   const complete = sequence.complete();
@@ -56,7 +56,7 @@ test('held events are released after a timeout if the missing ones never arrive'
   assert.deepEqual(released, [2, 4]);
 });
 
-test('when more than heldMax events are held back, the oldest are released', (t) => {
+test('when more than heldMax events wait behind a missing earlier event, the oldest are delivered without it', (t) => {
   const { released, sequence } = newSequence(t);
   for (let order = 2; order < heldMax + 2; order += 1) sequence.add({ order });
   assert.equal(released.length, 0);

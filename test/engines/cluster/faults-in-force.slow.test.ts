@@ -15,7 +15,7 @@ import { steadyTiming } from '../../helpers/timing.js';
 const rounds = 20;
 const busyRequests = 500;
 
-/** Keeps the node of a client busy; resolves when all is answered. */
+/** Keeps the client's node busy with a long pipeline of PINGs, and resolves when all are answered. */
 function keepBusy(client: Redis): Promise<unknown> {
   const requests = client.pipeline();
   for (let sent = 0; sent < busyRequests; sent += 1) requests.ping();
@@ -23,7 +23,7 @@ function keepBusy(client: Redis): Promise<unknown> {
 }
 
 for (const transport of ['message-port', 'tcp'] as const) {
-  test(`over ${transport}, no message crosses a link once cut() has resolved`, async (t) => {
+  test(`with the ${transport} transport, no message passes between two nodes once cut() of their link has resolved`, async (t) => {
     const cluster = await endWithTest(
       t,
       LocalCluster.start({ ...steadyTiming, port: 0, transport }),
@@ -42,7 +42,8 @@ for (const transport of ['message-port', 'tcp'] as const) {
       await publisher.publish('news', `${round}: lost`);
       await idle;
       await cluster.heal();
-      // One more message shows that the listener has read all that came before it.
+      // Messages arrive in order, so once the listener gets this one, any earlier message that crossed the link has
+      // arrived too.
       await until(async () => {
         await publisher.publish('news', `${round}: heard`);
         return heard.has(`${round}: heard`);

@@ -18,10 +18,10 @@ import { clusterPorts } from '../../helpers/ports.js';
 import { folderFor } from '../recording/fixtures.js';
 import { othersThan } from './fault-cluster.js';
 
-/** Set LETO_FRAMES to check more frames, which takes longer. */
+/** The number of cluster views to check. Set LETO_FRAMES to check more, which takes longer. */
 const framesMin = Number(process.env.LETO_FRAMES ?? 1000);
 
-/** Checks each frame until the test ends, and keeps the first impossible one. */
+/** Checks the cluster's view after every change, and remembers the first one that shows a state impossible in Raft. */
 function watchFrames(cluster: LocalCluster) {
   const seen = { frames: 0, impossible: null as string | null };
   const look = (view: ClusterView) => {
@@ -66,7 +66,7 @@ async function recordRun(t: TestContext, cluster: LocalCluster): Promise<() => P
   };
 }
 
-test('under faults, no cluster view shows a follower ahead of its leader, or an event before its cause', async (t) => {
+test('under faults, no published cluster state shows a follower ahead of its leader, or an event before its cause', async (t) => {
   await using cluster = await LocalCluster.start({ nodes: 5, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const endRecording = await recordRun(t, cluster);

@@ -5,7 +5,7 @@ import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-test('without a quorum, concurrent remove, transfer and add calls name the dead nodes, and snapshot still works', async () => {
+test('without a quorum, remove(), transfer() and add() fail with an error that names the dead nodes, while snapshot() succeeds', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const [one, ...others] = cluster.status().nodes.map(({ id }) => id);

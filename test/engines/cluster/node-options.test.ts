@@ -10,7 +10,7 @@ import {
   threadOptions,
 } from '../../../src/engines/cluster/threads/node-options.js';
 
-test("a worker thread does not inherit the host's preloads, loaders or flags such as --test and --inspect", () => {
+test("a worker thread does not inherit the parent process's preloads, loaders or flags such as --test and --inspect", () => {
   const host = '--import ./a.mjs -r b --loader=tsx --input-type=module --test --inspect -e code';
   const env = { NODE_OPTIONS: '--require c --title=x', WATCH_REPORT_DEPENDENCIES: '1', TZ: 'UTC' };
   assert.deepEqual(threadOptions(host.split(' '), env), { execArgv: [], env: { TZ: 'UTC' } });
@@ -33,7 +33,7 @@ test('a worker thread inherits warning and permission flags, and adds LETO_THREA
   ]);
 });
 
-test('the background process inherits the heap size and NODE_OPTIONS, but not --inspect-brk', () => {
+test("a cluster's background process inherits the heap size and NODE_OPTIONS of its parent, but not --inspect-brk", () => {
   const host = ['--inspect-brk', '--max-old-space-size=8000', '-r', './.pnp.cjs'];
   assert.deepEqual(processOptions(host, { NODE_OPTIONS: '-r a', WATCH_REPORT_DEPENDENCIES: '1' }), {
     execArgv: ['-r', './.pnp.cjs', '--max-old-space-size=8000'],

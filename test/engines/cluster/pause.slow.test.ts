@@ -27,7 +27,7 @@ test('concurrent pause, resume and pause calls all resolve, and leave the node p
   assert.deepEqual(eventsOf(cluster, 'n1'), ['paused', 'resumed', 'paused', 'resumed']);
 });
 
-test('a membership change continues on the next leader when the old leader is paused midway', async () => {
+test('adding a node succeeds under the next leader if the old leader is paused before the change commits', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const old = await leaderAfter(cluster, null);

@@ -1,4 +1,4 @@
-/** Tests the primary port, which always forwards to the current leader. */
+/** Tests the cluster's primary port, a single client port that always forwards to the current leader. */
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -36,7 +36,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   const options = { skip: engine === 'sentinel' && skip };
 
   test(
-    `on ${engine}, a leader change closes primary port connections, and new ones reach the new leader`,
+    `with the ${engine} engine, the port that forwards to the leader closes its connections on failover, and new ones reach the new leader`,
     options,
     async (t) => {
       const cluster = await start(t, { engine });
@@ -54,7 +54,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   );
 
   test(
-    `on ${engine}, the primary port refuses connections while no node is running`,
+    `with the ${engine} engine, the port that forwards to the leader refuses connections while no node is running`,
     options,
     async (t) => {
       const cluster = await start(t, { engine });
@@ -71,14 +71,15 @@ for (const engine of ['raft', 'sentinel'] as const) {
   );
 
   test(
-    `on ${engine}, the primary port finds a new leader while the main thread is blocked`,
+    `with the ${engine} engine, the port that forwards to the leader finds a new leader even while the main thread is blocked`,
     options,
     async (t) => {
       const cluster = await start(t, { engine });
       const seed = `const socket = require('node:net').connect(${cluster.status().primaryPort}, '127.0.0.1');
       socket.on('data', (reply) => { process.stdout.write(reply); socket.destroy(); }).write('SET a 1\\r\\n');`;
       const runSeed = () => spawnSync(process.execPath, ['-e', seed], { encoding: 'utf8' }).stdout;
-      // The port closes a connection for which it finds no leader in time, and an election may take longer.
+      // Try up to four times: the port closes a connection if it finds no leader in time, and an election may take
+      // longer than that.
       const untilAnswered = () => runSeed() || runSeed() || runSeed() || runSeed();
       assert.equal(runSeed(), '+OK\r\n');
       await cluster.kill('leader');
@@ -90,7 +91,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   );
 }
 
-test('a connection to the primary port waits for a leader, and is closed if none appears', async (t) => {
+test('a connection to the port that forwards to the leader waits for a leader, and is closed if none appears', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   await cluster.pause('n1');
   await once(open(t, cluster).resume(), 'close');
@@ -101,7 +102,7 @@ test('a connection to the primary port waits for a leader, and is closed if none
   assert.equal(String(reply), '+PONG\r\n');
 });
 
-test('restart fails with LETO_PORT_TAKEN if another program took the primary port during the outage', async (t) => {
+test('restart() fails with LETO_PORT_TAKEN if another program took the port that forwards to the leader while all nodes were down', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   await cluster.kill('all');
   const other = endWithTest(t, createServer()).listen(cluster.status().primaryPort, '127.0.0.1');
@@ -112,7 +113,7 @@ test('restart fails with LETO_PORT_TAKEN if another program took the primary por
   assert.equal(await application(t, cluster).ping(), 'PONG');
 });
 
-test('the primary port passes a password and TLS through, and loseNextReply works over TLS', {
+test('the port that forwards to the leader works with a password and TLS, and can drop a reply on request (loseNextReply)', {
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
@@ -126,7 +127,7 @@ test('the primary port passes a password and TLS through, and loseNextReply work
   assert.deepEqual(await lost, []);
 });
 
-test('the primary port appears in the status, cannot be used twice, and is freed on close', async (t) => {
+test('the port that forwards to the leader is shown in the status, and stays reserved until the cluster closes', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   const { primaryPort = 0 } = cluster.status();
   assert.ok(
@@ -138,7 +139,7 @@ test('the primary port appears in the status, cannot be used twice, and is freed
   assert.equal((await start(t, { nodes: 1, primaryPort })).primaryUrl, cluster.primaryUrl);
 });
 
-test('the primary port is off by default, and primaryUrl throws an error that says how to enable it', async (t) => {
+test('the port that forwards to the leader is off by default, and reading primaryUrl then throws an error that says how to enable it', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
   assert.ok(!('primaryPort' in cluster.status()));
   assert.throws(() => cluster.primaryUrl, /primaryPort: 0/);

@@ -23,7 +23,10 @@ function createRunner(t: TestContext) {
   return { start, file, record: () => JSON.parse(readFileSync(file, 'utf8')) };
 }
 
-/** Waits for the commit too, because a kill may lose an entry that only the leader has. */
+/**
+ * Waits until the leader lists `id` in `role` and has committed that change. Without the commit, a kill could lose the
+ * entry.
+ */
 function untilListed(cluster: LocalCluster, role: 'voters' | 'learners', id: string) {
   const isListed = (view: ClusterView) => {
     const report = leaderOf(view)?.report;
@@ -32,7 +35,7 @@ function untilListed(cluster: LocalCluster, role: 'voters' | 'learners', id: str
   return cluster.waitUntil(isListed, waitTimeoutMs, `${id} in ${role}`);
 }
 
-/** Begins an `add` whose node is cut off, so that it stays a learner. `failed` resolves when the `add` gives up. */
+/** Starts adding a node and isolates it, so that it stays a learner. `failed` resolves when the `add` gives up. */
 async function beginAdd(cluster: LocalCluster, id: string) {
   const failed = assert.rejects(cluster.add());
   await cluster.waitUntil(({ nodes }) => nodes.some((node) => node.id === id), waitTimeoutMs, id);
@@ -42,7 +45,7 @@ async function beginAdd(cluster: LocalCluster, id: string) {
 }
 
 for (const force of [false, true]) {
-  test(`the next start completes an add() that was interrupted by a ${force ? 'forced' : 'normal'} close`, async (t) => {
+  test(`an add() that was interrupted by a ${force ? 'forced' : 'normal'} cluster shutdown is completed when the cluster starts again`, async (t) => {
     const { start, record } = createRunner(t);
     const first = await start();
     await first.waitForReady();
@@ -68,7 +71,7 @@ test('an add() interrupted by killing all nodes completes once the new node can 
   await untilListed(cluster, 'voters', 'n4');
 });
 
-test('a node that cannot catch up can be removed, and added again as a learner', async (t) => {
+test('a new node whose add() was interrupted can be removed and re-added as a learner, which cancels its pending promotion to voter', async (t) => {
   const { start, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();
@@ -82,7 +85,7 @@ test('a node that cannot catch up can be removed, and added again as a learner',
   assert.ok(!('promoting' in record()));
 });
 
-test('the next start rolls back an add() that was interrupted before it reached the leader', async (t) => {
+test('an add() that was interrupted before it reached the leader is rolled back when the cluster starts again', async (t) => {
   const { start, file, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();
@@ -96,14 +99,14 @@ test('the next start rolls back an add() that was interrupted before it reached 
   assert.ok(!('promoting' in record()));
 });
 
-test('the next start completes a remove() that was interrupted by a close before it committed', async (t) => {
+test('a remove() that was still uncommitted at cluster shutdown is completed when the cluster starts again', async (t) => {
   const { start, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();
   await first.transfer('n1');
   await first.kill('n3');
   const failed = assert.rejects(first.remove('n2', { force: true }));
-  // With the entry in two logs of three, every leader has it.
+  // Once two of the three logs hold the removal entry, any future leader must have it.
   const isStored = ({ nodes }: ClusterView) =>
     nodes.slice(0, 2).every(({ report }) => report?.voters.length === 2);
   await first.waitUntil(isStored, waitTimeoutMs, 'the removal in two logs');

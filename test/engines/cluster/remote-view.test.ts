@@ -4,7 +4,7 @@ import { RemoteView } from '../../../src/engines/cluster/socket/remote-view.js';
 import { sharedNowMs } from '../../../src/engines/cluster/watch/board.js';
 import { healthy } from '../../screens/tui/fixtures.js';
 
-test("RemoteView.nowMs follows the cluster's clock, even if it is an hour behind the local one", () => {
+test("a client's view of a remote cluster tells time by the cluster's clock, even if that is an hour behind the local clock", () => {
   const hourMs = 3_600_000;
   const clusterNowMs = sharedNowMs() - hourMs;
   const remote = new RemoteView({ view: healthy(), nowMs: clusterNowMs });

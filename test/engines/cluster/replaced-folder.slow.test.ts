@@ -38,7 +38,7 @@ async function killedWithCopy(t: TestContext) {
 }
 
 for (const [how, replace] of Object.entries(replacements)) {
-  test(`closing a cluster does not modify an older copy of its data that was ${how}`, async (t) => {
+  test(`closing a cluster changes no file if its data folder has been replaced with an older copy (${how})`, async (t) => {
     const { cluster, dataDir, copy } = await killedWithCopy(t);
     replace(copy, dataDir);
     const image = fileListing(dataDir);
@@ -47,7 +47,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     await verifyFolder(join(dataDir, 'n1'));
   });
 
-  test(`a node restarts from an older copy of its folder that was ${how}`, async (t) => {
+  test(`a killed node restarts successfully after its folder is replaced with an older copy (${how})`, async (t) => {
     const { cluster, dataDir, copy } = await killedWithCopy(t);
     replace(join(copy, 'n1'), join(dataDir, 'n1'));
     await cluster.restart('n1');
@@ -56,7 +56,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     await verifyFolder(join(dataDir, 'n1'));
   });
 
-  test(`cluster.json is not changed or deleted in an older copy of the data that was ${how}`, async (t) => {
+  test(`removing a node is refused, and changes no file, once the data folder is replaced with an older copy (${how})`, async (t) => {
     const root = temporaryFolder(t);
     const [dataDir, copy] = [join(root, 'data'), join(root, 'copy')];
     const folder = await endWithTest(t, openClusterFolder(planCluster({ dataDir })));
@@ -72,7 +72,7 @@ for (const [how, replace] of Object.entries(replacements)) {
   });
 }
 
-test('add and remove are rejected after the whole data folder was replaced', async (t) => {
+test("adding or removing a node is rejected after the cluster's data folder was replaced with a copy", async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const cluster = await start(t, dataDir);
   await cluster.dispatch({ type: 'add', learner: true });

@@ -8,7 +8,7 @@ import { clusterPorts } from '../../helpers/ports.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-test('when two recordings start concurrently, the second is rejected', async (t) => {
+test("when two recordings of a cluster's events are started concurrently, the second is rejected", async (t) => {
   const folder = temporaryFolder(t);
   const cluster = await endWithTest(t, LocalCluster.start({ nodes: 1, port: 0 }));
   const record = (name: string) =>
@@ -20,7 +20,7 @@ test('when two recordings start concurrently, the second is rejected', async (t)
   assert.deepEqual(readdirSync(folder), ['a']);
 });
 
-test('a recording can be started and stopped on a running cluster, and contains no later events', async (t) => {
+test('a recording of a running cluster contains the events between its start and its stop, and no later ones', async (t) => {
   const file = join(temporaryFolder(t), 'run.jsonl');
   const cluster = await endWithTest(
     t,

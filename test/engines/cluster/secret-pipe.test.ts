@@ -27,7 +27,7 @@ async function startEcho(t: TestContext, path = join(temporaryFolder(t), 'contro
   return { path, pipe, stop, accepted };
 }
 
-test('a client that can read the secret file connects, and the secret is stripped from the stream', async (t) => {
+test('a client that can read the secret file connects to the pipe, and the server receives its data without the secret', async (t) => {
   const { path } = await startEcho(t);
   const client = endWithTest(t, await connectToPipe(path));
   client.write('hello');
@@ -43,7 +43,7 @@ test('a client that knows the pipe name but not the secret is disconnected', asy
   assert.deepEqual(accepted, []);
 });
 
-test('a second server cannot claim the same secret file, and the first deletes it when it stops', async (t) => {
+test("a second pipe server cannot take over the first server's secret file, which is deleted when the first server stops", async (t) => {
   const { path, stop } = await startEcho(t);
   const text = readFileSync(path, 'utf8');
   assert.equal((await startEcho(t, path)).stop, null);

@@ -20,7 +20,7 @@ const threads = {
 const timer = setInterval(() => {}, 60_000);
 after(() => clearInterval(timer));
 
-test('a released thread pool is reused by the next cluster of the same size', async (t) => {
+test('a pool of node threads that one cluster has released is reused by the next cluster with that number of nodes', async (t) => {
   const take = (count: number) => {
     const pool = NodePool.take(count, threads);
     atEnd(t, () => pool.end());
@@ -33,7 +33,7 @@ test('a released thread pool is reused by the next cluster of the same size', as
   assert.equal(take(1), first);
 });
 
-test('disks that do not flush share one thread, and each flushing disk gets a separate thread', async (t) => {
+test('nodes with flush off share one disk thread, and each node with flush on gets its own', async (t) => {
   const folder = temporaryFolder(t);
   const open = (clusterId: string, nodeId: string, flush = false) => {
     const place = { folder: join(folder, clusterId, nodeId), clusterId, nodeId, flush };
@@ -51,7 +51,7 @@ test('disks that do not flush share one thread, and each flushing disk gets a se
   assert.equal(new Set([first, open('c', 'n1', true), open('c', 'n2', true)]).size, 3);
 });
 
-test('a node that crashes in a reused thread reports its own error', async (t) => {
+test('a node that crashes in a thread reused from an earlier cluster is reported as dead with its error', async (t) => {
   const calm = await endWithTest(t, LocalCluster.start({ name: 'calm', port: 0 }, threads));
   await calm.close();
   await using cluster = await LocalCluster.start({ name: 'throws', port: 0 }, threads);

@@ -7,7 +7,7 @@ import { connectTo } from '../../helpers/load.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { startCluster, withClient, write } from '../../product/releases/library-helpers.js';
 
-test('a graceful stop takes a snapshot only if the log is long', async (t) => {
+test('a node takes a snapshot during a graceful stop only if its log has grown large', async (t) => {
   const dataDir = join(temporaryFolder(t), 'kept');
   const snapshotIndexes: number[] = [];
   let stored: string | null = null;

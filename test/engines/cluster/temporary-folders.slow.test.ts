@@ -17,7 +17,7 @@ function filesIn(folder: string): string[] {
   return paths.map((path) => join(folder, path)).filter((path) => statSync(path).isFile());
 }
 
-/** Returns the files that macOS would delete at that time. */
+/** Returns the files that the macOS cleanup job would delete at `atMs`, which are those not read for three days. */
 function unreadFiles(folder: string, atMs: number): string[] {
   return filesIn(folder).filter((file) => statSync(file).atimeMs < atMs - 3 * dayMs);
 }

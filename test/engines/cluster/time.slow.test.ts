@@ -22,7 +22,7 @@ const transports: readonly TransportKind[] = ['message-port', 'tcp'];
 /** More steps than any of these tests needs. */
 const stepsMax = 200;
 
-/** The timers are the subject here, so the cluster has the product's default timing. */
+/** Starts a cluster and waits until it is ready. It uses the default timeouts, because these tests are about the timers. */
 async function readyCluster(
   t: TestContext,
   transport: TransportKind,
@@ -70,7 +70,7 @@ function rolesOf(cluster: LocalCluster): string {
   return roles.join(', ');
 }
 
-/** The first held event, as `n1 <- PreVote` or `n1 timer`. */
+/** Describes the next message or timer that waits while time is stopped, as `n1 <- PreVote` or `n1 timer`. */
 function nextOf(cluster: LocalCluster): string {
   const [first] = cluster.view().held;
   if (!first) return 'nothing';
@@ -91,12 +91,12 @@ function eventsOf(
 }
 
 for (const transport of transports) {
-  test(`${transport}: an election can be stepped through message by message`, async (t) => {
+  test(`${transport}: with the cluster's clock stopped, an election can be stepped through one message at a time`, async (t) => {
     const cluster = await readyCluster(t, transport);
     const old = await stopTime(cluster);
     assert.equal(cluster.status().speed, 0);
-    // A follower that had heard the leader later than the other might refuse its PreVote (4.2.3). In stopped
-    // time, both hear a heartbeat at the same instant.
+    // Step through one heartbeat, so that both followers last hear the leader at the same instant. Otherwise the one
+    // that heard it later might reject the other's PreVote (dissertation 4.2.3).
     await stepUntil(cluster, () => nextOf(cluster) === `${old} timer`);
     await cluster.step();
     await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
@@ -130,7 +130,7 @@ for (const transport of transports) {
     await assertEqualLogs(cluster);
   });
 
-  test(`${transport}: in stopped time, a write is acknowledged at the step that delivers the majority's reply`, async (t) => {
+  test(`${transport}: with the cluster's clock stopped, a write is acknowledged only at the step that delivers the majority's reply`, async (t) => {
     const cluster = await readyCluster(t, transport);
     const leader = await stopTime(cluster);
     await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
@@ -152,7 +152,7 @@ for (const transport of transports) {
   });
 
   for (const nodes of [3, 5]) {
-    test(`${transport}: with ${nodes} nodes, timers that expire together split the vote`, async (t) => {
+    test(`${transport}: with ${nodes} nodes, election timers that expire together split the vote`, async (t) => {
       const cluster = await readyCluster(t, transport, nodes);
       await assertLossSplits(cluster, async (leader) => {
         await cluster.align();
@@ -169,8 +169,9 @@ for (const transport of transports) {
 const failuresMax = 4;
 
 /**
- * Checks that the vote is split when the leader is lost after `align`. It retries because on a busy
- * machine another leader may be elected first, or the vote requests may arrive too far apart.
+ * Checks that the vote is split when the leader is lost after `align` has set all election timers to expire together.
+ * It retries because on a busy machine another leader may be elected first, or the vote requests may arrive too far
+ * apart.
  */
 async function assertLossSplits(
   cluster: LocalCluster,
@@ -205,13 +206,13 @@ function assertSplit(cluster: LocalCluster, count: number): void {
 }
 
 for (const loss of ['pause', 'isolate'] as const) {
-  test(`aligned election timers also split the vote when the leader is lost by ${loss}`, async (t) => {
+  test(`election timers set to expire together split the vote when the leader is lost through "${loss}"`, async (t) => {
     const cluster = await readyCluster(t, 'message-port');
     await assertLossSplits(cluster, (leader) => cluster[loss](leader));
   });
 }
 
-test('in stopped time, a pending message can be delivered, dropped or delayed, and a timer can be fired', async (t) => {
+test("while the cluster's clock is stopped, a pending message can be delivered, dropped or delayed, and a timer can be fired", async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   const leader = await stopTime(cluster);
   const messages = () => cluster.view().held.filter((event) => event.type === 'message');
@@ -250,7 +251,7 @@ test('the `timeout` action starts an election on a follower, and is rejected for
   await assert.rejects(timeout, { code: 'LETO_NODE_STATE', message: /leads/ });
 });
 
-test('step is rejected while time runs or no node is running, and so is an invalid speed', async (t) => {
+test("step() is rejected unless the cluster's clock is stopped and a node is running, and speed() rejects an invalid value", async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   await assert.rejects(cluster.step(), {
     code: 'LETO_NODE_STATE',
@@ -262,7 +263,7 @@ test('step is rejected while time runs or no node is running, and so is an inval
   await assert.rejects(cluster.step(), { code: 'LETO_NODE_STATE', message: /no node is running/ });
 });
 
-test('a leader that was paused across speed changes serves no stale lease read', async (t) => {
+test("an old leader serves no stale lease read if the speed of the cluster's clock changed while it was paused", async (t) => {
   const starting = LocalCluster.start({ ...steadyTimeouts, port: 0, nodes: 3, reads: 'lease' });
   const cluster = await endWithTest(t, starting);
   await cluster.waitForReady();
@@ -275,7 +276,7 @@ test('a leader that was paused across speed changes serves no stale lease read',
   await leaderAfter(cluster, old);
   await writeToLeader(cluster, 'k', 'new');
   await cluster.speed(0.01);
-  // The request waits in the socket when the node resumes.
+  // Send the read while the old leader is paused, so that it is already waiting in the socket when the node resumes.
   const { respPort } = cluster.status().nodes.find(({ id }) => id === old) ?? {};
   const socket = endWithTest(t, connect(respPort ?? 0, '127.0.0.1'));
   socket.write('GET k\r\n');

@@ -39,7 +39,7 @@ function failingSocket(t: TestContext, ...codes: string[]): string {
   });
   const path = socketPath('demo');
   mkdirSync(dirname(path));
-  // On Windows the file holds a secret and the name of a pipe.
+  // On Windows the control socket's path is a regular file that holds a secret and the name of a pipe, so create one.
   writeFileSync(path, `${'0'.repeat(64)}pipe`);
   return path;
 }
@@ -50,7 +50,7 @@ for (const [code, advice] of Object.entries({
   EAGAIN: 'try again',
   EMFILE: 'try again',
 })) {
-  test(`when the control socket fails with ${code}, the cluster counts as unreachable and its name stays taken`, async (t) => {
+  test(`when connecting to a cluster's control socket fails with ${code}, the cluster counts as unreachable and its name cannot be reused`, async (t) => {
     const path = failingSocket(t, code);
     const error = { code: 'LETO_CLUSTER_UNREACHABLE', message: new RegExp(`${code}.*${advice}`) };
     await assert.rejects(endWithTest(t, ControlClient.connect('demo')), error);
@@ -63,7 +63,7 @@ for (const [code, advice] of Object.entries({
 }
 
 for (const codes of [['ENOENT'], ['ECONNREFUSED'], ['ECONNRESET', 'ENOENT']]) {
-  test(`when the control socket fails with ${codes.join(' and ')}, the cluster counts as stopped and its name is free`, async (t) => {
+  test(`when connecting to a cluster's control socket fails with ${codes.join(' and ')}, the cluster counts as stopped and its name can be reused`, async (t) => {
     const path = failingSocket(t, ...codes);
     await assert.rejects(endWithTest(t, ControlClient.connect('demo')), {
       code: 'LETO_NO_SUCH_CLUSTER',

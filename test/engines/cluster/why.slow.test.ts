@@ -41,7 +41,7 @@ async function writeToIsolatedLeader(
   return { old, index: lastIndexOf(cluster, old) };
 }
 
-test('`why` shows the holder, client, reply and replacement of an entry lost in a partition', async () => {
+test('for a log entry lost in a partition, `why` shows which node stored it, what its client was told and which entry replaced it', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const { old, index } = await writeToIsolatedLeader(cluster);
@@ -61,7 +61,7 @@ test('`why` shows the holder, client, reply and replacement of an entry lost in 
   assert.ok(!kept?.committedBy.includes(old as never));
 });
 
-test('`why` shows an entry whose only holder was killed, and that its client got no reply', async () => {
+test('`why` shows a log entry that only a killed node stored, and says that the node died before it replied to the client', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const old = await leaderAfter(cluster, null);
@@ -98,7 +98,7 @@ test('`why` shows the full history of a committed entry after a snapshot and a r
   assert.match(entry?.steps.find(({ type }) => type === 'answered')?.text ?? '', /answered OK/);
 });
 
-test('the history of a committed write that a disk lost shows its OK reply, and respects hideValues', async () => {
+test("when a disk loses a committed write, the entry's history shows that the client got OK, and omits the value under hideValues", async () => {
   await using cluster = await LocalCluster.start({
     ...(await clusterPorts()),
     nodes: 1,

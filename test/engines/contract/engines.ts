@@ -1,6 +1,6 @@
 /**
- * Starts a three-node cluster on each engine that accepts intents (user actions), behind one
- * interface for the contract tests.
+ * Starts a three-node cluster on each engine that accepts user actions such as `kill`, behind one interface so that the
+ * same tests can run on all of them.
  */
 
 import assert from 'node:assert/strict';
@@ -24,7 +24,7 @@ import { steadyTimeouts } from '../../helpers/timing.js';
 export interface Subject extends Pick<ClusterHandle, 'view' | 'dispatch'> {
   /** Lets time pass until the condition holds. */
   until(holds: () => boolean, what: string): Promise<void>;
-  /** All changes of the view so far. */
+  /** Every change to the cluster's view that has been reported so far. */
   readonly changes: Telemetry[];
 }
 

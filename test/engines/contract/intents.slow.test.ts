@@ -1,6 +1,6 @@
 /**
- * Tests that every engine resolves targets, rejects invalid actions and undoes faults in the same
- * way, and rejects the actions that its view does not list as supported.
+ * Tests that all engines agree on which nodes a user action affects, which actions are invalid and how faults are
+ * undone. Each engine must also reject the actions that it does not list as supported.
  */
 
 import assert from 'node:assert/strict';
@@ -22,7 +22,10 @@ type Step =
   | readonly [line: string, refusal: RegExp]
   | readonly [line: string, nodes: string, faults: string];
 
-/** Each scenario leaves no fault behind. An engine that lacks its first verb must refuse that verb instead. */
+/**
+ * Each scenario ends with no fault active. An engine that does not support a scenario's first command must reject that
+ * command instead of running the scenario.
+ */
 const scenarios: Record<string, readonly Step[]> = {
   'an unknown node is refused': [['transfer n9', /there is no node n9; the nodes are/]],
   'killing a dead node is rejected, and `restart all` skips running nodes': [
@@ -109,9 +112,12 @@ for (const [name, start] of Object.entries(engines)) {
     for (const [fact, steps] of Object.entries(scenarios))
       await t.test(fact, () => play(subject, steps));
 
-    await t.test('an internal planner order is rejected as a user action', async () => {
-      for (const type of ['links', 'disarm'])
-        await assert.rejects(subject.dispatch({ type } as Intent), /does not support/);
-    });
+    await t.test(
+      'an action that is only for internal use, such as `links` or `disarm`, is rejected when a user sends it',
+      async () => {
+        for (const type of ['links', 'disarm'])
+          await assert.rejects(subject.dispatch({ type } as Intent), /does not support/);
+      },
+    );
   });
 }

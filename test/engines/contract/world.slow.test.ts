@@ -1,6 +1,4 @@
-/**
- * Tests that a simulated world reports the same events and changes as a real cluster of threads.
- */
+/** Tests that a simulated cluster reports the same events and state changes as a real cluster whose nodes run in threads. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -102,14 +100,15 @@ function shapesOf(changes: readonly Telemetry[]): Map<string, string> {
   return shapes;
 }
 
-test('the same actions produce the same kinds of events and changes in a real and a simulated cluster', async (t) => {
+test('a real and a simulated cluster report the same kinds of events and state changes when given identical user actions', async (t) => {
   const [threads, world] = [await engines.threads(t), await engines.world()];
   assert.deepEqual(await run(world), await run(threads));
   const [ofThreads, ofWorld] = [shapesOf(threads.changes), shapesOf(world.changes)];
   for (const [kind, fields] of ofWorld) {
     if (ofThreads.has(kind)) assert.equal(fields, ofThreads.get(kind), kind);
   }
-  // Ignore `dropped`, because whether a deposed leader has an unreplicated entry depends on timing.
+  // Ignore changes of type `dropped` (discarded log entries), because whether a deposed leader has an unreplicated
+  // entry depends on timing.
   const typesOf = (changes: readonly Telemetry[]) =>
     new Set(changes.map(({ type }) => type).filter((type) => type !== 'dropped'));
   assert.deepEqual([...typesOf(world.changes)].sort(), [...typesOf(threads.changes)].sort());

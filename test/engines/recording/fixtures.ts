@@ -73,13 +73,13 @@ export function eventLine(
   return { t, telemetry: { type: 'event', event: eventAt(t, node, event) } };
 }
 
-/** The report of a follower with the given commitIndex. */
+/** Returns a follower's status report with the given commitIndex. */
 export function commitOf(node: string, index: number): Telemetry {
   const change = { report: report({ commitIndex: index as LogIndex }) };
   return { type: 'node', id: nodeId(node), change };
 }
 
-/** The first view of a run: n1 leads, and n1 to n3 have started. */
+/** Returns the cluster state with which test recordings begin: n1 to n3 have started, and n1 is the leader. */
 export function firstView(): ClusterView {
   const events = ['n1', 'n2', 'n3'].map((node, at) => eventAt(at, node, 'started'));
   return { ...clusterView(), events };

@@ -24,7 +24,10 @@ function assertInertReport(recording: Recording): string {
   return page;
 }
 
-/** The screen is large enough for all the panels that `keys` open. Without 5, it summarises the events. */
+/**
+ * Renders `view` in the terminal UI after pressing `keys`, on a screen large enough for all the panels that they open.
+ * Unless key 5 opens the full event list, the events are summarised.
+ */
 async function screenOf(view: ClusterView, keys = '346'): Promise<string> {
   const shown = await show(view, { columns: 160, rows: 50 }, paintPlain, { keys: [...keys] });
   const screen = shown.screen();
@@ -58,11 +61,12 @@ test('replay --json keeps the text of every field, and writes no control charact
 const wrongValues = [undefined, null, hostile, -1, 2 ** 53 - 1, 1e308, [[]], { toString: 0 }];
 
 for (const release of ['7d4de23', 'eeee35a']) {
-  test(`a wrong value in any field of a recording from release ${release} does not crash the report or the UI`, async () => {
+  test(`an invalid value in any field of a recording from release ${release} crashes neither the generated report nor the terminal UI`, async () => {
     const { lines, places } = sampleOf(release);
     const failures: string[] = [];
     for (const [place, at] of places) {
-      // Keep the header, the first view, and the lines up to the first one that has this field.
+      // Keep only the lines that are needed: the header, the initial cluster state, and everything up to the first line
+      // that has this field.
       const needed = lines.slice(0, Math.max(2, at + 1));
       for (const wrong of wrongValues) {
         try {

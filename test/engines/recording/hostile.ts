@@ -6,8 +6,8 @@ import { hostile, mapValues } from '../../helpers/hostile-text.js';
 import { fixtureText } from '../../product/releases/format-fixtures.js';
 
 /**
- * Returns the lines of a real recording that introduce a new field path (`place`), and for each
- * path the first line that has it.
+ * Reduces a real recording to the lines that contain a field not seen on any earlier line. `places` maps the path of
+ * each field to the first of those lines that has it.
  */
 export function sampleOf(release: string) {
   const lines: object[] = [];

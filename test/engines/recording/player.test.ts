@@ -26,7 +26,7 @@ test('playback runs at the recorded pace and stops at the end', (context) => {
   assert.equal(player.statusText(), 'REPLAY 2:10 / 2:10 ended');
 });
 
-test('a pause stops playback, and playing at the end restarts it', (context) => {
+test('playback can be paused, and pressing play at the end of the recording starts it over', (context) => {
   const player = play(context, 10_000);
   player.control('playOrPause');
   player.advance(5000);
@@ -79,7 +79,7 @@ test('playback seeks by one second and by ten, in both directions', (context) =>
   assert.deepEqual(positions, [41_000, 51_000, 50_000, 40_000]);
 });
 
-test('each playback step notifies subscribers and produces a new view object', (context) => {
+test('advancing playback notifies subscribers, and makes view() return a new object', (context) => {
   const player = play(context);
   let calls = 0;
   const stop = player.subscribe(() => {

@@ -101,7 +101,7 @@ function record() {
   return { source, disk, warnings, recorder, pass };
 }
 
-/** A message report of about `chars` characters, to fill the queue. */
+/** Returns a report of sent Raft messages that is about `chars` characters long, to fill the recorder's write queue. */
 function largeTraffic(chars: number): Telemetry {
   const details = 'x'.repeat(chars);
   const [from, to] = [nodeId('n1'), nodeId('n2')];
@@ -117,7 +117,7 @@ function largeTraffic(chars: number): Telemetry {
   return { type: 'traffic', from, report: { notes: [note], sent, overMs: 1 } };
 }
 
-test('a recording contains a header, the initial view, and each change with a relative timestamp', async () => {
+test("a recording contains a header, the cluster's initial state, and each later change with a relative timestamp", async () => {
   const { source, disk, recorder, pass } = record();
   const view = source.view();
   pass(20);
@@ -158,7 +158,7 @@ test('when the disk is slow, Raft message reports are dropped first, and the rec
   assert.equal(warnings.length, 1);
 });
 
-test('after dropping changes, the recorder writes a full view so that the final state is correct', async () => {
+test("after the recorder drops changes because of a slow disk, it writes the cluster's full state so that the recording ends correctly", async () => {
   const { source, disk, warnings, recorder } = record();
   disk.slow();
   source.emit(largeTraffic(messagesQueuedCharsMax));

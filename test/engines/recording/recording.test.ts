@@ -23,7 +23,7 @@ import {
 const first = firstView();
 const beginning: RecordingLine = { t: 5, view: first };
 
-/** Changes of which some fall into the same millisecond. */
+/** Returns the lines of a recording with `count` changes, some of which have the same timestamp. */
 function manyLines(count: number): RecordingLine[] {
   let t = 5;
   const lines = Array.from({ length: count }, (_, at): RecordingLine => {
@@ -35,7 +35,7 @@ function manyLines(count: number): RecordingLine[] {
   return [beginning, ...lines];
 }
 
-/** The expected view at `t`, folded from the beginning. */
+/** Returns the expected cluster state at `t`, computed by applying every change from the start of the recording. */
 function foldedAt(lines: readonly RecordingLine[], t: number): ClusterView {
   const past = lines.filter((line) => line.t <= t);
   return past.reduce(
@@ -44,7 +44,7 @@ function foldedAt(lines: readonly RecordingLine[], t: number): ClusterView {
   );
 }
 
-test('viewAt(t) includes exactly the changes up to time t, in any order of access', (context) => {
+test('viewAt(t) returns the cluster state with exactly the changes up to time t, whatever times were requested before', (context) => {
   const lines = manyLines(1500);
   const recording = recordingOf(context, lines);
   const last = lines.at(-1)?.t ?? 0;
@@ -56,7 +56,7 @@ test('viewAt(t) includes exactly the changes up to time t, in any order of acces
   }
 });
 
-test('moments() yields one item per recorded line, with the events that the line adds', (context) => {
+test('moments() yields one item for each line of a recording, with the events that the line adds', (context) => {
   const lines = [
     beginning,
     eventLine(20, 'n2', 'killed'),
@@ -76,7 +76,7 @@ test('moments() yields one item per recorded line, with the events that the line
   assert.deepEqual(moments.at(-1)?.view, foldedAt(lines, 30));
 });
 
-test('a full view after a gap adds only the events that were not seen before', (context) => {
+test('when a recording has a full cluster state after a gap, moments() yields only the events that it has not yielded before', (context) => {
   const view = { ...first, events: [...first.events, eventAt(15, 'n1', 'killed')] };
   const lines: RecordingLine[] = [
     beginning,
@@ -88,7 +88,7 @@ test('a full view after a gap adds only the events that were not seen before', (
   assert.deepEqual(moments[1]?.missed, { messages: 0, changes: 3 });
 });
 
-test('an incomplete last line is ignored', (context) => {
+test('an incomplete last line of a recording is ignored', (context) => {
   const path = fileWith(context, textOf([beginning, eventLine(20, 'n2', 'killed')]));
   appendFileSync(path, '{"t":30,"telemetry":{"type":"spe');
   const recording = openRecording(path);
@@ -163,7 +163,7 @@ const damages: readonly { why: string; text: string; says: RegExp; code: string 
 ];
 
 for (const { why, text, says, code } of damages) {
-  test(`a file ${why} is rejected with an error that names it`, (context) => {
+  test(`a recording file ${why} is rejected with an error that names the file`, (context) => {
     const path = fileWith(context, text);
     assert.throws(
       () => openRecording(path),
@@ -177,7 +177,7 @@ for (const { why, text, says, code } of damages) {
   });
 }
 
-test('a missing file and a folder are rejected', (context) => {
+test('opening a missing file or a folder as a recording is rejected', (context) => {
   const folder = folderFor(context);
   assert.throws(() => openRecording(join(folder, 'none')), {
     code: 'LETO_FILE_UNREADABLE',
@@ -214,7 +214,7 @@ test('in a UTF-16 recording, newline bytes that span two characters do not end a
   }
 });
 
-test('lines appended after opening are ignored', (context) => {
+test('lines appended to a recording after it was opened are ignored', (context) => {
   const path = fileWith(context, textOf([beginning, eventLine(20, 'n2', 'killed')]));
   const recording = openRecording(path);
   context.after(() => recording.close());

@@ -37,7 +37,7 @@ function traffic(...notes: readonly MessageNote[]): Telemetry {
   return { type: 'traffic', from: n1, report: { notes, sent, overMs: 1000.1 } };
 }
 
-test('a nearly full election timer is recorded once, but every step of a countdown is recorded', () => {
+test('an election timer is recorded only once while it stays near its full timeout, but at every update once it runs down', () => {
   const filter = new TelemetryFilter();
   const kept = [400, 390, 350, 300, 290, 200, 100, 0, 380, 400].filter((leftMs, at) =>
     filter.filter(at, timer(leftMs)),
@@ -45,14 +45,14 @@ test('a nearly full election timer is recorded once, but every step of a countdo
   assert.deepEqual(kept, [400, 290, 200, 100, 0, 380]);
 });
 
-test('a duplicate node report is dropped, and a changed one is recorded', () => {
+test("a node's status report is not recorded if it equals the previous one, and is recorded if it differs", () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, reported({})));
   assert.equal(filter.filter(1, reported({})), null);
   assert.ok(filter.filter(2, reported({ commitIndex: 10 as LogIndex })));
 });
 
-test("an unchanged node report is recorded again after the node's state has changed", () => {
+test("a node's first status report after it was dead is recorded even if it equals its last report before", () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, reported({})));
   assert.ok(filter.filter(1, { type: 'node', id: n2, change: { state: 'dead', report: null } }));
@@ -67,14 +67,14 @@ test('repeated Raft messages are recorded once a second', () => {
   assert.deepEqual(kept, [0, 1000, 2000]);
 });
 
-test('a new kind of message or a lost message is recorded immediately', () => {
+test('a Raft message of a new type, or one that was lost, is recorded immediately instead of once a second', () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, traffic(note())));
   assert.ok(filter.filter(100, traffic(note(), note({ type: 'RequestVote' }))));
   assert.ok(filter.filter(200, traffic(note({ isLost: true }))));
 });
 
-test('an empty traffic report is recorded when a node stops sending', () => {
+test('when a node stops sending, its empty report of sent messages is recorded immediately', () => {
   const filter = new TelemetryFilter();
   const silent: Telemetry = {
     type: 'traffic',
@@ -85,14 +85,14 @@ test('an empty traffic report is recorded when a node stops sending', () => {
   assert.ok(filter.filter(100, silent));
 });
 
-test('only the latest messages of a large traffic report are recorded', () => {
+test('when a node reports many sent messages at once, only the latest are recorded', () => {
   const notes = Array.from({ length: 32 }, (_, at) => note({ details: `match ${at}` }));
   const kept = new TelemetryFilter().filter(0, traffic(...notes));
   assert.ok(kept?.type === 'traffic');
   assert.deepEqual(kept.report.notes, notes.slice(-notesRecordedMax));
 });
 
-test('other telemetry, such as speed changes, is never filtered', () => {
+test("a change of the cluster's clock speed is always recorded, even if it repeats the previous one", () => {
   const filter = new TelemetryFilter();
   for (let t = 0; t < 3; t += 1) assert.ok(filter.filter(t, { type: 'speed', speed: 1 }));
 });

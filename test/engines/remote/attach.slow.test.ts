@@ -67,7 +67,7 @@ test('attach tracks members that join, fail and leave, including one that runs a
   await reports(/^id1 has left the cluster$/);
 });
 
-test('behind a forwarded port, attach says that the advertised addresses do not work', async (t) => {
+test("when attach reaches only one member through a forwarded port, it says that the members' advertised addresses do not work", async (t) => {
   const { nodes } = await LetoNodes.three(t);
   const closedPort = await reservePorts(1);
   // The forwarder imitates another network: it rewrites the members' advertised ports to a closed
@@ -93,7 +93,7 @@ test('behind a forwarded port, attach says that the advertised addresses do not 
   await reports(/the addresses that they advertise do not work from here/);
 });
 
-test('attach says whether a missing or wrong password or certificate caused the failure', {
+test('when attach cannot connect, its error says whether the password or the TLS certificate is missing or wrong', {
   skip: missing('openssl'),
 }, async (t) => {
   const [authority, stranger] = await Promise.all([Authority.create(t), Authority.create(t)]);

@@ -1,4 +1,4 @@
-/** Shared setup for the tests of the `sentinel` engine. */
+/** Shared setup for the tests of the `sentinel` engine, which runs real Redis with Sentinel instead of Raft. */
 
 import { existsSync } from 'node:fs';
 import type { TestContext } from 'node:test';

@@ -1,4 +1,4 @@
-/** Faults of the engine `sentinel` on a real Redis, through the library. */
+/** Tests fault injection through the library API on the `sentinel` engine, which runs real Redis with Sentinel. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +12,7 @@ for (const [engine, expected] of [
   ['sentinel', { isAcknowledged: true, balance: '100' }],
   ['raft', { isAcknowledged: false, balance: '100' }],
 ] as const) {
-  test(`on ${engine}, a write to an isolated leader is ${expected.isAcknowledged ? 'acknowledged and lost' : 'not acknowledged'}`, {
+  test(`on the ${engine} engine, a write to an isolated leader is ${expected.isAcknowledged ? 'acknowledged and lost' : 'not acknowledged'}`, {
     skip,
   }, async (t) => {
     const cluster = await start(t, { engine });
@@ -50,10 +50,11 @@ test('isolating a node cuts replication and Sentinel traffic in both directions,
   const client = endWithTest(t, new Redis(master?.respPort ?? 0));
   await client.set('a', 'new');
   assert.equal(await client.wait(1, 0), 1);
-  // n3 loses two servers and two Sentinels, and n1 loses one of each.
+  // The Sentinel of the isolated n3 sees two servers and two Sentinels as down, and the Sentinel of n1 sees one of
+  // each.
   await until(async () => (await downAt(cut?.sentinelPort)) === 4);
   await until(async () => (await downAt(master?.sentinelPort)) === 2);
-  // A new connection of the replica is cut as well.
+  // Make the isolated replica reconnect to its master, to check that the isolation also blocks new connections.
   await redisCli(cut?.respPort ?? 0, 'client', 'kill', 'type', 'master');
   const attempts = async () =>
     (await cluster.ask({ type: 'lines', node: 'n3' })).lines.filter((line) =>
@@ -67,7 +68,7 @@ test('isolating a node cuts replication and Sentinel traffic in both directions,
   await until(async () => (await redisCli(cut?.respPort ?? 0, 'get', 'a')) === 'new');
 });
 
-test('clients follow the master through a kill, a pause and a transfer, and data survives killing all nodes', {
+test('Sentinel clients find the new master after a kill, a pause or a transfer, and the data survives killing all nodes', {
   skip,
 }, async (t) => {
   const cluster = await start(t, { masterName: 'orders' });
@@ -115,7 +116,7 @@ test('concurrent kill, restart and pause calls on one node run in order', { skip
   assert.equal(cluster.status().nodes[2]?.state, 'paused');
 });
 
-test('a loaded script survives a failover on raft, but returns NOSCRIPT on Redis with Sentinel', {
+test('a loaded script survives a failover on the Raft engine, but EVALSHA returns NOSCRIPT on Redis with Sentinel', {
   skip,
 }, async (t) => {
   for (const [engine, expected] of [

@@ -29,7 +29,7 @@ function processesIn(folder: string): string[] {
   });
 }
 
-test('unsupported calls are rejected, SHUTDOWN marks a node dead, and close leaves no process or folder', {
+test('a Sentinel cluster rejects unsupported calls, reports a node as dead after SHUTDOWN, and leaves no process or folder when closed', {
   skip,
 }, async (t) => {
   const cluster = await start(t);
@@ -67,8 +67,8 @@ for (const engine of ['sentinel', 'raft'] as const) {
     });
     const cluster = await start(t, { engine, nodes: 1, failover: 'fast' });
     assert.equal(await cluster.client().ping(), 'PONG');
-    // Redis 7.0 starts with any locale, so also check the environment of the keeper process that
-    // runs it.
+    // Redis 7.0 starts even with an invalid locale, so also check that the locale was not passed to Redis or to the
+    // helper process that runs it.
     const hasLocale = (pid: string) => readFileSync(`/proc/${pid}/environ`).includes('xx_YY');
     assert.deepEqual(processesIn(cluster.dataDir).filter(hasLocale), []);
   });
@@ -98,7 +98,7 @@ test('`up` exits with an error when its port is in use', { skip }, async (t) => 
   assert.match(`${code} ${stderr}`, /^[1-9] .*is in use by another program/);
 });
 
-test('Redis exits when its parent is killed, and an unclosed cluster does not keep the parent alive', {
+test('Redis exits when the process that started it is killed, and a cluster left open does not keep that process alive', {
   skip,
 }, async (t) => {
   const folder = temporaryFolder(t);

@@ -41,14 +41,14 @@ test('a missing, outdated or broken redis-server gives an error that says how to
   await assert.rejects(start(), { message: /, but redis-server failed: libssl is missing; / });
 });
 
-test('`check` skips default faults that an engine does not support, and rejects explicitly requested ones', () => {
+test('`check` skips the default faults that an engine does not support, but throws if the user asks for an unsupported fault', () => {
   const engine = { supports: ['kill', 'pause', 'isolate'] } as const;
   assert.deepEqual(faultsFor(engine, defaultFaults), ['kill', 'pause', 'partition']);
   assert.deepEqual(faultsFor({}, defaultFaults), defaultFaults);
   assert.throws(() => faultsFor(engine, ['kill', 'link']), /does not support link/);
 });
 
-test('a lesson that controls time is rejected on the sentinel engine', () => {
+test("a lesson that stops and starts the cluster's clock cannot run on the engine that uses real Redis with Sentinel", () => {
   const text = '# A\n\nB.\n\n- version: 2\n- cluster: --engine sentinel\n\n## C\n\nD.\n';
   assert.throws(() => parseLesson(text, 'a.md', 'a'), /a\.md:6: Redis's time cannot be stopped/);
 });

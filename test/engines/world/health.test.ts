@@ -25,7 +25,7 @@ const hang = (target: string): Intent => ({
   fault: { type: 'slow', delayMs: 60_000 },
 });
 
-/** Returns a world that n1 leads. */
+/** Returns a simulated cluster whose leader is n1. */
 function worldLedByN1(options: WorldOptions = {}): World {
   const world = createWorld(options);
   world.advance(2000);
@@ -40,7 +40,7 @@ function ask(world: World, node: string, command: string, thenMs: number) {
   return request;
 }
 
-/** Returns a world in which n3 is dead, and will need a snapshot of many chunks. */
+/** Returns a simulated cluster in which n3 is dead and will need a snapshot of many chunks to catch up. */
 function withSnapshotForN3(): World {
   const world = worldLedByN1({ logTail: false });
   world.act({ type: 'kill', target: 'n3' });
@@ -96,7 +96,7 @@ test("a follower is not removed while the leader's own disk hangs", () => {
   assert.match(warningsOf(world).join(), /n1 is behind or not completing writes/);
 });
 
-test('the voter whose disk hangs can be removed', () => {
+test('a voter can be removed from the cluster while its own disk hangs', () => {
   const world = worldLedByN1();
   world.act(hang('n3'));
   world.act({ type: 'remove', target: 'n3' });
@@ -112,7 +112,7 @@ test('the voter whose disk hangs can be removed', () => {
 
 for (const type of ['stop', 'remove'] as const)
   for (const deadMs of [0, 5000])
-    test(`on \`${type}\`, the leader does not transfer leadership to a follower that died ${deadMs} ms ago`, () => {
+    test(`a leader that gets a "${type}" command does not transfer leadership to a follower that died ${deadMs} ms ago`, () => {
       const world = worldLedByN1({ nodes: 5 });
       world.act({ type: 'kill', target: 'n2' });
       world.advance(deadMs);
@@ -134,7 +134,7 @@ test('a follower that waits for a snapshot is shown as catching up, and redirect
   assert.equal(ask(world, 'n3', 'STRLEN k1', 1000).state, 'done');
 });
 
-test('replaying a run saved in format version 4 removes a voter without checking disk health', () => {
+test("replaying a simulation saved in format version 4 removes a voter even though another voter's disk hangs", () => {
   const world = worldLedByN1();
   world.act(hang('n3'));
   world.act({ type: 'remove', target: 'n2' });
@@ -142,7 +142,7 @@ test('replaying a run saved in format version 4 removes a voter without checking
   assert.deepEqual(votersOf(replayWorld({ ...world.recipe, version: 4 })), ['n1', 'n3']);
 });
 
-test('a restarted follower behind a slow link serves reads, and becomes healthy under writes', () => {
+test('a restarted follower behind a slow link answers a read and is reported as healthy while writes keep arriving', () => {
   const world = worldLedByN1();
   world.act({ type: 'kill', target: 'n3' });
   ask(world, 'n1', 'SET a 1', 100);
@@ -154,14 +154,14 @@ test('a restarted follower behind a slow link serves reads, and becomes healthy 
   assert.deepEqual([read.state, statusOf(world).ready], ['done', true]);
 });
 
-test('without CheckQuorum, a cluster whose round trips exceed an election timeout is ready', () => {
+test('without CheckQuorum, a cluster is reported as ready even if its round trips take longer than an election timeout', () => {
   const world = worldLedByN1({ checkQuorum: false });
   for (const from of ['n2', 'n3']) world.act({ ...link, from, to: 'n1', delayMs: 700 });
   world.advance(3000);
   assert.equal(statusOf(world).ready, true);
 });
 
-test('an idle leader whose disk hangs during a snapshot transfers leadership if a follower needs a snapshot', () => {
+test('an idle leader whose disk hangs while it takes a snapshot transfers leadership once a follower needs a snapshot from it', () => {
   const world = withSnapshotForN3();
   ask(world, 'n1', 'SET a 1', 100);
   world.act(hang('n1'));

@@ -1,6 +1,6 @@
 /**
- * Tests that the slides of the built-in lessons show what each lesson is about, with real values
- * from the cluster.
+ * Tests that the pictures (slides) drawn for the steps of the built-in lessons show what each lesson is about, with
+ * real values from the cluster.
  */
 
 import assert from 'node:assert/strict';
@@ -9,7 +9,7 @@ import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-file
 import { type Slide, slideOf } from '../../../src/screens/picture/index.js';
 import { runLessonAsClass } from './simulated-class.js';
 
-/** Runs a lesson, and returns a function that finds a step's slide by the step's title. */
+/** Runs a lesson, and returns a function that finds the picture drawn for a step by the step's title. */
 async function slidesOf(name: string, signal: AbortSignal) {
   const lesson = findLesson(name);
   const { directed } = await runLessonAsClass(lesson, signal);
@@ -27,7 +27,7 @@ const groupsOf = ({ majorities }: Slide) =>
 const sharedIn = ({ rows }: Slide) =>
   rows.flatMap(({ node, isShared }) => (isShared ? node.id : []));
 
-test('the basics lesson shows nearly full election timers in its Followers and Heartbeats steps', async ({
+test('the Followers and Heartbeats steps of the basics lesson show election timers with over 90% of their time left', async ({
   signal,
 }) => {
   const slide = await slidesOf('basics', signal);
@@ -41,7 +41,7 @@ test('the basics lesson shows nearly full election timers in its Followers and H
   }
 });
 
-test('the election lesson shows two real majorities that overlap, and marks a hypothetical one', async ({
+test('the election lesson shows that the majorities of two terms share a node, and labels an imagined majority as hypothetical', async ({
   signal,
 }) => {
   const slide = await slidesOf('election', signal);
@@ -58,7 +58,7 @@ test('the election lesson shows two real majorities that overlap, and marks a hy
   assert.deepEqual([sharedIn(supposed).length, supposed.supposition === ''], [1, false]);
 });
 
-test('the leader-completeness lesson shows n1 dead at its question, and the node shared by both majorities', async ({
+test('the leader-completeness lesson shows n1 as dead before the lagging node campaigns, and shows the node that two majorities share', async ({
   signal,
 }) => {
   const slide = await slidesOf('leader-completeness', signal);
@@ -67,7 +67,7 @@ test('the leader-completeness lesson shows n1 dead at its question, and the node
   assert.deepEqual(sharedIn(slide('Two majorities')), ['n2']);
 });
 
-test('the lease lesson shows two leases overlapping only after one clock has jumped', async ({
+test("the lease lesson shows two nodes holding a lease at once only in the step in which one node's clock runs fast", async ({
   signal,
 }) => {
   const slide = await slidesOf('lease', signal);
@@ -87,7 +87,7 @@ test('the lease lesson shows two leases overlapping only after one clock has jum
   assert.deepEqual(stateAt('One clock runs fast'), [['n1', 'n2'], ['n2']]);
 });
 
-test("while the lease lesson replays an election, it does not show the next leader's lease early", async ({
+test('while the lease lesson animates an election, its picture does not yet show the lease of the leader that will win', async ({
   signal,
 }) => {
   const { directed } = await runLessonAsClass(findLesson('lease'), signal);
@@ -102,7 +102,7 @@ test("while the lease lesson replays an election, it does not show the next lead
   assert.deepEqual(terms, [[1], [1], [1]]);
 });
 
-test('the fsync lesson shows which entries really reached disk, matching what a restart recovers', async ({
+test('the fsync lesson shows which log entries have reached each disk, and a restart recovers exactly those', async ({
   signal,
 }) => {
   const slide = await slidesOf('fsync', signal);
@@ -125,7 +125,7 @@ test("the snapshot lesson shows a snapshot's keys, index and term unchanged as t
   assert.deepEqual(snapshotsAt('The log continues'), [snapshot, snapshot, snapshot]);
 });
 
-test('the membership lesson shows the majority size that each running node uses', async ({
+test('the membership lesson shows for each running node how many votes it needs for a majority', async ({
   signal,
 }) => {
   const slide = await slidesOf('membership', signal);

@@ -1,4 +1,7 @@
-/** How a lesson of version 2 controls time. lessons.slow.test.ts runs the built-in lessons. */
+/**
+ * Tests how a lesson stops and starts the simulated clock, which lesson files can do since format version 2.
+ * lessons.slow.test.ts runs the built-in lessons.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -21,7 +24,7 @@ function lessonOf(...steps: readonly (readonly string[])[]) {
 const campaign = ['do: kill n1', 'until: a RequestVote is on its way', 'answer: So.'];
 const write = ['do: n1> set a 1', 'until: `SET a 1` is committed', 'answer: So.'];
 
-test('time stops at the event that completes a lesson step, so a candidate is still there after a long pause', async ({
+test("the simulated clock stops as soon as a lesson step's condition is met, so a candidate remains a candidate during a long pause", async ({
   signal,
 }) => {
   const { world } = await runLessonAsClass(lessonOf(campaign, []), signal, {
@@ -32,7 +35,7 @@ test('time stops at the event that completes a lesson step, so a candidate is st
   assert.equal(world.view.speed, 0);
 });
 
-test('time resumes only after the student has done all actions of a lesson step', async ({
+test('the simulated clock resumes only after the student has typed all the commands of a lesson step', async ({
   signal,
 }) => {
   const lesson = lessonOf([
@@ -54,7 +57,7 @@ test('time resumes only after the student has done all actions of a lesson step'
   assert.deepEqual(left, ['leto-cluster timeout n3']);
 });
 
-test('hidden lesson steps run without being shown, and only steps with an answer show a result', async ({
+test('a lesson step marked `play: hidden` runs without being shown, and only steps that define an answer show a result', async ({
   signal,
 }) => {
   const lesson = lessonOf([...write, 'play: hidden'], [], campaign.slice(0, 2), [
@@ -69,7 +72,7 @@ test('hidden lesson steps run without being shown, and only steps with an answer
   assert.equal(world.view.nodes[0]?.report?.lastLogIndex, 2);
 });
 
-test('a lesson step whose condition cannot be met fails with the condition and the cause', async ({
+test('a lesson step that waits for an impossible condition fails with an error that names the condition and why it cannot be met', async ({
   signal,
 }) => {
   const lesson = lessonOf([
@@ -85,7 +88,7 @@ test('a lesson step whose condition cannot be met fails with the condition and t
   });
 });
 
-test('a lesson step still stops at its event if the student has set time running', async ({
+test('a lesson step stops the simulated clock when its condition is met, even if the student has started the clock with `speed 1`', async ({
   signal,
 }) => {
   const deviation = ({ type }: LessonEvent) => (type === 'step' ? 'speed 1' : null);
@@ -93,7 +96,7 @@ test('a lesson step still stops at its event if the student has set time running
   assert.match(evidence.join(), /^RequestVote on its way/);
 });
 
-test('a hidden lesson step gets a new cluster if the student has broken the old one', async ({
+test('a lesson starts a new cluster if the student has killed a node that a `play: hidden` step needs', async ({
   signal,
 }) => {
   const hidden = ['play: hidden', 'do: n1> set b 2', 'until: `SET b 2` is applied on all nodes'];
@@ -105,7 +108,7 @@ test('a hidden lesson step gets a new cluster if the student has broken the old 
   assert.equal(events.filter(({ type }) => type === 'newCluster').length, 1);
 });
 
-test('replaying the saved actions of a lesson reaches the same cluster state', async ({
+test('replaying the actions saved during a lesson reproduces the cluster state in which the lesson ended', async ({
   signal,
 }) => {
   const { world } = await runLessonAsClass(lessonOf(write, campaign), signal);
@@ -124,7 +127,7 @@ test('parseLesson preserves the paragraphs and lists in the text of a step', () 
   assert.equal(step?.answer, 'So:\n\n1. a\n2. b');
 });
 
-test("a step's `first:` fault is injected before its question, unless the student has already injected it", async ({
+test("a fault in a lesson step's `first:` line is injected before the step asks its question, unless the student has already injected it", async ({
   signal,
 }) => {
   const asked =

@@ -1,6 +1,6 @@
 /**
- * Tests that each built-in lesson runs as its text says in a simulated world, at a human pace. The
- * end-to-end test runs them on real clusters.
+ * Tests that each built-in lesson runs as its text says on a simulated cluster, at a human pace. The end-to-end test
+ * runs the lessons on real clusters.
  */
 
 import assert from 'node:assert/strict';
@@ -21,7 +21,7 @@ for (const [at, lesson] of readLessons()
   const prng = new Prng(at + 1);
   const talkMs = () => prng.next() * talkMsMax;
 
-  test(`the ${lesson.name} lesson gives the same results after long pauses, and when opened at its last step`, async ({
+  test(`the outcome of the ${lesson.name} lesson does not change if the student pauses between steps or jumps to the last step`, async ({
     signal,
   }) => {
     const quick = await runLessonAsClass(lesson, signal);
@@ -60,7 +60,8 @@ for (const [version, commit, name = 'figure-8'] of [
 }
 
 function danglingPointers({ view, direction }: { view: ClusterView; direction: Direction }) {
-  // A slide omits the label of a pointer whose target it cannot find.
+  // A lesson step can point at parts of its picture. If the target does not exist, the picture omits the pointer's
+  // label, which is how this finds such pointers.
   return direction.pointers.filter((pointer) => {
     const pointers = [{ ...pointer, label: 'found' }];
     const { labels, majorities } = slideOf(view, { ...direction, pointers });

@@ -1,7 +1,4 @@
-/**
- * Tests that a simulated world needs only the JavaScript language, so that it can run in a browser
- * tab.
- */
+/** Tests that a simulated cluster uses no Node or DOM API, so that it can run in a browser tab. */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

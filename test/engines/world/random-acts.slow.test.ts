@@ -1,4 +1,4 @@
-/** Performs random user actions, and checks every view that a watcher would see. */
+/** Performs random user actions on a simulated cluster, and checks every state that a UI would show. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -56,7 +56,7 @@ function act(doIt: () => void): void {
   }
 }
 
-test('under random user actions every cluster view is consistent, and a replay gives the same events', () => {
+test('under random user actions a simulated cluster never shows a state impossible in Raft, and its replay reproduces its events', () => {
   for (let seed = 1; seed <= seeds; seed += 1) {
     const prng = new Prng(seed);
     const world = createWorld({ seed, nodes: prng.between(1, 6) });

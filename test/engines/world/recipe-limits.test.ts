@@ -1,6 +1,6 @@
 /**
- * A recipe (a saved simulation) or a link is untrusted input, so it is validated first and replayed
- * in small steps.
+ * Tests the limits on saved simulations (recipes) and on links that contain one. Both are untrusted input, so they are
+ * validated first and replayed in small steps.
  */
 
 import assert from 'node:assert/strict';
@@ -32,7 +32,7 @@ function assertRefused(change: object, message: RegExp): void {
   assert.throws(() => replayWorld(recipeWith(change)), { code: 'LETO_BAD_OPTION', message });
 }
 
-test('a replay is limited to 24 simulated hours, scaled by the heartbeat interval', () => {
+test('a replay may cover at most 24 simulated hours at the default heartbeat interval, and the limit scales with that interval', () => {
   assertRefused({ nowMs: 1e12 }, /at most 86400000 ms \(24 h\)/);
   assertRefused({ nowMs: hourMs, options: { heartbeatMs: 1 } }, /at most 1728000 ms/);
   assert.equal(replayWorld(recipeWith({ nowMs: 1e12 }), 10).nowMs, 10);
@@ -48,7 +48,7 @@ test('`step` actions cannot advance a replay beyond its time limit', () => {
   assert.throws(() => [...replay], /a replay covers at most 400000 ms/);
 });
 
-test('a saved simulation may contain a command that is too large for a real node', () => {
+test('a saved simulation is accepted even if it contains a command that is too large for a real node', () => {
   const words = ['del', ...Array(65).fill('k'.repeat(1024 ** 2))];
   const recipe = recipeWith({ nowMs: 1, acts: [{ atMs: 1, node: 'n1', words }] });
   assert.equal(replayWorld(recipe, 0).nowMs, 0);
@@ -67,7 +67,7 @@ test('a saved simulation with too many actions, deep nesting or long lists is re
   assertRefused({ acts: [{ atMs: 0, intent: { type: 'partition', groups } }] }, /100 items/);
 });
 
-test('with a wrong value in any field of a saved simulation, replay succeeds or throws a LetoError', () => {
+test('replaying a saved simulation with an invalid value in any one field either succeeds or throws a LetoError', () => {
   const world = createWorld({ nodes: 2, seed: 1, latencyMs: [1, 2], reads: 'local' });
   world.act({ type: 'partition', groups: [['n1']] });
   world.act({ type: 'disk', target: 'n1', fault: { type: 'slow', delayMs: 1 } });
@@ -88,18 +88,18 @@ test('with a wrong value in any field of a saved simulation, replay succeeds or 
   }
 });
 
-test('replayOfLink yields after each event, even within a single action', () => {
+test('the replayOfLink generator yields after each simulated event, even when one saved action causes many events', () => {
   const waiting = replayOfLink(recipeWith({ nowMs: linkLimits.replayMsMax }));
   assert.ok(Number(waiting.next().value) < 1000);
   const acts = [{ atMs: 0, intent: { type: 'step', count: 100 } }];
   assert.ok([...replayOfLink(recipeWith({ options: { speed: 0 }, acts }))].length > 100);
 });
 
-test('a share link that covers too much time or is too long is rejected when created or opened', async () => {
+test('a link to a saved simulation can be neither created nor opened if it is too long or covers too much simulated time', async () => {
   const late = recipeWith({ nowMs: linkLimits.replayMsMax + 1 });
   assert.throws(() => replayOfLink(late), /168 h/);
   await assert.rejects(() => linkToShare(late), /168 h/);
-  // The output of a hash cannot be compressed.
+  // Links are compressed, so use the output of a hash, which cannot be compressed, to make one that is too long.
   const noise = createHash('shake256', { outputLength: linkLimits.madeLengthMax }).digest('base64');
   const words = ['set', 'a', noise];
   await assert.rejects(

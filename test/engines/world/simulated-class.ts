@@ -1,6 +1,6 @@
 /**
- * Runs a lesson in a simulated world as a class of students would: with pauses for discussion
- * between steps, and optionally by typing the commands.
+ * Runs a lesson on a simulated cluster as a class of students would: with pauses for discussion between steps, and
+ * optionally by typing the commands.
  */
 
 import { setImmediate } from 'node:timers/promises';
@@ -20,12 +20,12 @@ import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/les
 const pollIntervalMs = 50;
 
 interface ClassOptions {
-  /** How long the class pauses before it continues, in milliseconds. */
+  /** Returns how long the students pause before they continue, in milliseconds. */
   readonly talkMs?: () => number;
-  /** True if the class types the commands of each step, instead of letting the lesson run them. */
+  /** True if the students type the commands of each step, instead of letting the lesson run them. */
   readonly types?: boolean;
   readonly firstStep?: number;
-  /** Returns a command with which the class deviates from the lesson after an event, or null. */
+  /** Returns a command that the students type after this lesson event although the lesson did not ask for it, or null. */
   readonly deviation?: (event: LessonEvent) => string | null;
 }
 

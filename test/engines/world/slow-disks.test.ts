@@ -14,7 +14,7 @@ const statusOf = (world: World) => toStatus(world.view, world.nowMs);
 const handoversOf = ({ view }: World) =>
   view.events.filter(({ reason }) => reason?.type === 'diskHung');
 
-/** Returns a world that n1 leads, with one node for each disk delay. */
+/** Returns a simulated cluster whose leader is n1, with one node for each disk delay. */
 function worldWithSlowDisks(delaysMs: readonly number[], options: WorldOptions = {}): World {
   const world = createWorld({ nodes: delaysMs.length, ...options });
   world.advance(2000);
@@ -64,7 +64,7 @@ test("two nodes with slow disks do not prevent an election by repeatedly raising
   }
 });
 
-test('a leader whose disk hangs still commits, is reported as slow, and transfers leadership once', () => {
+test('a leader whose disk hangs keeps committing writes, is reported as having a slow disk, and then transfers leadership exactly once', () => {
   const world = worldWithSlowDisks([60_000, 0, 0]);
   assert.equal(write(world, 2000), 'done');
   assert.match(statusTable(statusOf(world)), /leader n1 .*; slow disk on n1\n/);
@@ -84,7 +84,7 @@ for (const [why, delaysMs] of Object.entries({
   'all disks hang': [20_000, 8000, 9000],
   'the nodes with fast disks are not a majority': [20_000, 0, 9000],
 })) {
-  test(`a leader does not transfer leadership if ${why}`, () => {
+  test(`a leader with a slow disk does not transfer leadership if ${why}`, () => {
     const world = worldWithSlowDisks(delaysMs);
     const { term } = statusOf(world);
     for (const thenMs of [25_000, ...Array(60).fill(400)]) write(world, thenMs);
@@ -92,7 +92,7 @@ for (const [why, delaysMs] of Object.entries({
   });
 }
 
-test('a leader whose disk hangs remains leader if its peers could not elect another', () => {
+test('a leader whose disk hangs remains leader if too few other nodes are running to elect a new one', () => {
   const world = worldWithSlowDisks([60_000, 0, 0]);
   write(world, 2000);
   world.act({ type: 'kill', target: 'n3' });
@@ -100,7 +100,7 @@ test('a leader whose disk hangs remains leader if its peers could not elect anot
   assert.deepEqual([handoversOf(world), statusOf(world).leader], [[], 'n1']);
 });
 
-test('a leadership transfer caused by a hung disk is replayed, except from format version 2', () => {
+test('a replay reproduces a leadership transfer caused by a hung disk, unless the simulation was saved in format version 2', () => {
   const world = worldWithSlowDisks([60_000, 0, 0]);
   write(world, 10_000);
   assert.deepEqual(momentOf(world.fork()), momentOf(world));

@@ -8,7 +8,7 @@ import {
 } from '../../../src/core/control/index.js';
 import { createWorld, replayWorld, type World } from '../../../src/engines/world/index.js';
 
-/** Returns a world with a leader, in which every node has applied its first entry. */
+/** Returns a simulated cluster that has a leader, and in which every node has applied its first entry. */
 function readyWorld(options: Parameters<typeof createWorld>[0] = {}): World {
   const world = createWorld(options);
   world.advance(1000);
@@ -86,7 +86,7 @@ test('a write to a follower, a request to a dead node and a malformed command ar
   assert.throws(() => world.request('n9', 'GET a'), { code: 'LETO_NO_SUCH_NODE' });
 });
 
-test('folding the changes from takeChanges() reproduces the current view', () => {
+test('applying the changes from takeChanges() to an earlier view of the cluster reproduces the current view', () => {
   const world = createWorld();
   let { view } = world;
   world.takeChanges();
@@ -102,7 +102,7 @@ test('folding the changes from takeChanges() reproduces the current view', () =>
   assert.deepEqual(view, world.view);
 });
 
-test('replaying a saved simulation gives the same state, however often the original was polled', () => {
+test("replaying a saved simulation reproduces the original's state, however often the original was polled for changes", () => {
   const watched = readyWorld({ nodes: 5, seed: 42 });
   loseLeader(watched);
   for (let frame = 0; frame < 50; frame += 1) {
@@ -158,7 +158,7 @@ test("an isolated leader's uncommitted entry is truncated, and appears in the hi
   assert.ok(world.view.events.some(({ event }) => event === 'truncated'));
 });
 
-test('in stopped time, a pending message can be delivered, dropped or delayed', () => {
+test('while the simulated clock is stopped, a pending message can be delivered, dropped or delayed', () => {
   const world = readyWorld();
   world.act({ type: 'speed', factor: 0 });
   world.act({ type: 'run', event: leaderIn(world) });
@@ -176,7 +176,7 @@ test('in stopped time, a pending message can be delivered, dropped or delayed', 
   assert.throws(() => world.act({ type: 'run', event: '1' }), { code: 'LETO_NODE_STATE' });
 });
 
-test('aligned election timers split the vote', () => {
+test('election timers that are set to expire together split the vote when the leader is killed', () => {
   for (let seed = 1; seed <= 10; seed += 1) {
     const world = readyWorld({ seed, nodes: 5 });
     world.act({ type: 'align' });
@@ -230,7 +230,7 @@ test('a full disk crashes its node, and a disk that fakes its syncs loses entrie
   assert.equal(stateOf(lying)?.report?.lastLogIndex, lastIndex - 1);
 });
 
-test('a follower whose disk lost synced entries is repaired, with a followerLostEntries event', () => {
+test("the leader resends entries that a follower's disk lost after reporting them as synced, and emits a followerLostEntries event", () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   const [target = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
@@ -273,7 +273,7 @@ test('a paused leader is replaced, and rejoins as a follower when it resumes', (
   assert.ok(isReady(world.view));
 });
 
-test('a node crashes when it finds that a committed entry was replaced, and the others continue', () => {
+test('a node crashes when it finds that a committed entry was replaced, while the other nodes keep running', () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   const [liar = '', honest = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
@@ -295,7 +295,7 @@ test('a node crashes when it finds that a committed entry was replaced, and the 
   assert.notEqual(leaderIn(world), honest);
 });
 
-test('a retried write with a session takes effect once, and a local read may be stale', () => {
+test('a write retried with the same session and serial number takes effect once, and a local read on an isolated node is stale', () => {
   const world = readyWorld();
   const session = { id: 'shop', serial: 1 };
   const writes = [1, 2].map(() => world.request('leader', 'INCR orders', { session }));
@@ -359,7 +359,7 @@ function removeWhileOneIsDead(world: World, force: boolean): void {
   world.advance(2000);
 }
 
-test('a removal that would lose the quorum is rejected, except in a replay of format version 2', () => {
+test('removing a node is rejected if the rest would have no quorum, except when replaying a simulation saved in format version 2', () => {
   const world = readyWorld();
   removeWhileOneIsDead(world, false);
   assert.match(eventsIn(world).join(), /can't remove: n\d is not answering/);
@@ -367,7 +367,7 @@ test('a removal that would lose the quorum is rejected, except in a replay of fo
   assert.equal(leaderOf(replayWorld({ ...world.recipe, version: 2 }).view), null);
 });
 
-test('a node is removed when its removal commits after the request has timed out', () => {
+test('a node leaves the cluster when its removal finally commits, even though the `remove` request has already timed out', () => {
   const world = readyWorld({ checkQuorum: false });
   removeWhileOneIsDead(world, true);
   world.advance(60_000);

@@ -1,4 +1,4 @@
-/** Each starter's support code reports the line at which a student's handler is stuck. */
+/** Tests that the lab's starter code in each language reports the line at which a student's handler is stuck in a loop. */
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** Tests `lab check` and `leto-cluster/lab` by inserting bugs into the starter's solution. */
+/** Tests `lab check` and `leto-cluster/lab` by inserting bugs into the lab's reference solution. */
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -47,7 +47,7 @@ function check(t: TestContext, cwd: string, ...flags: string[]) {
   return runNode(t, cwd, programFile, 'lab', 'check', ...flags, '--', ...command);
 }
 
-test('lab check prints and saves a failure, replays it on later runs, and deletes it once fixed', async (t) => {
+test('lab check prints a failure and saves it to a file, replays that file on later runs, and deletes it once the bug is fixed', async (t) => {
   const folder = writeNode(temporaryFolder(t), votesTwice);
   const file = join(folder, 'lab-failures', 'election.html');
   const first = await check(t, folder);
@@ -71,7 +71,7 @@ test('lab check prints and saves a failure, replays it on later runs, and delete
   assert.equal(existsSync(file), false);
 });
 
-test('a saved failure that can no longer be replayed is kept and not reported as fixed', async (t) => {
+test('lab check keeps a saved failure, and does not report it as fixed, if the changed node program can no longer replay it', async (t) => {
   const cwd = writeNode(temporaryFolder(t), votesTwice);
   const options = { command, cwd, failuresDir: cwd };
   const { file } = await checkLab({ ...options, stages: ['replication'] });
@@ -157,7 +157,7 @@ test('a failure file that is damaged, too new or unwritable causes a warning but
   assert.match(await warningsWith(join(file, 'below')), /can't save the failure/);
 });
 
-test('a non-deterministic node is reported with the field that differs and the likely cause', async (t) => {
+test("when a student's node is non-deterministic, the failure names the output field that differed between runs and the likely cause", async (t) => {
   const textWith = async (...edits: Edit[]) => {
     const cwd = writeNode(temporaryFolder(t), ...edits);
     return (await checkLab({ command, cwd, stages: ['election'] })).failure?.text ?? 'passed';
@@ -183,11 +183,11 @@ test('a key-value store kept in a global across restarts is reported as non-dete
   assert.equal(lines.filter((line) => /^[ >]*\d+\. /.test(line)).length, 1);
 });
 
-test('the failure message explains that nextIndex has fallen below 1', async (t) => {
+test("when a student's node lets nextIndex fall below 1, the failure message says so", async (t) => {
   const cwd = writeNode(
     temporaryFolder(t),
     ['Math.max(matchIndex + 1, stepBack)', 'stepBack'],
-    // A student's node does not have snapshots yet at this stage.
+    // Remove the solution's snapshot check, because a student's node has no snapshots yet at the replication stage.
     ['prevLogIndex < this.snapshotIndex) {', 'false) {'],
   );
   const { failure } = await checkLab({ command, cwd, stages: ['replication'] });
@@ -210,13 +210,13 @@ test('a node that exits after answering one line fails with a hint to keep readi
   assert.match(failure?.text ?? '', /^n1 exited with code 0\. A node must keep reading/);
 });
 
-test('a node that writes output after its Done line fails with a message that says so', async () => {
+test("a student's node that writes output after the Done line that ends its answer fails with a message that says so", async () => {
   const late = `if (count > 1) setImmediate(() => console.log(JSON.stringify({ src: dest, dest: 'c1', body: { type: 'ClientReply', ok: false } })))`;
   const { failure } = await checkLab({ command: idleNode(late), stages: ['election'] });
   assert.match(failure?.text ?? '', /wrote after its Done line/);
 });
 
-test('the example scripts in lab-course.md grade a folder of submissions and replay a scenario', async (t) => {
+test('the example scripts in lab-course.md work: one grades a folder of submissions and the other replays a scenario', async (t) => {
   const folder = writeNode(temporaryFolder(t), forgetsVote);
   writeNode(join(folder, 'submissions', 'a'), ['ok: true', 'ok: false']);
   writeNode(join(folder, 'submissions', 'b'), votesTwice);

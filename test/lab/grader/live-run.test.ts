@@ -171,7 +171,7 @@ test('unsupported commands, invalid arguments and too many pending requests are 
   assert.match(ask('n1', 'get', 'a'), /^-BUSY/);
 });
 
-test('a node may send a client reply for every entry of a full log at once, as happens after a restart', () => {
+test("a node's answer to one input may contain a client reply for every entry of a full log, as happens after a restart", () => {
   const line = (dest: string, body: object) => `${JSON.stringify({ src: 'n1', dest, body })}\n`;
   const reader = new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] });
   const replies = line('c1', { type: 'ClientReply', ok: true }).repeat(liveLimits.logEntriesMax);
@@ -187,7 +187,7 @@ test('PacedClock advances at the configured speed, and waits for nodes that fall
   assert.equal(clock.read(9010, 1000), 65 + liveLimits.lagMsMax);
 });
 
-test("with the lab's proxy turned off, a follower forwards requests in its own messages, which can be dropped", () => {
+test('when the lab does not forward requests to the leader, a follower can forward them in custom messages that the user can drop', () => {
   const { act, ask, send, board, logs } = liveLab(ForwardingRaft, false);
   assert.equal(ask('n2', 'set', 'a', '1'), '+OK');
   act('speed 0');
@@ -203,7 +203,7 @@ test("with the lab's proxy turned off, a follower forwards requests in its own m
   assert.match(liveLab(PaperRaft, false).ask('n2', 'set', 'a', '1'), /^-UNCERTAIN .* ok: false/);
 });
 
-test("if no node sets an election timer, the view shows a hint with the nodes' stderr until one does", () => {
+test("while no node has set an election timer, the cluster view shows a hint that includes the nodes' stderr", () => {
   const Starter = class extends PaperRaft {
     override onStart(): void {}
     override answer(...input: Parameters<PaperRaft['answer']>) {

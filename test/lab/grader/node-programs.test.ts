@@ -24,7 +24,7 @@ async function faultOf(programs: NodePrograms) {
   return answer;
 }
 
-test('stderr output is attributed to the input that caused it, even after the capture file is truncated', async (t) => {
+test("a node's stderr output is attributed to the input that caused it, even after the file that collects stderr is truncated", async (t) => {
   const node = idleNode('console.error(count, "x".repeat(count % 2 ? 10 : 20000), count)');
   const answers = await answersTo(programsOf(t, node), 200);
   assert.equal(answers.length, 201);
@@ -44,7 +44,7 @@ test('a crash is reported with its stack trace, and the next Init message starts
   }
 });
 
-test('an early exit, a hang, a flood on stderr and a missing executable each produce a specific hint', async (t) => {
+test('a node program that exits early, hangs, floods stderr or does not exist fails with a hint specific to that problem', async (t) => {
   const second = (code: string) => idleNode(`if (count === 2) ${code}`);
   const cases: [NodePrograms, RegExp][] = [
     [programsOf(t, second('process.exit(0)')), /keep reading lines/],

@@ -23,7 +23,7 @@ function searched(challenge: Challenge, steps: readonly LabStep[]): FoundSolutio
 }
 
 for (const challenge of challenges) {
-  test(`${challenge.name}: the search extends the player's steps to a solution that can be encoded in a URL`, () => {
+  test(`challenge ${challenge.name}: the solution search continues from the player's steps to a win that can be encoded in a URL`, () => {
     const own = stepsOfText(challenge.solution).slice(0, 1);
     const { steps, keptSteps } = searched(challenge, own);
     assert.deepEqual([keptSteps, steps[0]], [1, own[0]]);

@@ -45,7 +45,7 @@ for (const challenge of challenges) {
   const { name } = challenge;
   const solution = stepsOfText(challenge.solution);
 
-  test(`${name}: the shortest known solution uses only moves offered to the player, and wins on its last step`, () => {
+  test(`challenge ${name}: the shortest known solution uses only moves offered to the player, and wins on its last step`, () => {
     const { win, start, records } = playChallenge(challenge, solution);
     assert.equal(win?.step, start + solution.length);
     assert.ok(records.every(({ isSkipped }) => !isSkipped));
@@ -60,14 +60,14 @@ for (const challenge of challenges) {
     assert.match(page, new RegExp(`^\\| \`${name}\` .* ${solution.length} steps \\|$`, 'm'));
   });
 
-  test(`${name}: the solution violates no guarantee once the removed Raft rule is restored`, () => {
+  test(`challenge ${name}: the solution violates no Raft guarantee once the rule that the challenge removes is put back`, () => {
     const { harms, difference } = playRestored(challenge, solution);
     assert.deepEqual(harms, []);
     assert.match(difference?.text ?? '', /^With the rule, n\d .*\. Without it, n\d /);
   });
 }
 
-test("playRestored reports the first step at which the restored rule changes a node's state", () => {
+test("playRestored reports the first step at which a node's state differs if the Raft rule that a challenge removes is put back", () => {
   const challenge = named('persistent-vote');
   assert.deepEqual(playRestored(challenge, stepsOfText('t1-t3-d12V-r2-d32V')).difference, {
     step: 4,
@@ -86,7 +86,7 @@ test('killing the leader or a majority does not win the random-timeouts challeng
     assert.equal(playChallenge(named('random-timeouts'), stepsOfText(text)).win, null, text);
 });
 
-test('with randomized timeouts restored, no random sequence of moves stalls elections', () => {
+test('random moves in the random-timeouts challenge never stall elections if the nodes do randomize their timeouts', () => {
   const challenge = named('random-timeouts');
   const prng = new Prng(1);
   for (let round = 0; round < 60; round += 1) {
@@ -97,7 +97,7 @@ test('with randomized timeouts restored, no random sequence of moves stalls elec
   }
 });
 
-test('every kind of step round-trips through stepsOfText and stepsAsText', () => {
+test('every kind of challenge step round-trips through stepsOfText and stepsAsText', () => {
   const text = 't1-h2-k3-r1-s1_x_12-g2_calm-cl-cw-cr-x12VRp0-d21AR-d13Am2oe1c-d32Vp11';
   assert.equal(stepsAsText(stepsOfText(text)), text);
 });

@@ -47,7 +47,10 @@ export class CountedNodes {
   }
 }
 
-/** Returns the first trace of the stage that violates a guarantee, or null if there is none. */
+/**
+ * Runs the random trials of a grading stage, and returns the steps of the first one that violates a Raft guarantee, or
+ * null if none does.
+ */
 export function* searchStage(stage: LabStage, seed: number): LabTask<LabTrace | null> {
   for (const trial of trialsOf(stage, seed)) {
     const trace = yield* trial();
@@ -62,7 +65,10 @@ interface Catch {
   readonly explainInputs: number;
 }
 
-/** Returns null when the node passes the stage. */
+/**
+ * Runs a grading stage on the node class. Returns the failure and the number of inputs needed to find and explain it,
+ * or null if the node passes.
+ */
 export function caught(NodeClass: AnyNodeClass, stage: LabStage, seed: number): Catch | null {
   const nodes = new CountedNodes(NodeClass);
   const trace = nodes.run(searchStage(stage, seed));

@@ -155,7 +155,7 @@ test('an earlier, harmless deviation from Figure 2 is not reported as the cause 
   assert.match(cause?.text ?? '', /^n2 voted for n3, whose log is empty/);
 });
 
-test('when a node rejects an AppendEntries but still raises commitIndex, the commit is reported as the cause', () => {
+test('when a node rejects an AppendEntries but raises its commitIndex anyway, that increase is reported as the cause of the failure', () => {
   class Commits extends PaperRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       super.onAppendEntries(from, request);
@@ -175,7 +175,7 @@ test('when a node rejects an AppendEntries but still raises commitIndex, the com
   assert.match(failureOf(steps, Commits).cause?.text ?? '', /^n1 raised commitIndex to 1 on/);
 });
 
-test('a stale read is traced to an AppendEntries reply for a heartbeat sent before the read arrived', () => {
+test("when a leader confirms a read with a reply to a heartbeat sent before the read arrived, that is reported as the stale read's cause", () => {
   class TrustsAnyReply extends ReadIndexRaft {
     #isReply = false;
     override answer(input: LabInput) {
@@ -199,7 +199,7 @@ test('a stale read is traced to an AppendEntries reply for a heartbeat sent befo
   assert.match(failureOf(steps, TrustsAnyReply).cause?.text ?? '', /sent after the read arrived/);
 });
 
-test('when the cause lies inside a long step, the report shows the stderr of the input that caused it', () => {
+test("when a failure's cause is one of many inputs in a single step, the report shows the node's stderr for that input", () => {
   class WritesToStderr extends PaperRaft {
     override readonly majority = 4;
     override answer(input: LabInput) {

@@ -22,7 +22,7 @@ const kinds: [needs: string, stage: LabStage, name: string][] = [
 ];
 
 for (const [needs, stage, name] of kinds) {
-  test(`the grader finds, shrinks and explains a bug that shows only with ${needs}`, () => {
+  test(`the grader finds a bug that appears only with ${needs}, shrinks the failing run and names the cause`, () => {
     const NodeClass = mistakes[name];
     assert.ok(NodeClass);
     assertCaught(NodeClass, stage, 1);
@@ -43,7 +43,7 @@ test('the grader catches a node with PreVote that persists its vote only when it
   assertCaught(NodeClass, 'persistence', 1);
 });
 
-test('when no Raft rule explains a lack of progress, the report lists the last inputs', () => {
+test("when a cluster makes no progress and no broken Raft rule explains it, the failure report lists the nodes' last inputs", () => {
   const NodeClass = mistakes['leader-never-forgotten'];
   const failure = NodeClass && caught(NodeClass, 'election', 1)?.failure;
   assert.ok(failure);

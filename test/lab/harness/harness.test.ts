@@ -11,7 +11,7 @@ import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './sh
 
 const logLengths = (run: JudgedRun) => run.moment.nodes.map(({ log }) => log.length);
 
-test('replaying the same steps twice produces identical records', () => {
+test('running the same lab steps twice records identical results', () => {
   const steps = [{ type: 'calm', goal: 'read' }] as const;
   assert.deepEqual(runSteps(steps).records, runSteps(steps).records);
 });
@@ -27,7 +27,7 @@ test('a restarted node gets back only the state that it persisted', () => {
   });
 });
 
-test('a step that is impossible in the current state is skipped', () => {
+test("a lab step that is impossible in the cluster's current state is skipped", () => {
   const run = runSteps([
     askVote('n1', 'n2'),
     { type: 'heartbeat', node: 'n1' },
@@ -42,14 +42,14 @@ test('a step that is impossible in the current state is skipped', () => {
   assert.deepEqual(taken, [0, 3, 6, 7]);
 });
 
-test('an AppendEntries can be delivered with only some of its entries, and then delivered again', () => {
+test('the harness can deliver an AppendEntries with only some of its entries, and later deliver a complete copy', () => {
   const written = [...electWith('n1', 'n2'), setAt('n1', '1'), setAt('n1', '2')];
   const cut = sendAppend('n1', 'n2', { entriesMax: 1, keepsCopy: true });
   assert.deepEqual(logLengths(runSteps([...written, cut])), [2, 1, 0]);
   assert.deepEqual(logLengths(runSteps([...written, cut, sendAppend('n1', 'n2')])), [2, 2, 0]);
 });
 
-test("a node's Done message contains only the log entries that changed", () => {
+test("the Done message that ends a node's answer contains only the log entries that changed", () => {
   const changes: unknown[] = [];
   class Watched extends PaperRaft {
     override answer(input: LabInput) {
@@ -73,7 +73,7 @@ test("a node's Done message contains only the log entries that changed", () => {
   ]);
 });
 
-test('a link keeps only the newest 64 undelivered messages', () => {
+test('the harness keeps only the newest 64 undelivered messages from one node to another', () => {
   const { messages } = runSteps(Array.from({ length: 100 }, () => timeoutAt('n1'))).moment;
   assert.equal(messages.length, 2 * 64);
   assert.equal(messages.at(-1)?.body.term, 100);

@@ -99,7 +99,7 @@ test('lack of progress is not a violation while a majority of the nodes is down'
   assert.ok(run.moment.nodes.every(({ role }) => role !== 'leader'));
 });
 
-test('a client history that exceeds the size limit causes no false linearizability violation', () => {
+test('the checker reports no false linearizability violation when there are more client requests than its history can hold', () => {
   const refused = Array.from(
     { length: 1000 },
     () => ({ type: 'get', node: 'n3', key: 'y' }) as const,

@@ -9,7 +9,7 @@ import { electWith, runSteps, sendAppend, setAt } from './short-steps.js';
 const noteOf = (body: object) =>
   noteOfMessage({ src: 'n1', dest: 'n2', body: body as PeerBody }, false);
 
-test('a custom message can be answered with any message type, and persisted custom state survives a restart', () => {
+test('a node can send and answer messages of its own types, and custom state that it persists survives a restart', () => {
   const { records } = runSteps(
     [
       ...electWith('n1', 'n2'),
@@ -33,7 +33,7 @@ test('a custom message can be answered with any message type, and persisted cust
   );
 });
 
-test('a custom message is displayed shortened and escaped, and is not classified by its type name', () => {
+test('a message of a student-defined type is displayed shortened and escaped, and is not mistaken for a built-in type of the same name', () => {
   const note = noteOf({
     type: 'A\x1b[2J',
     'b\n': '\x9b'.repeat(999),

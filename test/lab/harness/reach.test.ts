@@ -90,7 +90,7 @@ test('a node that sends one entry per heartbeat is given enough time to replicat
   );
 });
 
-test('slow but correct nodes are not reported as stalled when timeouts are long or keys are many', () => {
+test('correct nodes are not reported as stalled if their timeouts are long, or if they replicate many keys only on heartbeats', () => {
   const slowCases: Record<string, LabStep[]> = {
     'timeouts of 5 to 10 s': [{ type: 'calm', goal: 'leader', timeouts: 4 }],
     'sends only on heartbeats': [

@@ -7,26 +7,26 @@ import { plantedBugs } from './planted-bugs.js';
 import { assertBlameless, assertCaught } from './search-checks.js';
 
 /**
- * Higher step limits for bugs that a short trace cannot show. This bug needs nine commands before
- * the retry.
+ * A shrunk failing run normally has to be short. These bugs, listed by name, are allowed more steps. The one below only
+ * appears when nine commands precede a client's retry.
  */
 const longFailures: Record<string, number> = { 'only the last few clients are remembered': 30 };
 
 for (const stage of labStages) {
   for (const [name, NodeClass] of Object.entries(plantedBugs[stage])) {
-    test(`the ${stage} stage catches this bug with each of ten seeds: ${name}`, () => {
+    test(`the grader's ${stage} stage catches this bug with each of ten seeds: ${name}`, () => {
       for (let seed = 1; seed <= 10; seed += 1)
         assertCaught(NodeClass, stage, seed, longFailures[name]);
     });
   }
   for (const [name, NodeClass] of Object.entries(correctVariants[stage])) {
-    test(`the ${stage} stage reports no failure for this correct variant: ${name}`, () => {
+    test(`the grader's ${stage} stage reports no failure for this correct Raft implementation: ${name}`, () => {
       for (let seed = 1; seed <= 50; seed += 1) assertBlameless(NodeClass, stage, seed);
     });
   }
 }
 
-test('the reference Raft passes the first four stages within 105,000 inputs', () => {
+test("the reference Raft passes the grader's first four stages with at most 105,000 inputs sent to its nodes", () => {
   const nodes = new CountedNodes(PaperRaft);
   for (const stage of stagesOfVersion(2)) assert.equal(nodes.run(searchStage(stage, 1)), null);
   assert.ok(nodes.inputs <= 105_000, `${nodes.inputs} inputs`);

@@ -21,7 +21,7 @@ import { electWith, setAt } from './short-steps.js';
 
 const losesWrite = (harm: Harm) => harm.losesWrite;
 
-test('for each Raft rule that a challenge removes, the search finds, shrinks and explains a failure', () => {
+test('for each Raft rule that a challenge removes, the grader finds a failing run, shrinks it and names the cause', () => {
   assertCaught(raftWithout['random-timeouts'], 'election', 1);
   assertCaught(raftWithout['vote-restriction'], 'replication', 1);
   assertCaught(raftWithout['own-term-commit'], 'replication', 1);
@@ -38,7 +38,7 @@ test('random runs report no failure or warning for any correct variant of Raft',
   }
 });
 
-test('search trials produce the same traces regardless of the order in which they run', () => {
+test('each random trial of the bug search gives the same result whatever order the trials run in', () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
   const trials = trialsOf('replication', 7).slice(16, 20);
   const traces = trials.map((trial) => run(trial()));
@@ -47,7 +47,7 @@ test('search trials produce the same traces regardless of the order in which the
   assert.deepEqual(backwards.reverse(), traces);
 });
 
-test('a shrunk trace still loses a write, and uses the simplest node ids, keys and values', () => {
+test('shrinking a run that loses a write preserves the lost write, and renames node ids, keys and values to the simplest ones', () => {
   const { failure } = caught(raftWithout['vote-restriction'], 'replication', 2) ?? {};
   assert.equal(failure?.harm.losesWrite, true);
   assert.equal(failure.trace.nodes, 3);
@@ -57,7 +57,7 @@ test('a shrunk trace still loses a write, and uses the simplest node ids, keys a
   assert.deepEqual(requests, [['x', '1']]);
 });
 
-test('shrinking replaces a long fault-free period with the few steps that trigger the crash', () => {
+test('shrinking a run in which a node crashes replaces a long fault-free period with the few steps that trigger the crash', () => {
   const steps = [
     { type: 'calm', goal: 'write' },
     { type: 'restart', node: 'n1' },
@@ -73,7 +73,7 @@ test('shrinking replaces a long fault-free period with the few steps that trigge
   assert.deepEqual(types, ['timeout', 'deliver', 'set', 'deliver']);
 });
 
-test('a trace that makes a node hang is replayed once and not shrunk', () => {
+test('a failing run in which a node hangs is replayed only once and is not shrunk', () => {
   let hangs = 0;
   class Hanging extends CountedNodes {
     override answer(input: LabInput) {
@@ -87,12 +87,12 @@ test('a trace that makes a node hang is replayed once and not shrunk', () => {
   assert.deepEqual([failure?.trace.steps, hangs], [steps, 1]);
 });
 
-test('explainTrace returns null for a trace that violates no guarantee', () => {
+test('explainTrace returns null for a run that violates no Raft guarantee', () => {
   const trace = { nodes: 3, seed: 1, steps: electWith('n1', 'n2') };
   assert.equal(nodesOfClass(PaperRaft)(explainTrace(trace)), null);
 });
 
-test('searchOn extends a given prefix of steps, and shrinkTrace preserves that prefix', () => {
+test('searchOn finds a failing run that starts with the given steps, and shrinkTrace shortens it without changing those steps', () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
   const steps = [{ type: 'heartbeat', node: 'n1' } as const, ...electWith('n3', 'n2')];
   let found: LabTrace | null = null;

@@ -190,8 +190,8 @@ export class SnapshotRaft extends RetryRaft {
 }
 
 /**
- * Returns a hole for each covered entry, followed by a placeholder with the last covered entry's
- * term.
+ * Returns the start of a log after a snapshot: an array hole for each entry that the snapshot covers, then a
+ * placeholder with the term of the last covered entry.
  */
 function placeholders({ lastIncludedIndex, lastIncludedTerm }: Snapshot) {
   return [...Array(lastIncludedIndex), { term: lastIncludedTerm, command: null }];

@@ -13,14 +13,14 @@ for (const [stage, bugs, variants] of [
   ['snapshots', snapshotBugs, snapshotVariants],
 ] as const) {
   for (const [name, [rule, NodeClass]] of Object.entries(bugs)) {
-    test(`the ${stage} stage catches this bug and reports its cause: ${name}`, () => {
+    test(`the grader's ${stage} stage catches this bug and reports its cause: ${name}`, () => {
       const failure = caught(NodeClass, stage, 1)?.failure;
       assert.ok(failure);
       assert.match(failure.cause?.rule ?? '', rule, failureLines(failure).join('\n'));
     });
   }
   for (const [name, NodeClass] of Object.entries(variants)) {
-    test(`the ${stage} stage passes this correct variant without a warning: ${name}`, () => {
+    test(`the grader's ${stage} stage passes this correct Raft implementation without a warning: ${name}`, () => {
       assertPassesCleanly(NodeClass, stage);
     });
   }

@@ -54,7 +54,7 @@ test('a retried write that is applied twice is reported as a linearizability vio
   assert.deepEqual(viewAfter(steps).nodes[0]?.store?.pairs, [{ key: 'x', value: '2' }]);
 });
 
-test('losing a duplicate log entry of an acknowledged command is not a violation', () => {
+test('when an acknowledged command is in the log twice, losing the second copy is not reported as a violation', () => {
   const steps = [
     ...electWith('n1', 'n2'),
     sendAppend('n1', 'n2'),
@@ -103,7 +103,7 @@ test('a restarted node receives its snapshot and the log entries after it', () =
   );
 });
 
-test("installing a snapshot appears in the step's description and in the cluster view", () => {
+test('when a node installs a snapshot, the description of that lab step and the cluster view both show it', () => {
   const steps = [...twoWrites, ...install];
   const { records, harms } = runSteps(steps, SnapshotRaft);
   assert.deepEqual(harms, []);
@@ -116,12 +116,12 @@ test("installing a snapshot appears in the step's description and in the cluster
   );
 });
 
-test('a node that declares no protocol version is never asked to take a snapshot', () => {
+test("a node that declares no version of the lab's protocol is never asked to take a snapshot", () => {
   const { records } = runSteps([{ type: 'snapshot', node: 'n1' }], PaperRaft);
   assert.equal(records.at(-1)?.isSkipped, true);
 });
 
-test('a missing or inconsistent snapshot in a Done message fails with a specific error', () => {
+test('a node fails with a specific error if the snapshot in the Done message that ends its answer is missing or inconsistent', () => {
   const cases: [change: (done: DoneBody) => object, text: RegExp][] = [
     [() => ({ snapshot: undefined }), /answered TakeSnapshot with no new snapshot/],
     [
@@ -146,7 +146,7 @@ test('a missing or inconsistent snapshot in a Done message fails with a specific
   }
 });
 
-test('the snapshot field of a Done message is read only if the node declares protocol version 3', () => {
+test("a snapshot in a node's Done message is read only if the node declares version 3 of the lab's protocol", () => {
   const body = { type: 'Done', role: 'follower', currentTerm: 0, commitIndex: 0, lastApplied: 0 };
   const read = (protocolVersion: number | undefined, snapshot: object) =>
     JSON.stringify(
@@ -162,7 +162,7 @@ test('the snapshot field of a Done message is read only if the node declares pro
   assert.match(read(3, { last_included_index: 0 }), /did you mean lastIncludedIndex/);
 });
 
-test("firing a timer early advances that node's clock to the deadline and leaves the other clocks unchanged", () => {
+test("firing a node's timer early advances that node's clock to the timer's deadline and leaves the other nodes' clocks unchanged", () => {
   const { records } = runSteps([
     ...electWith('n1', 'n2'),
     { type: 'heartbeat', node: 'n1' },

@@ -105,7 +105,7 @@ test('a Go node refuses to start if a source file was changed or added since the
   }
 });
 
-test('a Go node refuses to start if its struct shadows a Figure 2 field such as votedFor', {
+test("a Go node refuses to start if the student's struct shadows a Raft state field such as votedFor", {
   skip,
 }, async (t) => {
   const { start } = await builtStarter(t, (source) =>

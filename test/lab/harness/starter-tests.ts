@@ -47,8 +47,8 @@ interface StarterUnderTest {
   withOnMessage(source: string): string;
   readonly skip?: string | false;
   /**
-   * Code that prints "é ✓", then sends a ClientReply and mutates it. Its first run also changes the
-   * term of log[2] in place, and later runs change the key of log[3].
+   * Code for a handler that mutates data in place. It prints "é ✓", then sends a ClientReply and mutates it. Its first
+   * run also changes the term of log[2], and later runs change the key of log[3].
    */
   readonly changesInPlace: string;
   /**
@@ -112,7 +112,7 @@ function testPlumbing(starter: StarterUnderTest): void {
   const init = fromLab({ ...start, log: entries });
   const adding = (line: string) => (source: string) => starter.withLine(source, line);
 
-  test(`the ${language} starter copies messages when they are sent, and detects log entries changed in place`, {
+  test(`the ${language} starter code sends a message as it was before any later mutation, and reports log entries that were changed in place`, {
     skip,
   }, (t) => {
     const { lines, stderr } = answers(
@@ -217,7 +217,8 @@ function linesOfPaper(inputs: readonly LabInput[]): Line[] {
 }
 
 /**
- * Returns the turns of a random run, sorted by node so that a single process can replay them all.
+ * Returns every input of a random run with the node's answer to it, sorted by node so that a single process can replay
+ * them all.
  */
 function randomTurns(nodes: number, seed: number): LabTurn[] {
   const prng = new Prng(seed);

@@ -84,7 +84,7 @@ test("a committed write appears in the view's events, client replies, key-value 
   assert.equal(serviceOf(toStatus(view, 0), view).text, 'reaches 3 of 3 nodes');
 });
 
-test('a vote that was not persisted appears in the view as a lost vote, a second vote and a second leader', () => {
+test('when a node restarts without having persisted its vote, the view shows the lost vote, its second vote and the two resulting leaders', () => {
   const { view, texts } = watch(
     [...electWith('n1', 'n2'), { type: 'restart', node: 'n2' }, ...electWith('n3', 'n2')],
     raftWithout['persistent-vote'],
@@ -94,7 +94,7 @@ test('a vote that was not persisted appears in the view as a lost vote, a second
   assert.equal(describeLeader(toStatus(view, 0)), 'leader n1 in term 1; n3 also leads in term 1');
 });
 
-test('an event has no explanatory reason when the node acted against the Raft rule', () => {
+test('an event in the view cites no Raft rule as its reason when the node broke that rule', () => {
   const lastOf = (type: string, { events }: ClusterView) => {
     const { text, reason } = events.findLast(({ event }) => event === type) ?? {};
     return [text, reason];
@@ -111,7 +111,7 @@ test('an event has no explanatory reason when the node acted against the Raft ru
   ]);
 });
 
-test('user actions on pending messages and timers become lab steps, or throw if they are invalid', () => {
+test("a user's action on a pending message or timer is translated into a harness step, and an invalid action throws", () => {
   const { view, moment } = watch([...electWith('n1', 'n2'), { type: 'kill', node: 'n3' }]);
   const [message, ...others] = heldEventsOf(moment);
   assert.ok(message?.type === 'message');
@@ -222,7 +222,7 @@ function checkScreens(view: ClusterView): void {
   assert.doesNotMatch(JSON.stringify(figure), /undefined|NaN/);
 }
 
-test('the screens show the actual logs and roles of buggy nodes throughout random runs', () => {
+test('the terminal UI and the web page show the actual logs and roles of buggy nodes throughout random runs', () => {
   for (const [seed, NodeClass] of [
     ...Object.values(raftWithout),
     ErraticRaft,

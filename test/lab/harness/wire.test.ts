@@ -41,7 +41,7 @@ test('AnswerReader accepts output split into pieces, with a BOM, CRLF, blank lin
   ]);
 });
 
-test('declaring protocol version 1 is the same as declaring no version', () => {
+test("a node that declares version 1 of the lab's protocol is treated like one that declares no version", () => {
   assert.deepEqual(newReader().take(done({ protocolVersion: 1 })), newReader().take(done()));
 });
 
@@ -53,7 +53,7 @@ test('a node may send a peer a custom message type with arbitrary fields', () =>
   }
 });
 
-test('the custom field of a Done message is ignored unless it is listed in persist', () => {
+test("the `custom` field of a node's Done message is ignored unless the message's `persist` list names it", () => {
   for (const unsaved of [{ custom: 'x'.repeat(2 ** 21) }, { Custom: 1 }])
     assert.deepEqual(newReader().take(done(unsaved)), newReader().take(done()));
   const result = newReader().take(done({ custom: false, persist: ['custom'] }));
@@ -61,7 +61,7 @@ test('the custom field of a Done message is ignored unless it is listed in persi
   assert.equal(result.done.custom, false);
 });
 
-test('each protocol violation produces a short error that explains the fix', () => {
+test("each way in which a node's output can violate the lab's protocol produces a short error that explains the fix", () => {
   const command = { client: 'c1', op: 'set', key: 'x', value: 1 };
   const deep = JSON.parse(`${'['.repeat(50)}${']'.repeat(50)}`);
   const cases: [output: string, advice: string][] = [

@@ -34,7 +34,7 @@ const deposed = [
   sendAppend('n2', 'n3'),
 ];
 
-test('a node that applied a different entry than the committed one is marked wrong, and the correct value is not marked stale', () => {
+test('the view flags a node that applied an entry other than the committed one, and does not flag the committed value as stale', () => {
   const steps = [
     ...deposed,
     ...electWith('n3', 'n2'),
@@ -49,7 +49,7 @@ test('a node that applied a different entry than the committed one is marked wro
   );
 });
 
-test('a missing committed entry is marked wrong on a leader of a later term, but not on a deposed leader', () => {
+test("the view flags a later term's leader that lacks a committed entry, but not a deposed leader that lacks it", () => {
   assert.deepEqual(viewAfter(deposed, PaperRaft).indexes, [[], [], []]);
   const steps: LabStep[] = [
     ...deposed,
@@ -60,7 +60,7 @@ test('a missing committed entry is marked wrong on a leader of a later term, but
   assert.deepEqual(viewAfter(steps, raftWithout['vote-restriction']).indexes, [[1], [], []]);
 });
 
-test('among several reads, only the one that returned a stale value is marked wrong', () => {
+test('among several reads, the view flags only the one that returned a stale value', () => {
   const ReadsLocally = class extends PaperRaft {
     override onClientRequest(command: LabCommand): void {
       const value = this.store.get(command.key) ?? null;

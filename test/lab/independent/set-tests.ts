@@ -11,14 +11,14 @@ import { independentNodes, stagesOfSet } from './sets.js';
 
 export async function testSet(set: string): Promise<void> {
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'harmful'))) {
-    test(`the grader catches this bug from the ${set} set with the default seed: ${name}`, () => {
+    test(`the grader catches this bug in the ${set} independently written Raft with the default seed: ${name}`, () => {
       assert.ok(
         stagesOfSet(set).some((stage) => new CountedNodes(NodeClass).run(searchStage(stage, 1))),
       );
     });
   }
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'correct'))) {
-    test(`this correct variant from the ${set} set passes without a warning: ${name}`, () => {
+    test(`this correct variant of the ${set} independently written Raft passes the grader without a warning: ${name}`, () => {
       for (const stage of stagesOfSet(set)) assertPassesCleanly(NodeClass, stage);
     });
   }

@@ -50,7 +50,9 @@ for (const flags of [[], ['-prevote', '-checkquorum', '-forward']]) {
   });
 }
 
-test("the lab finds the known stale read in etcd's ReadIndex", { skip }, async (t) => {
+test("the grader finds the stale read that etcd's ReadIndex serves when a MsgReadIndex message is duplicated", {
+  skip,
+}, async (t) => {
   const { failure } = await checkLab({ command: [build(t), '-readindex'], stages: ['kv'] });
   assert.equal(failure?.guarantee, 'linearizability');
   assert.match(failure.lines.join('\n'), /A copy of n\d's MsgReadIndex/);

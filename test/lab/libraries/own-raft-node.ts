@@ -29,17 +29,21 @@ interface Machine {
   readonly applied: string[];
 }
 
-/** The chunks are saved inside the lab's snapshot, so that a restarted node can still send them. */
+/**
+ * A snapshot in the lab's format that also holds the library's snapshot chunks, so that a restarted node can still send
+ * them.
+ */
 type SavedSnapshot = InitBody['snapshot'] & { readonly chunks: readonly SnapshotChunk[] };
 
-/** This is small on purpose, so that most snapshots have several chunks. */
+/** The size of a snapshot chunk. It is small on purpose, so that most snapshots have several chunks. */
 const chunkBytesMax = 32;
 
 const labOptions = {
   ...defaultRaftOptions,
   electionTimeoutMsMin: 150,
   electionTimeoutMsMax: 300,
-  // With the default, the short logs of the lab would be kept whole, and no snapshot would be sent.
+  // Keep no log entries behind a snapshot. With the default, the lab's short logs would be kept whole, and no snapshot
+  // would ever be sent.
   trailingBytesMax: 0,
 };
 
@@ -52,7 +56,7 @@ export class OwnRaftNode {
   /** The clients whose command this node has proposed, and not yet answered. */
   readonly #waiting = new Set<string>();
   readonly #reads = new Map<number, { command: LabCommand; index: number }>();
-  /** The part of this node's own snapshot that is not staged yet. */
+  /** The part of the snapshot being taken that has not yet been passed to the library's `stageChunk`. */
   #unstaged = '';
   #lines: object[] = [];
   #changedFrom = Number.POSITIVE_INFINITY;
@@ -78,8 +82,8 @@ export class OwnRaftNode {
     this.#answerReads();
 
     const { role, currentTerm, votedFor, commitIndex, lastApplied, leaderId } = state;
-    // Check both the deadline and the duration, because a restarted timer may keep one of them by
-    // chance.
+    // To detect that the election timer was restarted, compare both its deadline and its duration, because either one
+    // may stay the same by chance.
     const restartsTimer =
       input.body.type === 'Init' ||
       state.electionDeadlineMs !== electionDeadlineMs ||
@@ -131,7 +135,7 @@ export class OwnRaftNode {
     }
   }
 
-  /** Processes one `Ready`. Returns true if doing so may have produced more work. */
+  /** Carries out one batch of the library's output (a `Ready`). Returns true if doing so may have produced more work. */
   #takeTurn(): boolean {
     const raft = this.#raft;
     while (raft.wantsChunk) {
@@ -251,6 +255,7 @@ function messageToLab(message: Message): object {
     return { ...body, leaderId: from, entries: message.entries.map(entryToLab) };
   }
   if (message.type !== 'AppendEntriesReply') return body;
-  // The library rejects a leader of an earlier term by replying with round 0.
+  // The library rejects a leader of an earlier term by replying with heartbeat number (`round`) 0, so that also counts
+  // as a failure.
   return { ...body, success: !message.rejection && message.round > 0 };
 }

@@ -14,7 +14,8 @@ const program = [process.execPath, fileURLToPath(new URL('run-own-raft.js', impo
 const losesVote = /has the votes of .* and is still a candidate/;
 
 /**
- * With CheckQuorum, the library deliberately deviates from Figure 2 while a leader may be alive.
+ * A grader warning that is expected with CheckQuorum: while a leader may be alive, the library deliberately does not
+ * adopt the higher term of a RequestVoteReply, although Figure 2 says to.
  */
 const protectsLeader = /saw term \d+ in RequestVoteReply, and stayed in term/;
 

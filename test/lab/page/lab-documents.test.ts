@@ -10,7 +10,7 @@ import { lostWriteFailure, stalledFailure } from './lab-failures.js';
 
 /** The size limit for the lab's page after gzip. */
 const labPageBytesMax = 195_000;
-/** The most that fault-free periods with thousands of turns may add to a failure's HTML file. */
+/** The most bytes that fault-free periods with thousands of node inputs may add to the HTML file that replays a failure. */
 const longCalmBytesMax = 150_000;
 
 test("the lab's page stays within its gzipped size limit, and includes the licenses of bundled packages", () => {
@@ -21,19 +21,19 @@ test("the lab's page stays within its gzipped size limit, and includes the licen
     assert.match(html, new RegExp(`^${name} \\d\\S+\\n\\n.*(MIT|Copyright)`, 'm'), name);
 });
 
-test("thousands of fault-free turns add less than 150 kB to a failure's HTML file", () => {
+test('a failure with thousands of node inputs in fault-free periods adds less than 150 kB to the HTML file that replays it', () => {
   const long = stalledFailure();
   assert.ok(long.records.flatMap(({ turns }) => turns).length > 2000);
   const added = failureDocument(long, '').length - failureDocument(lostWriteFailure(), '').length;
   assert.ok(added < longCalmBytesMax, `${added}`);
 });
 
-test('a failure round-trips unchanged through the value table embedded in the page', () => {
+test('a failure is unchanged after it is encoded for embedding in the page and decoded again', () => {
   const playback = { title: hostile, failure: lostWriteFailure(), stderr: [[hostile]] };
   assert.deepEqual(playbackOfTable(JSON.parse(valueTableOf(playback))), playback);
 });
 
-test("the trace can be read back from a failure's HTML file even if its values contain script tags", () => {
+test('the steps of a failure can be read back from its HTML file even if their values contain script tags', () => {
   const failure = lostWriteFailure();
   const value = '</script><script type="application/json" id="trace">{}';
   const steps = [...failure.trace.steps, { type: 'set', node: 'n1', key: 'x', value } as const];

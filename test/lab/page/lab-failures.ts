@@ -20,9 +20,7 @@ function failureOf(NodeClass: LabNodeClass, steps: readonly LabStep[]): LabFailu
   return { trace, records, harm, cause: likelyCause(records, harm) };
 }
 
-/**
- * Returns a failure in which an acknowledged write is lost. Every turn prints the given `stderr`.
- */
+/** Returns a failure in which an acknowledged write is lost. The nodes print the given `stderr` for every input. */
 export function lostWriteFailure(stderr = ''): LabFailure {
   const newest = { type: 'deliver', position: -1, withReply: true } as const;
   const failure = failureOf(raftWithout['vote-restriction'], [

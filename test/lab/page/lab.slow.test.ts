@@ -85,7 +85,7 @@ test(
 );
 
 test(
-  '"Find it for me" continues from the steps in the URL, and the solution can be shared as a link',
+  'a challenge\'s "Find it for me" button finds a solution that continues the player\'s steps and can be shared as a link',
   options,
   async () => {
     const page = await openChallenges('#challenge=vote-restriction&v=1&steps=s1_x_1');

@@ -36,7 +36,7 @@ function forbidEncoding(entries: readonly Entry[]): void {
   for (const entry of entries) Object.defineProperty(entry, 'data', { get });
 }
 
-test('entries that were encoded for one peer are not encoded again for the next', () => {
+test('log entries that were encoded for one peer are not encoded a second time for another peer', () => {
   const entries = entriesOf(1, 5, 1);
   const bytes = encode(entries);
   forbidEncoding(entries);

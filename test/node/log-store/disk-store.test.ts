@@ -1,4 +1,4 @@
-/** Runs the LogStore contract on a DiskStore in its data folder. */
+/** Runs the shared LogStore tests on a DiskStore in a data folder. */
 
 import { DataFolder } from '../../../src/node/storage/data-folder.js';
 import { temporaryFolder } from '../../helpers/resources.js';

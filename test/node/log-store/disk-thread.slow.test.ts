@@ -1,4 +1,4 @@
-/** Runs the LogStore contract on a disk thread and its client. */
+/** Runs the shared LogStore tests on a store that runs in a separate disk thread, through that thread's client. */
 
 import { temporaryFolder } from '../../helpers/resources.js';
 import { Disk, persisted } from '../storage/disk.js';

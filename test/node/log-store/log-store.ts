@@ -1,4 +1,4 @@
-/** The contract that every LogStore passes, except for snapshots, which are in snapshots.ts. */
+/** The tests that every LogStore implementation must pass. Those for snapshots are in snapshots.ts. */
 
 import assert from 'node:assert/strict';
 import { describe, type TestContext, test } from 'node:test';
@@ -8,7 +8,7 @@ import { snapshotTests } from './snapshots.js';
 import { command, eachByte, genesis, noop, run, vote } from './states.js';
 
 /**
- * Opens the same store on every call. On the first call the store is new, and its state is
+ * Opens the same store on every call, like a restart. On the first call the store is new, and holds the initial state
  * `genesis`.
  */
 export type OpenStore = () => Promise<LogStore>;

@@ -1,4 +1,4 @@
-/** The part of the LogStore contract that concerns snapshots (5). */
+/** The snapshot tests that every LogStore implementation must pass (dissertation chapter 5). */
 
 import assert from 'node:assert/strict';
 import type { ByteString } from '../../../src/core/base/bytes.js';
@@ -290,7 +290,10 @@ function chunkWrite(changes: Partial<SnapshotChunk>, install: SnapshotInstall | 
   };
 }
 
-/** Checks that a store with a snapshot at 3, a base at 2 and a log up to 9 refuses a write. */
+/**
+ * Checks that a store rejects the write `refused` and stays unchanged. The store has a snapshot at index 3, and a log
+ * that is compacted up to index 2 and ends at index 9.
+ */
 async function checkRefusal(open: OpenStore, refused: Persist): Promise<void> {
   const store = await withLog(open);
   await writeAll(store, snapshotWrites(point(3, 1), ['old'], point(2, 1)));

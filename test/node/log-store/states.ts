@@ -1,4 +1,4 @@
-/** States, entries and votes for the tests of the LogStore contract. */
+/** States, entries and votes for the tests that every LogStore implementation must pass. */
 
 import type {
   DurableState,

@@ -1,4 +1,7 @@
-/** A module runs the same with its code cache, without one, and with one that is damaged or out of date. */
+/**
+ * Tests that a module behaves the same with a valid V8 code cache, with none, and with one that is damaged or out of
+ * date.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -29,7 +32,7 @@ function cachesOf(path: string): string[] {
   return files.filter((file) => file !== path);
 }
 
-test('separate code caches are saved after loading and after use, and each is written only once', (t) => {
+test('a module gets one V8 code cache file after loading and another after use, and later runs rewrite neither', (t) => {
   const path = newModule(t);
   const files = () => cachesOf(path).map((file) => statSync(file).ino);
   run(path, 'loaded');
@@ -40,14 +43,14 @@ test('separate code caches are saved after loading and after use, and each is wr
   assert.deepEqual(files(), written);
 });
 
-test('the cache is not used after the source changes, even if its length stays the same', (t) => {
+test("a module's code cache is not used after its source changes, even if the source's length is unchanged", (t) => {
   const path = newModule(t);
   run(path);
   writeModule(path, 'two');
   assert.equal(run(path), 'two');
 });
 
-test('a damaged cache is replaced', (t) => {
+test('a damaged code cache file is replaced', (t) => {
   const path = newModule(t);
   run(path);
   const [cache = ''] = cachesOf(path);
@@ -59,7 +62,7 @@ test('a damaged cache is replaced', (t) => {
   }
 });
 
-test('a failure to write the cache is ignored', (t) => {
+test("a failure to write a module's code cache is ignored", (t) => {
   const path = newModule(t);
   const { exports, saveCache } = loadCachedModule<() => string>(path);
   rmSync(dirname(path), { recursive: true });

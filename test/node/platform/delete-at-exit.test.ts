@@ -10,7 +10,7 @@ test('deleteAtExit deletes files and folders on exit without following symlinks'
   const at = (name: string) => join(folder, name);
   for (const name of ['für/速', 'kept']) mkdirSync(at(name), { recursive: true });
   for (const name of ['für/速/file', 'kept/file', 'é']) writeFileSync(at(name), '');
-  // Use a junction, because Windows lets every user create one.
+  // Create the link as a junction, because on Windows a junction needs no special rights, unlike a symlink.
   symlinkSync(at('kept'), at('für/link'), 'junction');
   const module = new URL('../../../src/node/platform/delete-at-exit.js', import.meta.url);
   const program = `import { deleteAtExit } from ${JSON.stringify(module)};

@@ -62,7 +62,7 @@ test('createFolder succeeds even if the parent folder cannot be opened for synci
   assert.equal(await createFolder(folder), false);
 });
 
-test('a folder on a drive that does not exist is refused', async (t) => {
+test('createFolder rejects with ENOENT for a folder on a drive that does not exist', async (t) => {
   t.mock.method(await import('node:fs').then((fs) => fs.default), 'existsSync', () => false);
   const missing = [
     failCalls(t, { call: 'mkdir', code: 'ENOENT', path: /./ }),

@@ -46,7 +46,7 @@ test('a file that is not plain text is rejected with an error that names its for
   }
 });
 
-test('a file is read up to its limit, and refused beyond it', (t) => {
+test('readTextFile reads a file of exactly the size limit, and rejects a larger one', (t) => {
   const file = fileWith(t, 'x'.repeat(kind.bytesMax));
   assert.equal(readTextFile(file, kind).length, kind.bytesMax);
   truncateSync(file, kind.bytesMax + 1);

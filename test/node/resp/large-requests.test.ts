@@ -82,7 +82,7 @@ for (const [what, args] of [
     assert.equal(decoder.pendingBytes, 0);
   });
 
-test('a large map is encoded in small pieces', () => {
+test('a map reply with a large value is encoded in pieces of at most 64 KiB', () => {
   const reply = mapReply([[bulkReply('field'), bulkReply(textOf(1_000_000))]]);
   for (const protocol of [2, 3] as const) {
     const pieces = [...encodeReplyPieces(reply, protocol)];

@@ -23,7 +23,10 @@ const requests = fc
   .array(fc.array(byteStrings, { minLength: 1, maxLength: 6 }), { maxLength: 12 })
   .filter((all) => all.every(([name = '']) => !/^(post|host:)$/i.test(name)));
 
-/** Whole and broken pieces of the protocol, so that errors occur beyond the first byte. */
+/**
+ * Generates text from valid and invalid fragments of RESP, so that errors also occur after the first byte, which random
+ * bytes would rarely achieve.
+ */
 const brokenTexts = fc
   .array(
     fc.oneof(

@@ -136,7 +136,7 @@ test('a reply of more than 128 MiB is refused', () => {
   assert.throws(() => decoder.decode(value), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('pushes, and the RESP3 types that only Redis sends, are decoded', () => {
+test('RESP3 pushes, booleans, big numbers and verbatim strings are decoded', () => {
   const bytes = Buffer.from('>1\r\n$1\r\na\r\n#t\r\n(12\r\n=6\r\ntxt:hi\r\n');
   assert.deepEqual(new ReplyDecoder().decode(bytes), [
     { type: 'array', items: [{ type: 'bulk', bytes: 'a' }], resp3: 'push' },

@@ -95,7 +95,7 @@ test('a character whose low byte is CR or LF is replaced in an error reply', () 
   assert.equal(encodeReply(errorReply('ERR \u010d\u010a+OK'), 2), '-ERR ..+OK\r\n');
 });
 
-test('a long error is truncated', () => {
+test('a long error reply is truncated', () => {
   const text = encodeReply(errorReply('x'.repeat(1024 * 1024)), 2);
   assert.equal(text, `-${'x'.repeat(1024)}...\r\n`);
 });

@@ -100,7 +100,7 @@ test('after an error the decoder ignores all further input', () => {
   }
 });
 
-test('the size limit is per command, not per connection', () => {
+test('the request size limit applies to each command, not to the total sent on a connection', () => {
   const decoder = new RequestDecoder(requestLimits);
   const chunk = bytes(encodeRequest(['SET', 'key', 'x'.repeat(1024 * 1024)]));
   for (let count = 0; count < 70; count += 1) assert.equal(decoder.decode(chunk).error, null);

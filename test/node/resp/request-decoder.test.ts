@@ -11,7 +11,8 @@ import {
 import { bytes, decodeAll, decodeBytes, decodePieces, encodeAll } from './decoding.js';
 
 /**
- * A second is enough, but a decoder that copied or scanned everything per byte would take minutes.
+ * The timeout for tests that decode byte by byte. They need about a second, but a decoder that copied or scanned its
+ * whole buffer for each byte would take minutes.
  */
 const hangGuard = { timeout: 60_000 };
 
@@ -114,7 +115,7 @@ test('an unauthenticated client may send 10 arguments of 16 KiB', () => {
   assert.deepEqual(decodeAll(encodeRequest(most), unauthenticatedLimits).requests, [most]);
 });
 
-test('a command after AUTH in the same chunk is decoded once the limits are lifted', () => {
+test('a command too large for an unauthenticated client is decoded once the limits are raised, if it follows AUTH in one chunk', () => {
   const large = ['SET', 'key', 'x'.repeat(16 * 1024 + 1)];
   const many = ['DEL', ...Array.from({ length: 10 }, (_, at) => `${at}`)];
   for (const request of [large, many]) {
@@ -128,7 +129,7 @@ test('a command after AUTH in the same chunk is decoded once the limits are lift
   }
 });
 
-test('raising the limits does not clear an unrelated protocol error', () => {
+test("raising the decoder's size limits does not clear a protocol error that was not caused by a limit", () => {
   const decoder = new RequestDecoder(unauthenticatedLimits);
   const { error } = decoder.decode(bytes('*1.5\r\n'));
   decoder.limits = requestLimits;

@@ -45,7 +45,7 @@ test('a log query returns entries with their commands as text, and truncates lon
   assert.deepEqual(await indexes(6, 9), []);
 });
 
-test('with values hidden, log and key queries show only command names and keys', async (t) => {
+test("with hideValues, queries for a node's log and keys show command names and keys but no values", async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const line of ['set a secret ex 100', 'mset b secret c secret', 'del a b', 'multi'])

@@ -112,7 +112,7 @@ test('verifying a data folder rejects a truncated snapshot even though its check
   });
 });
 
-test('verify and backup report the index of an entry that throws, and a backup can stop before that index', async (t) => {
+test('if applying a log entry throws, -verify and -backup report its index, and -before-index makes a backup that stops before it', async (t) => {
   t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
   const folder = await writeData(t, [
     entryOf('set', 'a', '1'),
@@ -128,7 +128,7 @@ test('verify and backup report the index of an entry that throws, and a backup c
   assert.deepEqual(await backUp(t, folder, 3), { index: 2, keys: 0 });
 });
 
-test('a failing command split over several entries is reported at its last entry, and a backup can stop before it', async (t) => {
+test('if a command split over several log entries throws, the error names its last entry, and a backup can stop before that entry', async (t) => {
   t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
   const splitter = new CommandSplitter([entryOf('append', 'b', 'x'.repeat(30))], 30);
   const folder = await writeData(
@@ -139,7 +139,7 @@ test('a failing command split over several entries is reported at its last entry
   assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 0 });
 });
 
-test('-before-index is rejected if the index is covered by the snapshot or beyond the log', async (t) => {
+test('a backup with -before-index is rejected if the snapshot covers that index or the log ends before it', async (t) => {
   const folder = await writeData(t, [entryOf('set', 'a', '1')]);
   const refusal = (reason: string) => ({
     code: 'LETO_BAD_OPTION',
@@ -153,7 +153,7 @@ test('-before-index is rejected if the index is covered by the snapshot or beyon
   assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 1 });
 });
 
-test('-before-index requires an offline -backup and a positive integer', () => {
+test('-before-index is rejected unless it is a positive integer and is used with -backup but without -join', () => {
   const flagsOf = (line: string) => parseFlags(line.split(' ')) ?? assert.fail();
   for (const others of ['-verify', '-id a', '-backup b -join :1', '-restore b'])
     assert.throws(() => checkBeforeIndex(flagsOf(`-before-index 4 ${others}`)), /needs -backup/);
@@ -161,7 +161,7 @@ test('-before-index requires an offline -backup and a positive integer', () => {
     assert.throws(() => planBackup(flagsOf(`-before-index ${text}`), 'b'), /give the index/);
 });
 
-test('the error for a failing entry never includes stored values, whatever was thrown', () => {
+test('the error for a log entry that cannot be applied never includes stored values, whatever was thrown', () => {
   const thrown = [
     new RangeError('secret\n    at secret (secret)'),
     new LetoError('LETO_ASSERTION', 'a key is missing (secret)'),

@@ -11,7 +11,10 @@ import { countUp } from './count-up.js';
 import { FakeHandlers } from './fake-handlers.js';
 import { ManualClock } from './manual-clock.js';
 
-/** Starts a driver for node n1 in a cluster with the given voters. */
+/**
+ * Starts a driver (the loop that feeds a node its inputs and carries out its output) for n1, in a cluster with the
+ * given voters.
+ */
 export function drive(
   t: TestContext,
   voters: readonly NodeId[] = [n1],
@@ -30,7 +33,7 @@ export function drive(
   return { clock, handlers, replica, driver, held };
 }
 
-/** Changes the speed of time as the supervisor does. */
+/** Changes the speed of the cluster's clock and notifies the driver, as happens in a real cluster. */
 export function setSpeed({ clock, driver }: ReturnType<typeof drive>, speed: number): void {
   clock.setSpeed(speed);
   driver.clockChanged();

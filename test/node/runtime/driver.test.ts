@@ -71,7 +71,7 @@ test('requests that arrive during a disk write are batched into the next write',
   assert.equal(node.handlers.answers.length, 3);
 });
 
-/** Sends reads; a few thousand of them take far longer than one turn. */
+/** Submits `count` reads at once. A few thousand of them take far longer than the time budget of one event loop turn. */
 function flood({ driver }: ReturnType<typeof drive>, count: number): void {
   const client = connection('local');
   const line = `mget ${'a '.repeat(50)}a`;
@@ -116,7 +116,7 @@ test('a follower receives heartbeats during a flood of requests', async (t) => {
   assert.ok(node.handlers.answers.length < 40_000, 'the heartbeat waited for the requests');
 });
 
-test('after a stall, waiting heartbeats are handled before the election timer fires', async (t) => {
+test('after the thread was blocked, heartbeats that arrived meanwhile are handled before the election timer fires', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   const { port1, port2 } = endWithTest(t, new MessageChannel());
   port1.on('message', (message: Message) => node.driver.message(message));
@@ -164,7 +164,7 @@ test('a backlog of committed entries is applied in batches of at most applyEntri
   );
 });
 
-test('with fast failover, a follower forgets its leader when the connection is lost', async (t) => {
+test('with fast failover, a follower forgets its leader as soon as its connection to that leader is lost', async (t) => {
   const node = drive(t, [n1, n2, n3], { fastFailover: true });
   node.driver.message(appendEntries(n2, n1, 1));
   await turns(3);
@@ -213,7 +213,7 @@ test('a snapshot chunk that Raft requests is read from disk and then sent', asyn
   assert.deepEqual(theOnly(node.handlers.messages, 'InstallSnapshot').chunk, chunk);
 });
 
-test('after stop, inputs have no effect', async (t) => {
+test("a node ignores all inputs after its driver's stop() is called", async (t) => {
   const node = drive(t);
   await lead(node);
   const client = connection();
@@ -230,7 +230,7 @@ test('after stop, inputs have no effect', async (t) => {
   assert.equal(node.handlers.answers.length, 0);
 });
 
-test('while the clock is stopped, messages are held and no timer fires', async (t) => {
+test("while the cluster's clock is stopped, incoming Raft messages are queued and no timer fires", async (t) => {
   const node = drive(t, [n1, n2, n3]);
   setSpeed(node, 0);
   node.clock.advanceTo(10_000);
@@ -250,7 +250,7 @@ test('while the clock is stopped, messages are held and no timer fires', async (
   assert.deepEqual(node.held.first(9), []);
 });
 
-test('while the clock is stopped, client requests and disk results are handled', async (t) => {
+test("while the cluster's clock is stopped, a node keeps handling client requests and finished disk writes", async (t) => {
   const node = drive(t);
   await lead(node);
   setSpeed(node, 0);
@@ -279,7 +279,7 @@ test('a forced election timeout takes effect synchronously and only once', async
   assert.equal(ofType(node.handlers.messages, 'PreVote').length, 1, 'it happens once');
 });
 
-test('a forced election timeout signals a clock disturbance to other nodes, whose leases may depend on this node', async (t) => {
+test("forcing an election timeout tells the other nodes that time was disturbed, because their leases may rely on this node's timer", async (t) => {
   const node = drive(t, [n1, n2]);
   const other = new ClockReader(node.clock);
   assert.ok(!other.hasNews);
@@ -287,7 +287,7 @@ test('a forced election timeout signals a clock disturbance to other nodes, whos
   assert.ok(other.hasNews);
 });
 
-test('a node that trusts its clock gets no timeDisturbed input when the clock changes', (t) => {
+test("a node configured to trust its clock is not told that time was disturbed when the cluster's clock changes", (t) => {
   const { clock } = drive(t, [n1, n2]);
   const heard = [false, true].map((isTrusted) => {
     const reader = new ClockReader(clock, Date.now, isTrusted);
@@ -316,7 +316,7 @@ test('whenIdle fires only after the disk write caused by a message has finished'
   assert.equal(ofType(node.handlers.messages, 'AppendEntriesReply').length, 1);
 });
 
-test('events are reported before the messages that follow from them are sent', async (t) => {
+test('a new leader reports its becameLeader event before it sends its first AppendEntries', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   await lead(node);
   const { sent } = node.handlers;
@@ -344,8 +344,8 @@ test('slow requests with many arguments are handled one per event loop turn', as
 });
 
 /**
- * Starts a leader with real time frozen, and returns a function that submits writes through
- * `promptly`.
+ * Starts a leader with `performance.now` frozen. The result includes `write`, which submits writes through
+ * `driver.promptly`.
  */
 async function leadPromptly(t: TestContext) {
   const time = { nowMs: 0 };
@@ -375,7 +375,7 @@ test('driver.promptly handles requests synchronously when the node is idle, and 
   assert.equal(write(5), 0);
 });
 
-test('after a stall, driver.promptly defers requests and batches them into one disk write', async (t) => {
+test('driver.promptly defers requests that arrive after the thread was blocked, and batches them into one disk write', async (t) => {
   const { handlers, write, time } = await leadPromptly(t);
   time.nowMs += 100;
   assert.deepEqual([write(1), write(1)], [0, 0]);
@@ -386,7 +386,7 @@ test('after a stall, driver.promptly defers requests and batches them into one d
   );
 });
 
-test('the duration of a disk write is measured in cluster time and excludes clock jumps', async (t) => {
+test("the time spent waiting for a disk write scales with the speed of the cluster's clock, and excludes jumps of that clock", async (t) => {
   const node = drive(t);
   t.mock.timers.enable({ apis: ['setInterval'] });
   await lead(node);
@@ -404,7 +404,7 @@ test('the duration of a disk write is measured in cluster time and excludes cloc
 });
 
 for (const name of ['eval', 'eval_ro'])
-  test(`on a slow machine, a pipeline of ${name} is spread over many event loop turns`, async (t) => {
+  test(`on a slow machine, a pipeline of ${name} commands is spread over many event loop turns`, async (t) => {
     const node = drive(t);
     await lead(node);
     let nowMs = performance.now();
@@ -422,7 +422,7 @@ for (const name of ['eval', 'eval_ro'])
     for (const { length } of batches) assert.ok(length <= 3, `${length} in one turn`);
   });
 
-test('a long task runs right after its LongTurn announcement, with no heartbeat sent in between', async (t) => {
+test('a node runs a long blocking task right after it warns its peers with a LongTurn message, with no heartbeat in between', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   await lead(node);
   const lastSent: (string | undefined)[] = [];

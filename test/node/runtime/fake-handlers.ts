@@ -1,4 +1,4 @@
-/** Fake effect handlers for the tests of the driver. */
+/** Fakes for the disk, network and client replies that a node's driver calls, for the tests of the driver. */
 
 import assert from 'node:assert/strict';
 import type {
@@ -11,14 +11,14 @@ import type {
 import type { AdminAnswer, Answer } from '../../../src/core/replica/index.js';
 import type { EffectHandlers } from '../../../src/node/runtime/driver.js';
 
-/** Records all effects; a write is finished when the test calls `sync`. */
+/** Records everything that the driver writes, sends and answers. A disk write finishes only when the test calls `sync`. */
 export class FakeHandlers implements EffectHandlers {
   readonly persists: Persist[] = [];
   readonly messages: Message[] = [];
   readonly batches: (readonly Answer[])[] = [];
   readonly events: RaftEvent[] = [];
   readonly adminAnswers: AdminAnswer[] = [];
-  /** The types of events and messages, in the order in which they left. */
+  /** The types of the reported events and sent messages, in the order in which the driver emitted them. */
   readonly sent: string[] = [];
   /** The chunks that were requested, each with the callback for its answer. */
   readonly chunkReads: {

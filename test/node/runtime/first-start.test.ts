@@ -72,14 +72,14 @@ for (const order of ['abc', 'cab', 'bca']) {
   });
 }
 
-test('a new member starts when the running members have no term yet', async (t) => {
+test('a member without data starts if the running members have not begun any term yet', async (t) => {
   const { start, run } = await threeMembers(t);
   await run('b', blank);
   await run('c', blank);
   await start('a');
 });
 
-test('a member without data refuses to start if a peer already has a term', async (t) => {
+test('a member without data refuses to start if a peer has already taken part in a term', async (t) => {
   const { start, run } = await threeMembers(t);
   await run('b', withHistory);
   const message =
@@ -87,7 +87,7 @@ test('a member without data refuses to start if a peer already has a term', asyn
   await assert.rejects(start('a'), { code: 'LETO_NODE_STATE', message });
 });
 
-test('a new member still starts if a peer that it already saw empty gets a term in the meantime', async (t) => {
+test('a member without data starts even if a peer that was empty when first contacted begins a term while the member waits', async (t) => {
   const { start, run } = await threeMembers(t);
   const b = await run('b', blank);
   let hasStarted = false;

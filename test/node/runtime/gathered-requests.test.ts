@@ -27,14 +27,14 @@ for (const [uncommitted, count] of [
   [20, 20],
   [100_000, gatheredWritesMax],
 ] as const) {
-  test(`with ${uncommitted} uncommitted entries, a batch of writes is due when it reaches size ${count}`, (t) => {
+  test(`with ${uncommitted} uncommitted entries in the log, waiting writes are passed to Raft once there are ${count} of them`, (t) => {
     const { node, requests, add } = gather(t, uncommitted);
     while (!node.isTurnDue) add();
     assert.equal(requests.all.length, count);
   });
 }
 
-test('batched writes are due as soon as all earlier entries are committed', (t) => {
+test('writes that wait to be batched are passed to Raft as soon as all earlier entries are committed', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   assert.ok(!requests.isDue);
@@ -42,7 +42,7 @@ test('batched writes are due as soon as all earlier entries are committed', (t) 
   assert.ok(requests.isDue);
 });
 
-test('batched writes are due after a timeout even if nothing commits', (t) => {
+test('writes that wait to be batched are passed to Raft after a timeout, even if nothing commits', (t) => {
   const { node, requests, add } = gather(t, 20);
   for (let round = 0; round < 2; round += 1) {
     node.isTurnDue = false;
@@ -54,7 +54,7 @@ test('batched writes are due after a timeout even if nothing commits', (t) => {
   }
 });
 
-test('a read makes the batch due immediately, and requests left over from a batch stay due', (t) => {
+test('a read ends the wait for a larger batch of writes, and requests that do not fit into that batch do not wait again', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   add('get a');

@@ -1,6 +1,4 @@
-/**
- * Tests the driver of an idle node that only exchanges heartbeats, and inputs that cause no work.
- */
+/** Tests how a node handles heartbeats, and other inputs that cause no work, while it is otherwise idle. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -49,14 +47,14 @@ async function idle(t: TestContext, role: 'leader' | 'follower') {
   return { ...node, pass, reply, beat, taken };
 }
 
-test('an idle leader calls takeEffects once per heartbeat, and not for heartbeat replies', async (t) => {
+test("an idle leader's driver collects pending output (takeEffects) once per heartbeat, and not for heartbeat replies", async (t) => {
   const { beat, handlers, taken } = await idle(t, 'leader');
   await beat(40);
   assert.equal(ofType(handlers.messages, 'AppendEntries').length, 80);
   assert.equal(taken.callCount(), 40);
 });
 
-test('a write makes the leader call takeEffects twice: to replicate it and to answer it', async (t) => {
+test("a leader's driver collects pending output (takeEffects) twice per write: to replicate it and to answer it", async (t) => {
   const { driver, handlers, replica, taken } = await idle(t, 'leader');
   const round = replica.raftState.leadership?.rounds.latest ?? 0;
   const counts = [];
@@ -85,7 +83,7 @@ test('an idle leader answers a read as soon as its followers acknowledge the hea
   assert.equal(handlers.answers.length, 1);
 });
 
-test('an idle leader steps down without replies, and reports it', async (t) => {
+test('an idle leader whose heartbeats get no replies steps down and emits a steppedDown event', async (t) => {
   const { beat, handlers } = await idle(t, 'leader');
   await beat(defaultRaftOptions.electionTimeoutMsMax / heartbeatIntervalMs, () => {});
   assert.ok(handlers.events.some(({ type }) => type === 'steppedDown'));
@@ -100,7 +98,7 @@ test('an idle follower campaigns exactly at its election deadline', async (t) =>
   }
 });
 
-test('after a stall, queued heartbeats are handled before the election timer fires', async (t) => {
+test("after an idle follower's thread was blocked, queued heartbeats are handled before the election timer fires", async (t) => {
   const { driver, pass, handlers } = await idle(t, 'follower');
   const passing = pass(10_000);
   driver.receive(heartbeat);

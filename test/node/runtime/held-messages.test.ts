@@ -12,7 +12,7 @@ import { countUp } from './count-up.js';
 
 const vote = (term: number) => requestVote(n2, n1, term, [0, 0]);
 
-test('messages held at different nodes share one numbering, in order of arrival', () => {
+test('messages queued at different nodes while time is stopped are numbered in one shared sequence, in order of arrival', () => {
   const takeNumber = countUp();
   const [a, b] = [new HeldMessages(takeNumber), new HeldMessages(takeNumber)];
   a.add(vote(1));
@@ -23,7 +23,7 @@ test('messages held at different nodes share one numbering, in order of arrival'
   assert.equal(a.first(1)[0]?.message.term, 1);
 });
 
-test('take removes one held message by its number, and takeAll returns the rest in order', () => {
+test('HeldMessages.take removes one queued message by its number, and takeAll returns the rest in order', () => {
   const held = new HeldMessages(countUp());
   for (const term of [1, 2, 3]) held.add(vote(term));
   assert.deepEqual(held.take(2), vote(2));
@@ -32,7 +32,7 @@ test('take removes one held message by its number, and takeAll returns the rest 
   assert.deepEqual(held.takeAll(), []);
 });
 
-test('messages beyond the count limit are dropped', () => {
+test('messages that arrive while time is stopped are dropped once the queue holds its maximum number', () => {
   const held = new HeldMessages(countUp());
   for (let term = 1; term <= heldMessagesMax + 5; term += 1) held.add(vote(term));
   assert.equal(held.takeAll().length, heldMessagesMax);
@@ -40,7 +40,7 @@ test('messages beyond the count limit are dropped', () => {
   assert.equal(held.takeAll().length, 1);
 });
 
-test('a message that exceeds the byte limit is dropped, and messages are accepted again once there is room', () => {
+test('a message that would exceed the byte limit of the queue for stopped time is dropped, and later ones are accepted once there is room', () => {
   const held = new HeldMessages(countUp());
   const half = append(heldBytesMax / 2 - mebibyte);
   for (const message of [half, half, half, vote(9)]) held.add(message);

@@ -10,7 +10,7 @@ function newNotice(t: TestContext) {
   return { posts, notice: new HeldNotice((message) => posts.push(message)) };
 }
 
-test('many held messages are coalesced into one heldChanged notification', (t) => {
+test('many messages queued while time is stopped cause a single heldChanged notification', (t) => {
   const { posts, notice } = newNotice(t);
   for (let message = 0; message < 20; message += 1) notice.messageHeld();
   mock.timers.tick(1000);
@@ -20,7 +20,7 @@ test('many held messages are coalesced into one heldChanged notification', (t) =
   assert.equal(posts.length, 2);
 });
 
-test('a notification is sent only when the time of the next timer changes', (t) => {
+test("while time is stopped, a node sends a notification about its next timer only when that timer's deadline changes", (t) => {
   const { posts, notice } = newNotice(t);
   for (const ms of [500, 500, 500, 700, 700]) {
     notice.nextTimerIsAt(ms);
@@ -29,7 +29,7 @@ test('a notification is sent only when the time of the next timer changes', (t) 
   assert.equal(posts.length, 2);
 });
 
-test('a pending notification is cancelled by stop', (t) => {
+test('stop() cancels a pending notification that a message was queued while time is stopped', (t) => {
   const { posts, notice } = newNotice(t);
   notice.messageHeld();
   notice.stop();

@@ -5,7 +5,7 @@ import type { AddressesById, NodeId } from '../../../src/core/raft/index.js';
 import { MemberLinks } from '../../../src/node/runtime/member-links.js';
 import { n1, n2, n3 } from '../../core/raft/node.js';
 
-/** Starts the links of n1 and records each change to them, in order. */
+/** Creates the MemberLinks of n1, and records in order each peer that it starts or stops dialling. */
 function start() {
   const done: string[] = [];
   const linked = new Set<NodeId>();
@@ -31,7 +31,7 @@ function at(port: number) {
   return { raft: { host: 'b', port }, resp: { host: 'c', port }, http: { host: 'd', port } };
 }
 
-test('a node links to every other member once', () => {
+test('a node dials every other member, and does not redial when it is given an unchanged configuration', () => {
   const { configure, take } = start();
   configure({ n1: 'a:1', n2: 'a:2', n3: 'a:3' });
   assert.deepEqual(take(), ['link n2 a:2', 'link n3 a:3']);
@@ -39,7 +39,7 @@ test('a node links to every other member once', () => {
   assert.deepEqual(take(), []);
 });
 
-test('a removed member is not dialled again, and a moved one is dialled at its new address', () => {
+test('a removed member is no longer dialled, and a member whose address changed is dialled at the new one', () => {
   const { configure, take } = start();
   configure({ n2: 'a:2', n3: 'a:3' });
   take();
@@ -67,7 +67,7 @@ test('the HTTP address of a member is forgotten when it reconnects without one',
   assert.deepEqual([resp.get(n2), http.get(n2)], [{ host: 'c', port: 8 }, undefined]);
 });
 
-test('a node without a configuration links back to a leader that connects to it', () => {
+test('a node that has no cluster configuration yet dials back a leader that connects to it', () => {
   const { configure, links, take } = start();
   configure();
   links.handlePeerConnected(n3, at(7));
@@ -98,7 +98,7 @@ test('an unreachable member is also dialled at addresses that other members repo
   );
 });
 
-test('a peer that is not a member is linked once and never redialled', () => {
+test('a node dials back a non-member that connects to it, but does not redial if that connection is lost', () => {
   const { configure, links, take } = start();
   configure({ n2: 'a:2' });
   take();

@@ -1,4 +1,4 @@
-/** Tests how often a node wakes up to report to its watchers. */
+/** Tests how often a node wakes up to report its state to the UIs that watch it. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -46,7 +46,7 @@ for (const [level, count] of [
   ['changes', 10],
   ['heartbeats', 100],
 ] as const) {
-  test(`at watch level "${level}", an idle node wakes up ${count} times in ten seconds`, (t) => {
+  test(`when a UI subscribes to "${level}", an idle node wakes up to report ${count} times in ten seconds`, (t) => {
     const { telemetry, wakeUpsIn } = watchIdle(t, level);
     assert.equal(wakeUpsIn(10_000), count);
     telemetry.stop();
@@ -54,7 +54,7 @@ for (const [level, count] of [
   });
 }
 
-test('any activity on an idle node, such as a request or a clock change, restores the full reporting rate', (t) => {
+test('any activity, such as a request or a clock change, makes an idle node report its state every 100 ms instead of every second', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   for (const happen of [
     () => telemetry.turnEnded(replica.raftState, 1),
@@ -72,7 +72,7 @@ test('any activity on an idle node, such as a request or a clock change, restore
   }
 });
 
-test('driver turns that change nothing do not restore the full reporting rate', (t) => {
+test('an idle node keeps reporting its state only once a second if its event loop wakes up but nothing changes', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   telemetry.turnEnded(replica.raftState, 1);
   wakeUpsIn(3000);
@@ -81,7 +81,7 @@ test('driver turns that change nothing do not restore the full reporting rate', 
   assert.equal(wakeUpsIn(2000), 2);
 });
 
-test('a node reports at the full rate while its election timer counts down, but not while it is reset or stopped', (t) => {
+test('a node reports its state every 100 ms while its election timer runs down, but once a second if the timer is frozen or keeps being reset', (t) => {
   let timer = { leftMs: 60_000, timeoutMs: 60_000 };
   let move = () => ({ ...timer, leftMs: timer.leftMs - 100 });
   const { wakeUpsIn } = watchIdle(t, 'changes', () => {

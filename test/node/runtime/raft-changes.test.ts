@@ -15,7 +15,7 @@ function reportsOf(cluster: Cluster): string[] {
   );
 }
 
-test('RaftChanges detects every state change that affects the report of a node', () => {
+test("RaftChanges detects every change of Raft state that would alter a node's status report", () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const changes = cluster.members.map(() => new RaftChanges());
   let reports = cluster.members.map(() => '');

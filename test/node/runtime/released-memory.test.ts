@@ -1,6 +1,6 @@
 /**
- * Tests that a deleted large value is freed: no excerpt keeps it alive, and an idle node runs the
- * garbage collector.
+ * Tests that a deleted large value is freed: no substring kept for display or logging holds on to it, and an idle node
+ * runs the garbage collector.
  */
 
 import assert from 'node:assert/strict';
@@ -27,7 +27,7 @@ const excerpts: Record<string, (value: string) => unknown> = {
 };
 
 for (const [what, excerptOf] of Object.entries(excerpts)) {
-  test(`${what} does not keep the whole value in memory`, () => {
+  test(`an excerpt of a large value (${what}) does not keep the whole value in memory`, () => {
     const before = usedHeapBytes();
     const excerpt = (() => excerptOf(largeValue()))();
     assert.ok(usedHeapBytes() - before < valueBytes / 2);
@@ -45,7 +45,8 @@ test('IdleCollector frees unreferenced memory on an idle thread', {
   const values = [largeValue()];
   assert.ok(usedHeapBytes() - before > valueBytes / 2);
   values.length = 0;
-  // The limit is 5 s, because V8 may collect the garbage by itself after 8 s.
+  // Give up after 5 s, because after 8 s V8 may collect the garbage by itself, and the test would pass for the wrong
+  // reason.
   for (let check = 0; process.memoryUsage().heapUsed - before > valueBytes / 2; check += 1) {
     assert.ok(check < 100, 'the garbage is still there');
     await delay(50);

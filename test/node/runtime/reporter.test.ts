@@ -63,7 +63,7 @@ test('an unchanged node sends no report', (t) => {
   assert.equal(posts.length, 1);
 });
 
-test('a report timer is pending only after reportSoon is called', (t) => {
+test('Reporter schedules a state report only when reportSoon is called', (t) => {
   const { reporter } = newReporter(t);
   reporter.start();
   assert.ok(!reporter.isReportDue);
@@ -85,7 +85,7 @@ test('events are sent immediately, followed by the current state', (t) => {
   ]);
 });
 
-test('an event without a state change is sent without a report, and an empty event list sends nothing', (t) => {
+test('Reporter sends an event without a state report if the state is unchanged, and sends nothing for an empty event list', (t) => {
   const { posts, reporter } = newReporter(t);
   reporter.start();
   posts.length = 0;
@@ -94,7 +94,7 @@ test('an event without a state change is sent without a report, and an empty eve
   assert.deepEqual(posts, [{ type: 'events', events: [warned], order: 1, atMs: 5 }]);
 });
 
-test('nothing is reported after stop', (t) => {
+test('Reporter sends nothing after stop() is called', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   reporter.reportSoon();
@@ -105,7 +105,7 @@ test('nothing is reported after stop', (t) => {
   assert.equal(posts.length, 1);
 });
 
-test('a change to only the election timer is reported only while the node is being watched', (t) => {
+test('when only its election timer has changed, a node sends a state report only if a UI is watching', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   const waiting = (leftMs: number) => report({ electionTimer: { leftMs, timeoutMs: 400 } });

@@ -1,6 +1,4 @@
-/**
- * Creates three replicas, with helpers to corrupt the state of one and to exchange their digests.
- */
+/** Tests that nodes detect when their data differs, by exchanging checksums (digests) of it. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -23,7 +21,7 @@ function comparedCluster(peersRunSameVersion = true) {
     cluster.advance(afterMs);
   };
   const reportsOf = (id: NodeId, isOld = false) => comparisons.get(id)?.reports(() => !isOld) ?? [];
-  /** Exchanges digests, and returns the errors of the nodes that stop. */
+  /** Makes the nodes exchange checksums of their data, and returns the errors of the nodes that stop as a result. */
   const compare = (senders = [n1, n2, n3]) =>
     senders
       .flatMap((id) => reportsOf(id))
@@ -69,7 +67,7 @@ for (const [role, id, others] of [
   });
 }
 
-test('divergence is detected during writes, even if no two nodes send digests at the same index', () => {
+test("a node detects that its data differs from its peers' during writes, even if their checksums are sent at different log indexes", () => {
   const { comparisons, write, reportsOf, plant } = comparedCluster();
   plant(n2, 'wrong');
   const hearAfterWrite = (id: NodeId) => {
@@ -82,7 +80,7 @@ test('divergence is detected during writes, even if no two nodes send digests at
   assert.throws(() => hearAfterWrite(n3), { code: 'LETO_STATE_DIVERGED' });
 });
 
-test('when states differ and none has a majority, nodes warn once and keep running', () => {
+test("when the nodes' data differs and no version has a majority, the nodes warn once and keep running", () => {
   const two = comparedCluster();
   two.plant(n2, 'wrong');
   assert.deepEqual([...two.compare([n1, n2]), ...two.compare([n1, n2])], []);
@@ -101,7 +99,7 @@ test('when states differ and none has a majority, nodes warn once and keep runni
   assert.equal(three.warnings.length, 6);
 });
 
-test('a node does not stop for a divergent value that a later write has overwritten', () => {
+test("a node does not stop over a value that differed from its peers' if a later write has overwritten that value", () => {
   const { write, compare, plant } = comparedCluster();
   plant(n2, 'wrong');
   for (let count = 0; count < 3; count += 1) write('incr n', 700);
@@ -109,7 +107,7 @@ test('a node does not stop for a divergent value that a later write has overwrit
   assert.deepEqual(compare(), []);
 });
 
-test('no digests are sent to a 0.1.0 peer, or while the cluster uses the first rule set', () => {
+test('a node sends no data checksums to a peer on release 0.1.0, or while the cluster uses version 1 of the command rules', () => {
   const { reportsOf, write } = comparedCluster(false);
   write('set k v', 1500);
   assert.deepEqual(reportsOf(n1, true), []);

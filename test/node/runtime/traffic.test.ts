@@ -32,7 +32,7 @@ function start(t: TestContext) {
   return { reports, telemetry, endInterval: () => t.mock.timers.tick(100) };
 }
 
-test('sent messages are not recorded while nobody is watching', (t) => {
+test('a node does not record the Raft messages it sends while no UI is watching', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.messageSent(vote(1), false);
   endInterval();
@@ -41,7 +41,7 @@ test('sent messages are not recorded while nobody is watching', (t) => {
   assert.deepEqual(reports, []);
 });
 
-test('a traffic report lists both delivered and lost messages', (t) => {
+test("a node's report of the Raft messages it sent lists both delivered and lost ones", (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);
@@ -62,7 +62,7 @@ test('a traffic report lists both delivered and lost messages', (t) => {
   assert.ok(overMs > 0);
 });
 
-test('a traffic report lists only the latest messages but counts all of them', (t) => {
+test("a node's report of the Raft messages it sent lists only the latest ones but counts all of them", (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   for (let term = 1; term <= 1000; term += 1) telemetry.messageSent(vote(term), false);
@@ -75,7 +75,7 @@ test('a traffic report lists only the latest messages but counts all of them', (
   assert.deepEqual(reports[0]?.sent, [{ to: n2, count: 1000 }]);
 });
 
-test('a message stays in the counts for ten reports, and then an idle node sends one empty report', (t) => {
+test('a sent message is counted in ten consecutive traffic reports, after which an idle node sends one empty report and stops', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);
@@ -86,7 +86,7 @@ test('a message stays in the counts for ten reports, and then an idle node sends
   assert.deepEqual(reports.at(-1)?.sent, []);
 });
 
-test('a node that is no longer observed sends no report', (t) => {
+test('a node sends no report of its Raft messages once no UI is watching it', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);
@@ -96,7 +96,7 @@ test('a node that is no longer observed sends no report', (t) => {
   assert.deepEqual(reports, []);
 });
 
-test('after thinOut, a report lists one message per peer and counts only the latest interval', () => {
+test('after SentMessages.thinOut, the next report lists one message per peer and counts only messages since the previous report', () => {
   const traffic = new SentMessages(0);
   traffic.add(vote(1), false);
   traffic.takeReport(100);

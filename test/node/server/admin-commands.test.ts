@@ -34,7 +34,7 @@ test('SNAPSHOT is answered when the snapshot is on disk and the log is compacted
   assert.equal(await client.ask('get a'), 'b');
 });
 
-test('SNAPSHOT without new entries is an error', async (t) => {
+test('SNAPSHOT replies with an error if no entry was added since the last snapshot', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   assert.equal(await client.ask('snapshot'), '+OK');
   assert.equal(await client.ask('SNAPSHOT'), '-nothing new to snapshot');
@@ -85,7 +85,7 @@ test('the node keeps working when a client disconnects during its SNAPSHOT', asy
   assert.equal(await other.ask('set a b'), '+OK');
 });
 
-test('RAFT TRANSFER returns OK once the target has become leader (3.10)', async (t) => {
+test('RAFT TRANSFER returns OK once the target has become leader (Raft dissertation 3.10)', async (t) => {
   const cluster = await startElected(t);
   runTime(t, cluster);
   const client = await cluster.nodes[0].connect(t);
@@ -119,7 +119,7 @@ test('RAFT TRANSFER on a follower names the leader, if it is known', async (t) =
   assert.equal(await client.ask('raft transfer n2'), '-not leader');
 });
 
-test('RAFT TRANSFER to an isolated node fails, and the leader accepts writes again (3.10)', async (t) => {
+test('RAFT TRANSFER to an isolated node times out, after which the leader resumes accepting writes (Raft dissertation 3.10)', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   const [client, writer] = [await leader.connect(t), await leader.connect(t)];

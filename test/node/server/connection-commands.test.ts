@@ -32,7 +32,7 @@ const refusals: readonly [line: string, reply: string][] = [
 ];
 
 for (const [line, reply] of refusals) {
-  test(`${line} is refused, and the protocol does not change`, async (t) => {
+  test(`"${line}" is rejected, and the connection stays on RESP2`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     assert.equal(await client.ask(line), reply);
     await client.ask('auth default any');

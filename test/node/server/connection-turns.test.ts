@@ -54,8 +54,8 @@ test('connections are served round robin across event loop turns', async () => {
   for (const name of names) pipelines.turns.serve(pipelines.newConnection(name, 10 * 32));
   while (pipelines.served.length < 24) await nextTurn();
   const counts = names.map((name) => pipelines.served.filter((each) => each === name).length);
-  // Allow a difference of two, because the first connection was served a slice before the others
-  // arrived.
+  // Allow a difference of two, because a part of the first connection's pipeline was served before the other
+  // connections arrived.
   assert.ok(Math.max(...counts) - Math.min(...counts) <= 2, counts.join(' '));
 });
 
@@ -70,7 +70,8 @@ test('a client with one request is served before a long pipeline ends', async ()
 test('a pipeline of slow commands is spread over several event loop turns', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
-  // Disable SLOWLOG, which would also read the client's name.
+  // Disable SLOWLOG, because this test counts commands by how often the client's name is read, and SLOWLOG reads it
+  // too.
   await client.ask('config set slowlog-log-slower-than -1');
   // Each CLIENT LIST advances this mocked clock, which the scheduler reads, by 10 ms.
   let nowMs = performance.now();
@@ -92,7 +93,7 @@ test('a pipeline of slow commands is spread over several event loop turns', asyn
   }
 });
 
-test('new connections get priority between event loop turns, but cannot starve existing ones', async () => {
+test('accepting new connections takes priority over a long pipeline, but only for a limited number of connections in a row', async () => {
   const pipelines = new Pipelines();
   pipelines.turns.serve(pipelines.newConnection('a', 4096));
   pipelines.takeServed();

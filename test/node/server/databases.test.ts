@@ -73,7 +73,7 @@ test('a follower forwards each command with the database that its client selecte
   assert.deepEqual(await reader.values(3), ['0?', '+OK', '9!']);
 });
 
-test('in follower mode "moved", SELECT of any database but 0 is rejected', async (t) => {
+test('a node configured to redirect with MOVED, as Redis Cluster does, rejects SELECT of any database but 0', async (t) => {
   const client = await (await startLeader(t, { settings: { follower: 'moved' } })).connect(t);
   assert.equal(await client.ask('select 1'), '-ERR SELECT is not allowed in cluster mode');
   assert.match(String(await client.ask('set k 1')), /^-ERR no database is selected/);

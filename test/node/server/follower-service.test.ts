@@ -11,7 +11,7 @@ import { startElected } from './test-cluster.js';
 
 const reading = "return redis.call('get', 'k')";
 
-test('a readonly follower runs read-only scripts under the ACL of their user, and rejects scripts that write', async (t) => {
+test('a follower in mode "readonly" runs read-only scripts under the caller\'s ACL rules, and rejects scripts that write', async (t) => {
   const [leader, follower] = (await startElected(t, { settings: { follower: 'readonly' } })).nodes;
   const [writer, client] = [await leader.connect(t), await follower.connect(t)];
   const ask = (...words: string[]) => {
@@ -30,7 +30,7 @@ test('a readonly follower runs read-only scripts under the ACL of their user, an
   assert.match(String(await ask('script', 'flush')), /^-NOPERM/);
 });
 
-test('a redirecting follower runs only no-writes scripts, and does not forward a write that follows a SCRIPT command', async (t) => {
+test('a follower that redirects writes runs a script only if it is flagged no-writes, and redirects a write pipelined after SCRIPT EXISTS', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const client = await follower.connect(t);
   for (const header of ['#!lua flags=no-writes\n', ''])

@@ -39,7 +39,7 @@ test('a follower in mode "moved" replies CLUSTERDOWN when there is no leader', a
   assert.equal(await client.ask('get a'), '-CLUSTERDOWN no leader');
 });
 
-test('RAFT FOLLOWER sets the follower mode for the current connection only', async (t) => {
+test('RAFT FOLLOWER changes how a follower handles writes, for the current connection only', async (t) => {
   const { nodes } = await startElected(t);
   const [one, two] = [await nodes[1].connect(t), await nodes[1].connect(t)];
   const starts: Readonly<Record<FollowerMode, RegExp>> = {

@@ -46,12 +46,12 @@ test('a chunked body above the value limit is rejected with 413, and the connect
   assert.match(answers, /\r\n\r\na value can have at most 67108864 bytesHTTP\/1.1 404 /);
 });
 
-test('request bodies count against the shared client memory limit until they are answered', async (t) => {
+test('a large request body is rejected with 503 while other clients have used up the memory limit that all clients share', async (t) => {
   const node = await startLeader(t);
   const { clientMemory } = node.service;
   const http = await HttpNode.start(t, node);
   const value = 'x'.repeat(100_000);
-  // This simulates many other clients that are uploading large values.
+  // Count 1 GiB against the memory limit that all clients share, as if many other clients were uploading large values.
   const others = 1024 ** 3;
   clientMemory.replace(0, others);
   const refused = await http.ask('PUT /db/a', value);

@@ -60,7 +60,7 @@ const refusals: readonly (readonly [line: string, status: number, allow?: string
   ['GET /set?key=a&value=%e', 400],
 ];
 
-test('unknown routes and methods are refused without effect', async (t) => {
+test('an HTTP request with an unknown route or method gets an error status and stores no key', async (t) => {
   const node = await startLeader(t);
   const http = await HttpNode.start(t, node);
   for (const [line, expected, allow] of refusals) {

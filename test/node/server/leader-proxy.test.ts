@@ -101,7 +101,7 @@ test('the proxy forwards a command to the leader and returns its reply', async (
   assert.deepEqual(leader.commands, ['set a b']);
 });
 
-test('a large command is written in small pieces, and no command overtakes it', async (t) => {
+test('the proxy sends a large command to the leader in small socket writes, and no later command overtakes it', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   const write = t.mock.method(Socket.prototype, 'write');
@@ -115,7 +115,7 @@ test('a large command is written in small pieces, and no command overtakes it', 
     assert.ok(written.length <= 128 * 1024);
 });
 
-test('a 10 MB reply is announced as a long-running task, and a 1 MB reply is not', async (t) => {
+test('the proxy warns the other nodes of a pause before it handles a 10 MB reply, but not before a 1 MB reply', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward, announcedUs } = proxyTo(t, leader.address);
   for (const [at, length] of [1_000_000, 10_000_000].entries()) {
@@ -127,7 +127,7 @@ test('a 10 MB reply is announced as a long-running task, and a 1 MB reply is not
   }
 });
 
-test('a command with a session is forwarded after RAFT SESSION, and gets exactly one reply', async (t) => {
+test("the proxy sends a command's RAFT SESSION to the leader first, and returns only the reply to the command itself", async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   for (const serial of [7, 8]) {
@@ -164,7 +164,7 @@ for (const [bytes, reply] of replies) {
   });
 }
 
-test('the proxy asks the leader not to forward its commands any further', async (t) => {
+test('the proxy tells the node it connects to that it must return an error instead of forwarding commands to a third node', async (t) => {
   const leader = await FakeLeader.start(t);
   proxyTo(t, leader.address).forward('get a');
   await leader.received(1);
@@ -194,7 +194,7 @@ test('forwarded commands are pipelined in order on one connection', async (t) =>
   assert.equal(leader.sockets.size, 1, 'on one connection');
 });
 
-test('a command that a former leader refused is sent to the next leader once', async (t) => {
+test('a command that gets "not leader" from a former leader is sent to the new leader exactly once', async (t) => {
   const [deposed, leader] = [await FakeLeader.start(t), await FakeLeader.start(t)];
   const { context, forward } = proxyTo(t, deposed.address);
   const [set, get] = [forward('set a b'), forward('get a')];
@@ -211,7 +211,7 @@ test('a command that a former leader refused is sent to the next leader once', a
   assert.deepEqual(leader.commands, ['set a b', 'get a']);
 });
 
-test('a write whose connection is lost is sent again in the same session, so it runs once', async (t) => {
+test('a write whose connection to the leader is lost is resent with its original session id and serial, so it runs once', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   const [incr, next] = [forward('incr n'), forward('set a b')];
@@ -240,7 +240,10 @@ test('a write that gets UNCERTAIN from a deposed leader is retried on the next l
   assert.deepEqual(await set.settled(), ok);
 });
 
-/** Errors that a leader returns before it checks whether the command has already run. */
+/**
+ * Errors that a leader returns before it checks whether a retried write has already run. They do not reveal whether the
+ * first attempt took effect.
+ */
 const refusals = [
   "OOM command not allowed when used memory > 'maxmemory'.",
   'BUSY too many writes are waiting for a quorum; this one will not happen; try again',
@@ -248,7 +251,7 @@ const refusals = [
 ];
 
 for (const text of refusals) {
-  test(`a retried write that is rejected with "${text}" is reported as UNCERTAIN`, async (t) => {
+  test(`a write that is resent after a lost connection and then gets "${text}" is reported as UNCERTAIN`, async (t) => {
     const leader = await FakeLeader.start(t);
     const { forward } = proxyTo(t, leader.address);
     const incr = forward('incr n');
@@ -353,7 +356,10 @@ test('a command that gets "not leader" for 5 s fails with CLUSTERDOWN', async (t
   assert.deepEqual(await set.settled(), noLeader);
 });
 
-/** The errors for a command that was sent but can no longer get its real reply. */
+/**
+ * The errors that a client gets when its command was forwarded to the leader but the leader's reply can no longer
+ * arrive.
+ */
 const finalErrors = [
   { line: 'set a b', reply: uncertain, errorName: 'UNCERTAIN' },
   { line: 'get a', reply: noLeader, errorName: 'CLUSTERDOWN' },

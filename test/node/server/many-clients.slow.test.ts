@@ -8,7 +8,7 @@ import { startLeader } from './test-node.js';
 
 const mebibyte = 1024 * 1024;
 
-test('1,000 idle clients do not disturb others', async (t) => {
+test('a node keeps serving commands while 1,000 idle clients are connected', async (t) => {
   const node = await startLeader(t);
   const idle = await Promise.all(Array.from({ length: 1000 }, () => node.connect(t)));
   const client = await node.connect(t);
@@ -20,7 +20,7 @@ test('1,000 idle clients do not disturb others', async (t) => {
   await node.until(() => node.service.connections.size === 1);
 });
 
-test('a client beyond the limit gets an error and is closed, and the others stay', async (t) => {
+test('a client beyond the connection limit gets an error and is disconnected, while earlier clients stay connected', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   await client.ask('ping');
@@ -49,7 +49,7 @@ test('a refused client that stays connected does not keep the server from closin
   await node.stop();
 });
 
-test('unread answers do not pile up in memory, and other clients are served', async (t) => {
+test('replies to a client that does not read them use bounded memory, and other clients are still served', async (t) => {
   const node = await startLeader(t);
   const [slow, other] = [await node.connect(t), await node.connect(t)];
   slow.write(encodeRequest(['set', 'a', 'x'.repeat(mebibyte)]));

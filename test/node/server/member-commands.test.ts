@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { startCluster, startElected } from './test-cluster.js';
 import { startLeader } from './test-node.js';
 
-test('LEAVE can be sent to any node', async (t) => {
+test('LEAVE sent to a follower removes the named member from the cluster', async (t) => {
   const { nodes } = await startElected(t);
   const [leader, follower] = nodes;
   const client = await follower.connect(t);
@@ -47,7 +47,7 @@ test('JOIN with the address of another member is rejected without a log entry', 
   assert.equal(node.replica.raftState.log.lastIndex, lastIndex);
 });
 
-test('in a supervised cluster, JOIN returns OK for an existing member and is rejected for a new node', async (t) => {
+test('in a cluster whose nodes are managed by leto-cluster, JOIN returns OK for a member and an error for a new node', async (t) => {
   const { nodes } = await startElected(t);
   for (const node of nodes) {
     const reply = await (await node.connect(t)).ask('join :15380 n4');
@@ -72,7 +72,7 @@ const wrong: readonly [line: string, reply: RegExp][] = [
   ['leave', /^-ERR wrong number of arguments for 'leave' command$/],
 ];
 
-test('invalid arguments are refused by every node', async (t) => {
+test('a node that is not the leader rejects malformed JOIN and LEAVE arguments with an error that names the problem', async (t) => {
   const { nodes } = await startCluster(t);
   const client = await nodes[1].connect(t);
   for (const [line, reply] of wrong) assert.match(String(await client.ask(line)), reply, line);

@@ -14,8 +14,8 @@ import { settings, type TestNode } from './test-node.js';
 const moved = { settings: { follower: 'moved' } } as const;
 
 /**
- * Advances the clock of one node and runs its health checks, but not its replica. The peers in
- * `alive` keep sending digests.
+ * Advances the clock of one node and runs its health checks, but not its Raft logic. The peers in `alive` keep sending
+ * the periodic checksum messages that show that they are up.
  */
 function pass(node: TestNode, ms: number, alive: readonly NodeId[], linked?: readonly NodeId[]) {
   const { clock, service, replica, id: to } = node;
@@ -81,7 +81,7 @@ test('a follower reports a silent peer as down in CLUSTER and SENTINEL replies, 
   assert.doesNotMatch(await ask('cluster nodes'), /fail/);
 });
 
-test('a member is not marked down because of a local stall, a stopped clock or an announced long-running task', async (t) => {
+test('a node does not mark a silent peer as down if its own clock jumped or stopped, or if the peer announced a pause', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { service, replica, clock } = follower;
   pass(follower, 0, []);
@@ -94,7 +94,7 @@ test('a member is not marked down because of a local stall, a stopped clock or a
   assert.deepEqual([service.health.isDown(n1), service.health.isDown(n3)], [false, true]);
 });
 
-test('a member that sends no digests, as in earlier releases, counts as up while it is connected', async (t) => {
+test('a member on an older release that sends no periodic state checksums counts as up for as long as it is connected', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { health } = follower.service;
   pass(follower, 2 * health.downAfterMs, [n1], [n1, n3]);
@@ -121,7 +121,7 @@ test('an isolated leader lists no replicas in ROLE, but still lists all nodes in
   assert.match(String(await client.ask('sentinel failover mymaster')), /^-NOGOODSLAVE /);
 });
 
-test('the old leader owns the slots until a new one is elected, and Sentinel failover events are published', async (t) => {
+test("a follower names the lost leader as slot owner until an election succeeds, then publishes Sentinel's +switch-master", async (t) => {
   const cluster = await startElected(t, moved);
   const [old, next, other] = cluster.nodes;
   const events = await listen(t, cluster.nodes, other);
@@ -175,7 +175,7 @@ test('SENTINEL FAILOVER publishes +switch-master without down events, including 
   assert.deepEqual(channels, ['+switch-master', '+slave', '+slave']);
 });
 
-test('CLUSTER FAILOVER makes a follower the leader, for users that may run it', async (t) => {
+test('CLUSTER FAILOVER makes a follower the leader, and returns NOPERM to a user without permission for it', async (t) => {
   const [leader, second, third] = (await startElected(t, moved)).nodes;
   const admin = await leader.connect(t);
   const notReplica = '-ERR You should send CLUSTER FAILOVER to a replica';
@@ -204,7 +204,7 @@ test('SENTINEL MASTERS lists the leader under the configured name, the cluster n
   assert.deepEqual(names, ['shop', 'test', 'mymaster']);
 });
 
-test('slow idle health checks measure silence accurately, and end before a member would be marked down', async (t) => {
+test("an idle node's infrequent health checks count a peer's silence exactly, and stop before the peer would be marked down", async (t) => {
   const { nodes } = await startElected(t, moved);
   const [, follower] = nodes;
   const { health } = follower.service;

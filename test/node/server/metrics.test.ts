@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { HttpNode } from './http-node.js';
 import { startLeader } from './test-node.js';
 
-/** Returns the metrics of this project as rows of a table, in the order in which they are served. */
+/** Returns the `leto_*` metrics in `text` as rows of a Markdown table, in the order in which they are served. */
 function rowsOf(text: string): string {
   const types = new Map(
     [...text.matchAll(/^# TYPE (\S+) (\S+)$/gm)].map(([, name, type]) => [name, type]),

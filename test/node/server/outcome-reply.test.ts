@@ -16,7 +16,7 @@ function textOf(outcome: Outcome, follower: FollowerMode = 'error', key: string 
 const led: Outcome = { type: 'notLeader', leader: n1 };
 const unled: Outcome = { type: 'notLeader', leader: null };
 
-test('the not-leader error has the format of the configured follower mode', () => {
+test('a non-leader\'s error is "not leader", MOVED or CLUSTERDOWN, depending on the follower mode and on whether a leader is known', () => {
   assert.equal(textOf(led), 'not leader, leader is n1 at 127.0.0.1:5379');
   assert.equal(textOf(unled), 'not leader');
   assert.equal(textOf(led, 'moved'), 'MOVED 12182 127.0.0.1:5379');
@@ -40,7 +40,7 @@ test('an out-of-memory outcome is reported with the OOM message of Redis', () =>
   assert.equal(textOf({ type: 'outOfMemory' }), text);
 });
 
-test('a normal command reply is returned unchanged', () => {
+test("replyTo returns a command's outcome unchanged if it is already a Redis reply", () => {
   const reply = { type: 'bulk', bytes: 'value' } as const;
   assert.equal(
     replyTo(reply, () => assert.fail()),

@@ -44,9 +44,9 @@ test('a large chunk is parsed over several event loop turns while the socket sta
   assert.equal(parsed.length, 10);
 });
 
-test('while input waits to be parsed, new data is pushed back into the socket even if it is resumed', () => {
+test('while earlier input waits to be parsed, new data is put back into the socket, even if other code resumes the socket', () => {
   const socket = new FakeSocket();
-  // Node's HTTP server resumes the socket for each piece of a body that it has parsed.
+  // Imitate Node's HTTP server, which resumes the socket for each piece of a body that it has parsed.
   socket.on('data', () => socket.resume());
   new PacedInput(socket as unknown as Socket, new ConnectionTurns(() => 0), 1024);
   socket.emit('data', Buffer.alloc(10_000));

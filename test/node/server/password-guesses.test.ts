@@ -52,7 +52,7 @@ test('after many wrong passwords, further attempts from that address are throttl
   assert.deepEqual(seen, ['a', 'b']);
 });
 
-test('a correct password or a disconnected client does not use up a throttled attempt', (t) => {
+test('in the queue of throttled logins, a correct password or a disconnected client does not delay the next attempt', (t) => {
   const { seen, wait, pass } = throttledAddress(t);
   wait('gone', false, true);
   wait('right', true);
@@ -88,7 +88,7 @@ test('a throttled client gets its replies in order and can still log in with the
   assert.equal(await client.line(), '+PONG');
 });
 
-test('wrong passwords over HTTP count towards the same throttle', async (t) => {
+test('wrong passwords sent over HTTP count towards the per-address limit on password attempts', async (t) => {
   const node = await startLeader(t, { settings: { password: 'sesame' } });
   const { port } = await HttpNode.start(t, node);
   const { guesses } = node.service.access;

@@ -17,7 +17,7 @@ test('the reply to a fast command such as PING waits for earlier replies in the 
   const client = await node.connect(t);
   node.isDiskWorking = false;
   client.send('set a 1', 'ping', 'get a', 'echo x', 'nonsense', 'incr a', 'client id');
-  // After a round trip of another client, the first client's bytes have been read.
+  // Wait for a round trip on a second connection, to be sure that the server has read the first client's commands.
   const other = await node.connect(t);
   assert.equal(await other.ask('ping'), '+PONG');
   node.resumeDisk();
@@ -55,7 +55,7 @@ const pipelines = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-test('a pipeline gets the same answers as single commands', async (t) => {
+test('random pipelines get the replies that their commands would get if they were run one at a time', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const property = fc.asyncProperty(pipelines, async (sent) => {
     const machine = new StateMachine();

@@ -70,7 +70,7 @@ test('a read on a follower sees an earlier forwarded write from the same connect
   const [leader, follower] = cluster.nodes;
   await (await leader.connect(t)).ask('set a old');
   const client = await follower.connect(t);
-  // The leader's disk is slow, which delays the write but not the read index.
+  // Stall the leader's disk. This delays the write, but not the ReadIndex request that the follower sends for the read.
   leader.isDiskWorking = false;
   cluster.shouldDrop = isAcknowledgement;
   client.send('set a new', 'get a');
@@ -105,8 +105,8 @@ test('a pipeline of writes, reads and PINGs on a follower is answered in order',
 test('a follower keeps the order of a pipeline that spans several event loop turns', async (t) => {
   const { nodes } = await proxying(t);
   const client = await nodes[1].connect(t);
-  // Make each event loop turn end after one request: a request with many arguments makes the driver
-  // check this fast clock.
+  // Make each event loop turn end after one request. The node checks its time budget after any request with many
+  // arguments, and this mocked clock advances 5 ms on every check.
   let nowMs = performance.now();
   mock.method(performance, 'now', () => (nowMs += 5));
   t.after(() => mock.restoreAll());

@@ -67,7 +67,7 @@ test('RAFT STATUS shows the advertised address of the node and the configured ad
   assert.deepEqual(after, ['raftAddress', '127.0.0.1:15379', 'addresses', pairs]);
 });
 
-test('RAFT LOG shows the addresses of a configuration', async (t) => {
+test("RAFT LOG shows the members' addresses in a membership entry", async (t) => {
   const node = await startLeader(t, { addresses: { n1: '127.0.0.1:1' } });
   (await node.connect(t)).send('join :4 n4');
   await node.until(() => node.replica.raftState.configuration.learners.length > 0);
@@ -83,7 +83,7 @@ test('RAFT STATUS of a new node has no leader, vote or peers', async (t) => {
   assert.deepEqual(status.slice(-2), ['peers', []]);
 });
 
-test('RAFT LOG shows the latest entries or a range', async (t) => {
+test('RAFT LOG lists the latest log entries, or those in a given index range', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await client.ask('set a b');
   await client.ask('incr n');
@@ -130,7 +130,7 @@ test('RAFT LOG marks entries as applied or uncommitted', async (t) => {
   ]);
 });
 
-test('RAFT LOG shows long and binary arguments in one line', async (t) => {
+test('RAFT LOG shortens long arguments and replaces unprintable bytes with dots, so an entry fits on one line', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.write(encodeRequest(['set', 'a\r\n\x00', 'x'.repeat(100)]));
   await client.value();
@@ -169,8 +169,8 @@ test('RAFT CHUNK replies BUSY when four chunk reads are already in progress', as
   const node = await startLeader(t);
   const client = await node.connect(t);
   assert.equal(await client.ask('snapshot'), '+OK');
-  // Freeze the clock. Otherwise the connection could use up its time slice, and the first reads
-  // would finish before the last command runs.
+  // Freeze the clock. Otherwise the connection could use up its time budget for this event loop turn, and the first
+  // chunk reads would finish before the last command runs.
   const nowMs = performance.now();
   t.mock.method(performance, 'now', () => nowMs);
   client.send(...Array.from({ length: 6 }, () => 'raft chunk 1 0'));

@@ -227,7 +227,8 @@ test('every command whose error suggests HELP has a HELP subcommand', async (t) 
     name.endsWith('|help'),
   );
   assert.ok(containers.length > 12);
-  // CLUSTER is available only in follower mode "moved".
+  // The CLUSTER command is available only in follower mode "moved", in which followers redirect clients as Redis
+  // Cluster does.
   await client.ask('raft follower moved');
   for (const name of [...containers, 'raft|help', 'command|help']) {
     const [command] = name.split('|');
@@ -256,7 +257,7 @@ test('COMMAND INFO has the fields of Redis, and null for an unknown name', async
     1,
   ]);
   assert.ok(((sort as Value[])[2] as Value[]).includes('+movablekeys'));
-  // Without this flag, a Redis Cluster client may look for a key in the command and fail.
+  // Without the `pubsub` flag, a Redis Cluster client may look for a key in a PUBLISH command and fail.
   assert.ok(((publish as Value[])[2] as Value[]).includes('+pubsub'));
   assert.ok(((blpop as Value[])[2] as Value[]).includes('+blocking'));
 });
@@ -366,7 +367,7 @@ test('the uptime does not become negative when the system clock is set back', as
   assert.match((await info(client)).get('uptime_in_seconds') ?? '', /^\d$/);
 });
 
-test('slow log entries get their timestamps at the end of an event loop turn, even with no clients connected', async (t) => {
+test('buffered slow commands become SLOWLOG entries at the end of an event loop turn, even with no clients connected', async (t) => {
   const { service } = await startLeader(t);
   const settle = t.mock.method(service.statistics.slowLog, 'settle').mock;
   service.turnEnded();

@@ -4,7 +4,7 @@ import { encodeRequest } from '../../../src/node/resp/index.js';
 import { startElected } from './test-cluster.js';
 import { startLeader } from './test-node.js';
 
-test('RAFT SESSION makes the next command exactly-once (6.3)', async (t) => {
+test('a command that is repeated with the same RAFT SESSION id and serial runs only once (Raft dissertation, 6.3)', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (let sent = 0; sent < 3; sent += 1) {
     assert.equal(await client.ask('raft session c 1'), '+OK');
@@ -41,7 +41,7 @@ test('each pipelined command uses the RAFT SESSION that precedes it', async (t) 
   );
 });
 
-test('an old session serial is rejected because its reply is no longer stored (6.3)', async (t) => {
+test("a command whose RAFT SESSION serial is below the session's latest is rejected as stale (Raft dissertation, 6.3)", async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('raft session c 5', 'incr n', 'raft session c 4', 'incr n', 'get n');
   const [, , , stale, value] = await client.values(5);
@@ -62,7 +62,7 @@ const wrong = [
 ];
 
 for (const words of wrong) {
-  test(`the invalid "${words.join(' ').slice(0, 40)}" is rejected, and so is the next command`, async (t) => {
+  test(`the malformed command "${words.join(' ').slice(0, 40)}" is rejected, and so is the one command that follows it`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     const error =
       '-ERR RAFT SESSION takes an id and a serial number that increases with each command';
@@ -84,7 +84,7 @@ test('RAFT SESSION accepts a 256-byte id and a 15-digit serial', async (t) => {
   }
 });
 
-test('a command retried with the same session through different nodes runs only once (6.3)', async (t) => {
+test('a command sent to several nodes with one RAFT SESSION id and serial runs only once (Raft dissertation, 6.3)', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   for (const node of [nodes[1], nodes[2], nodes[0]]) {
     const client = await node.connect(t);
@@ -93,7 +93,7 @@ test('a command retried with the same session through different nodes runs only 
   }
 });
 
-test('a session applies only to the next command, even when that is refused', async (t) => {
+test('a rejected command uses up the RAFT SESSION before it, so the session does not carry over to a later command', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const refused of ['incr', 'nonsense', 'set a b never']) {
@@ -104,7 +104,7 @@ test('a session applies only to the next command, even when that is refused', as
   assert.equal(await client.ask('get n'), '3');
 });
 
-test('a valid RAFT SESSION clears the error state left by an invalid one', async (t) => {
+test('a command runs after a valid RAFT SESSION, even if a malformed RAFT SESSION came just before that', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('raft session c x', 'raft session c 1', 'incr n');
   assert.deepEqual((await client.values(3)).slice(1), ['+OK', 1]);

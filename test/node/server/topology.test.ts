@@ -66,7 +66,7 @@ test('CLUSTER SLOTS is empty before the first leader is elected', async (t) => {
   assert.match(String(await client.ask('sentinel ckquorum x')), /^-NOQUORUM/);
 });
 
-test('CLUSTER commands are disabled unless the follower mode is "moved"', async (t) => {
+test('CLUSTER commands are disabled unless followers are set to redirect clients with MOVED', async (t) => {
   const client = await (await startElected(t)).nodes[0].connect(t);
   const disabled = '-ERR This instance has cluster support disabled';
   assert.equal(await client.ask('cluster slots'), disabled);
@@ -101,7 +101,7 @@ test('every node answers as a Sentinel that watches the leader', async (t) => {
   assert.match(String(await client.ask('sentinel master')), /^-ERR wrong number of arguments/);
 });
 
-test('a leader that steps down closes only the connections in follower mode "readonly"', async (t) => {
+test('a leader that steps down disconnects clients that chose RAFT FOLLOWER READONLY, and keeps the others', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   const [client, other] = [await leader.connect(t), await leader.connect(t)];

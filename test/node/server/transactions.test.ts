@@ -122,7 +122,7 @@ test('a pipeline of transactions and reads keeps its order', async (t) => {
   assert.equal(await client.take(text.length), text);
 });
 
-test('a session makes the whole transaction run once', async (t) => {
+test('a MULTI/EXEC transaction that is repeated with the same RAFT SESSION id and serial runs only once', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (let tries = 0; tries < 2; tries += 1) {
     await checkReplies(

@@ -40,7 +40,7 @@ test('a follower checks ACLs before it forwards a command, and forwarding works 
   assert.equal(await stranger.ask('get k1'), '-NOAUTH Authentication required.');
 });
 
-test('a follower enforces an ACL change as soon as it has acknowledged it', async (t) => {
+test('an ACL change sent through a follower is enforced on that follower as soon as the client gets OK', async (t) => {
   const { follower, admin } = await clusterWithAnn(t);
   const ann = await follower.connect(t);
   assert.equal(await ann.ask('auth ann sesame'), '+OK');
@@ -59,7 +59,7 @@ test('RAFT LOG shows neither user passwords nor the internal secret of the nodes
   assert.ok(secret.length > 0 && !log.includes(secret.slice(0, 16)) && !log.includes('sesame'));
 });
 
-test('the connections of a deleted user are closed, also when the name is used again', async (t) => {
+test('the connections of a deleted user are closed, even if a user with that name is created immediately afterwards', async (t) => {
   const node = await startLeader(t);
   const admin = await node.connect(t);
   await admin.ask('acl setuser ann on nopass +@all ~*');

@@ -11,17 +11,17 @@ import { n1, n2 } from '../../core/raft/node.js';
 import { startElected } from './test-cluster.js';
 import { settings, type TestNode } from './test-node.js';
 
-/** Enough arguments that the driver checks the clock after handling the request. */
+/** Enough arguments that the node checks its time budget for the event loop turn right after handling the request. */
 const manyZeros = Array<string>(33).fill('0');
 const writes = [`rpush l ${manyZeros.join(' ')}`, ...[1, 2, 3, 4].map((n) => `rpush l ${n}`)];
 
-/** Begins a transfer to n2, which must be isolated. */
+/** Starts a leadership transfer to n2. The caller must have isolated n2, so that the transfer stays in progress. */
 async function beginTransfer(t: TestContext, leader: TestNode): Promise<void> {
   (await leader.connect(t)).send('raft transfer n2');
   await leader.until(() => leader.replica.raftState.leadership?.transfer != null);
 }
 
-/** Slows the node down so that each long request takes a whole event loop turn. */
+/** Mocks the clock so that each request with many arguments uses up the time budget of a whole event loop turn. */
 function slowDown(t: TestContext, { replica }: TestNode): void {
   let nowMs = performance.now();
   mock.method(performance, 'now', () => nowMs);
@@ -68,7 +68,7 @@ for (const [at, place] of ['the leader', 'a follower'].entries()) {
   });
 }
 
-test('a deposed leader forwards its uncommitted write to the new leader before the writes that it rejected', async (t) => {
+test("a deposed leader forwards a client's uncommitted write to the new leader before that client's later, held-back write", async (t) => {
   const cluster = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, next, voter] = cluster.nodes;
   const client = await leader.connect(t);
@@ -103,7 +103,10 @@ test('after rejecting a forwarded write, the leader rejects later writes on that
   assert.equal(await node.ask('get a'), '2');
 });
 
-/** Starts a cluster in mode `proxy` whose memory is full, and returns a client of a follower. */
+/**
+ * Starts a cluster that is over its memory limit and whose followers forward writes. Returns the leader and a client of
+ * a follower.
+ */
 async function startFull(t: TestContext) {
   const { nodes } = await startElected(t, {
     settings: { follower: 'proxy', maxMemoryBytes: 5000 },
@@ -113,7 +116,7 @@ async function startFull(t: TestContext) {
   return { leader: nodes[0], client };
 }
 
-test('a forwarded write does not overtake an earlier rejected write whose error reply was lost', async (t) => {
+test("when the leader rejects a forwarded write and its error reply is lost, the client's next write does not overtake it", async (t) => {
   const { leader, client } = await startFull(t);
   const [forwarder = assert.fail()] = leader.service.connections;
   forwarder.socket.cork();
@@ -125,7 +128,7 @@ test('a forwarded write does not overtake an earlier rejected write whose error 
   assert.match(String(set), /^-UNCERTAIN/);
 });
 
-test('commands queued behind a rejected forwarded write get the same replies as they would on the leader', async (t) => {
+test('commands pipelined through a follower behind a write that fails with OOM each get their own correct reply', async (t) => {
   const { leader, client } = await startFull(t);
   const pairs = Array.from({ length: 20 }, () => ['set k 1', 'del k']).flat();
   client.send(...pairs, 'get k', 'del filler');
@@ -141,8 +144,8 @@ test('a leader that removes itself completes its pending client writes through t
   const [client, operator] = [await leader.connect(t), await leader.connect(t)];
   const { log } = leader.replica.raftState;
   const removalIndex = log.lastIndex + 1;
-  // The followers store the writes that follow the removal, but the leader only receives their
-  // acknowledgements of the removal.
+  // Hold back the followers' replies. The leader later gets only those that acknowledge its removal, although the
+  // followers also store the writes after it.
   const held: Message[] = [];
   cluster.shouldDrop = (message) => message.to === n1 && held.push(message) > 0;
   operator.send('leave n1 force');

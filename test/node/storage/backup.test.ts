@@ -90,7 +90,7 @@ test('a backup that is truncated or corrupted at any byte is rejected', async (t
   await isRefused(Buffer.concat([whole, Buffer.from('x')]), 'a byte more');
 });
 
-test('foreign files, damaged headers and unreadable paths are each rejected with their own error code', async (t) => {
+test('reading a backup fails with different error codes for a file that is no backup, a damaged header and an unreadable path', async (t) => {
   const path = join(temporaryFolder(t), 'file');
   const refusals: [text: string, code: string, message: RegExp][] = [
     ['', 'LETO_DATA_FOREIGN', /is not a backup; give a file that/],

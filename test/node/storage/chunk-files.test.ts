@@ -28,7 +28,10 @@ import {
   withData,
 } from './fixtures.js';
 
-/** Returns the pieces of a snapshot, of which the first fills the database and the others go to a file. */
+/**
+ * Returns the chunks of a large snapshot. The first is as large as the part that LevelDB stores, so the `filed` chunks
+ * go to a separate file.
+ */
 function large(...filed: string[]): string[] {
   return ['x'.repeat(databaseBytesMax), ...filed];
 }
@@ -49,7 +52,10 @@ async function piecesOf({ store }: DataFolder): Promise<string[]> {
   }
 }
 
-/** Creates data with the snapshot `first` at index 1, in slot 1. */
+/**
+ * Creates a data folder that holds the snapshot `first` at log index 1. The store alternates between two snapshot
+ * slots, and this one is in slot 1.
+ */
 async function withFirst(t: TestContext) {
   const folder = join(temporaryFolder(t), 'n1');
   const options = dataOptions(folder);
@@ -60,7 +66,7 @@ async function withFirst(t: TestContext) {
   return { folder, options, file: join(folder, databaseName, chunkFileNames[1]) };
 }
 
-test('a kill after any chunk write leaves the last complete snapshot readable, even when a chunk file is reused', async (t) => {
+test('a kill while a snapshot is being written leaves the last complete snapshot readable, even if a chunk file is being reused', async (t) => {
   const { folder, options } = await withFirst(t);
   await withData(options, async (data) => {
     let current = first;

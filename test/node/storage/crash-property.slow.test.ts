@@ -1,7 +1,7 @@
 /**
- * Simulates a power failure in the middle of random writes: any part of the unsynced bytes is lost,
- * the synced mark is stale or torn, and the next segment is half allocated. It also flips bits
- * after a kill. A MemoryStore that gets the same writes provides the state that the next start must
+ * Simulates a power failure in the middle of random writes: any part of the unsynced bytes is lost, the file
+ * `synced.mark` (which records how far the log is synced) is stale or torn, and the next log segment is half allocated.
+ * It also flips bits after a kill. A MemoryStore that gets the same writes provides the state that the next start must
  * find.
  */
 
@@ -32,10 +32,13 @@ interface Crash {
   readonly lostFrom: number;
   readonly lostTo: number;
   readonly flipped: number;
-  /** Which version of the synced mark has reached the disk, and how much of it. */
+  /**
+   * Which version of `synced.mark` (the file that records how far the log is synced) has reached the disk, and how much
+   * of that version.
+   */
   readonly mark: number;
   readonly markKept: number;
-  /** How much of a segment without records has been allocated. */
+  /** The fraction of the next, still empty log segment file that was allocated before the crash. */
   readonly allocated: number;
 }
 
@@ -106,8 +109,8 @@ async function loadIn(folder: string): Promise<DurableState | LetoError> {
 }
 
 /**
- * Undoes the background writes that were not synced. `marks` are the versions of the synced mark
- * before the last write.
+ * Simulates losing the unsynced background writes, to `synced.mark` and to the next, empty log segment. `marks` are the
+ * contents that `synced.mark` had before the last write.
  */
 function loseBackgroundWrites(image: string, marks: Buffer[], crash: Crash): void {
   const mark = Buffer.from(marks[Math.round(crash.mark * (marks.length - 1))] ?? []);
@@ -183,7 +186,7 @@ async function checkCrash(
   for (const each of [image, copy]) rmSync(each, { recursive: true });
 }
 
-test('a torn write is rolled back on restart, and a flipped bit is either detected or harmless', async (t) => {
+test('in random crashes of the log store, a torn write is rolled back on restart, and a flipped bit is detected or harmless', async (t) => {
   const parent = temporaryFolder(t);
   let folders = 0;
   const check = async (crashes: readonly Crash[]): Promise<void> => {

@@ -35,7 +35,8 @@ import {
 } from './fixtures.js';
 
 /**
- * Returns the writes of a snapshot that continues in a chunk file. The first segment stays in use.
+ * Returns the writes of a snapshot that is too large for LevelDB and continues in a separate file. It compacts the log
+ * only up to index 1, so the first log segment stays in use.
  */
 function snapshotAt(index: number): Persist[] {
   const pieces = ['s'.repeat(databaseBytesMax), `one ${index}`, `two ${index}`];
@@ -47,8 +48,8 @@ function appends(first: number, count: number): Persist[] {
 }
 
 /**
- * The first run leaves a LevelDB table. The second fills more than half of segment 2, so that a
- * spare segment is created.
+ * The writes of two consecutive runs of a node. The first leaves a LevelDB table file. The second fills more than half
+ * of log segment 2, so that the next segment is allocated in advance.
  */
 const firstRun = [logWrite(hardState(1, 'n2'), []), ...appends(1, 5), ...snapshotAt(2)];
 const secondRun = [...appends(6, 7), ...snapshotAt(8), logWrite(hardState(2, 'n3'), [])];
@@ -73,7 +74,7 @@ async function contentOf({ store }: DataFolder) {
 
 type Content = Awaited<ReturnType<typeof contentOf>>;
 
-/** Writes data to the folder `sound`, and returns the confirmed content. */
+/** Writes undamaged data to the folder `sound`, and returns the content that the store confirmed as written. */
 async function writeData(sound: string, end: (typeof ends)[number]): Promise<Content> {
   const folder = end.isKilled ? `${sound}-running` : sound;
   await withData(dataOptions(folder), async ({ store }) => {
@@ -89,8 +90,8 @@ async function writeData(sound: string, end: (typeof ends)[number]): Promise<Con
 }
 
 /**
- * Returns the offsets at which records begin. In a segment they all start with the same four bytes;
- * in LevelDB's logs each follows the previous one.
+ * Returns the offsets at which the records of a file begin. In a Raft log segment they all start with the same four
+ * bytes. In LevelDB's logs each record's header gives its length.
  */
 function boundariesOf(name: string, bytes: Buffer): number[] {
   const found: number[] = [];
@@ -157,15 +158,18 @@ function stampsIn(folder: string): string[] {
 }
 
 /**
- * Opens the data as `leto` does. `leto` treats a folder without an owner as new, so check for one
- * first.
+ * Opens the data as `leto` does at startup. `leto` would treat a folder without the identity file node.json as new, so
+ * check for that file first.
  */
 async function start(folder: string): Promise<Content> {
   assert.ok(await readOwner(folder));
   return withData(dataOptions(folder), contentOf);
 }
 
-/** Returns true when the data is refused. */
+/**
+ * Checks that a start and the offline check either both reject the damaged folder or both accept it with no confirmed
+ * write lost. Returns true if they reject it.
+ */
 async function checkOutcome(folder: string, name: string, confirmed: Content): Promise<boolean> {
   const stamps = stampsIn(folder);
   const verified = await verifyFolder(folder).catch((error: LetoError) => error);

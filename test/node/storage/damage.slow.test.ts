@@ -23,7 +23,10 @@ import {
   snapshotWrites,
 } from './fixtures.js';
 
-/** Data with tables, a manifest, and a write-ahead log that holds writes. */
+/**
+ * A data folder whose LevelDB has tables, a manifest and a non-empty write-ahead log, together with the state that it
+ * holds.
+ */
 interface Written {
   readonly folder: string;
   readonly state: DurableState;
@@ -53,7 +56,7 @@ async function writeData(t: TestContext, end: 'close' | 'kill', pad = 30): Promi
   return { folder: end === 'kill' ? killed : folder, state, stateBeforeLastWrite };
 }
 
-/** Each term replaces the last entry of the term before, and then takes a snapshot. */
+/** Writes the entries of one term, overwriting the last entry of the previous term, and then takes a snapshot. */
 async function writeTerm(data: DataFolder, term: number, pad: number): Promise<void> {
   await writeEntries(data, term);
   await writeSnapshot(data, term, pad);
@@ -118,7 +121,7 @@ for (const end of ['close', 'kill'] as const) {
     assert.deepEqual(await openAndLoad(folder), state);
   });
 
-  test(`a damaged middle of the write-ahead log is refused, after a ${end}`, async (t) => {
+  test(`a LevelDB write-ahead log with a flipped byte in the middle is rejected as damaged after a ${end}`, async (t) => {
     const { folder } = await writeData(t, end);
     const log = fileOf(folder, /\.log$/);
     flipByte(log, Math.floor(readFileSync(log).length / 2));
@@ -128,7 +131,7 @@ for (const end of ['close', 'kill'] as const) {
     );
   });
 
-  test(`a large write-ahead log with a zeroed block is refused, after a ${end}`, async (t) => {
+  test(`a large LevelDB write-ahead log with a zeroed block is rejected as damaged after a ${end}`, async (t) => {
     const { folder } = await writeData(t, end, 20_000);
     const log = fileOf(folder, /\.log$/);
     const bytes = readFileSync(log);
@@ -140,7 +143,7 @@ for (const end of ['close', 'kill'] as const) {
     );
   });
 
-  test(`a write-ahead log without its beginning is refused, after a ${end}`, async (t) => {
+  test(`a LevelDB write-ahead log whose first 64 KiB are missing is rejected as damaged after a ${end}`, async (t) => {
     const { folder } = await writeData(t, end, 20_000);
     const log = fileOf(folder, /\.log$/);
     writeFileSync(log, readFileSync(log).subarray(65_536));
@@ -179,7 +182,8 @@ async function checkFlippedBytes(written: Written, end: 'close' | 'kill'): Promi
       flipByte(join(copy, name), at);
       const loaded = await openAndLoad(copy).catch((error: LetoError) => error);
       rmSync(copy, { recursive: true });
-      // Damage to the last write looks the same as a write that a kill has torn.
+      // After a kill, damage to the last write cannot be told apart from a write that the kill cut short, so losing
+      // that write is acceptable.
       const isTorn =
         end === 'kill' && name.endsWith('.log') && isEqual(loaded, stateBeforeLastWrite);
       if (loaded instanceof Error) {
@@ -230,7 +234,7 @@ test('a write to the MANIFEST that a power loss has garbled is dropped', async (
 test('a LevelDB table left unfinished by a crash is ignored', async (t) => {
   const { folder, state } = await writeData(t, 'kill');
   const table = readFileSync(fileOf(folder, /\.ldb$/));
-  // The table's footer has reached the disk, but its first block has not.
+  // Imitate a crash in which a LevelDB table's footer reached the disk but its first block did not.
   writeFileSync(join(folder, 'raft-log', '000099.ldb'), table.fill(0, 0, 100));
   assert.deepEqual(await openAndLoad(folder), state);
 });
@@ -243,7 +247,7 @@ test('a write-ahead log that lost its tail while the node was down is refused', 
   }
 });
 
-test('a database with fewer writes than node.json records is rejected as damaged', async (t) => {
+test('a database that holds fewer writes than the count saved in node.json is rejected as damaged', async (t) => {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
   const data = await DataFolder.open(dataOptions(folder));
@@ -258,7 +262,7 @@ test('a database with fewer writes than node.json records is rejected as damaged
   await checkRefused(folder, /holds only 1 of its 2 batches/);
 });
 
-test('after a kill, a database that is older than at the previous start is rejected as damaged', async (t) => {
+test("a database that was rolled back to before the node's last start is rejected as damaged, even if the node was killed", async (t) => {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
   const first = await DataFolder.open(dataOptions(folder));

@@ -1,4 +1,7 @@
-/** Creates, opens and interrupts data folders: ownership, locks, kills, and unusable folders. */
+/**
+ * Tests creating and opening data folders: which node owns a folder, locking, kills during creation, and unusable
+ * folders.
+ */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -52,7 +55,7 @@ async function checkRefused(options: DataOptions, code: string, message: RegExp)
   });
 }
 
-test('new data is accessible to this user only', async (t) => {
+test('a new data folder and its node.json are accessible only to their owner', async (t) => {
   const folder = join(temporaryFolder(t), 'clusters', 'n1');
   await writeData(dataOptions(folder));
   for (const path of [join(folder, '..'), folder, join(folder, 'raft-log')]) {
@@ -62,14 +65,14 @@ test('new data is accessible to this user only', async (t) => {
   assert.deepEqual(readdirSync(folder).sort(), ['node.json', 'raft-log']);
 });
 
-test('an existing folder with other files in it can be used', async (t) => {
+test('a node can store its data in an existing folder that contains unrelated files', async (t) => {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, 'README'), 'not ours');
   await writeData(dataOptions(folder));
   assert.deepEqual(readdirSync(folder).sort(), ['README', 'node.json', 'raft-log']);
 });
 
-test('reopening a data folder with other voters keeps the stored initial configuration', async (t) => {
+test('a data folder keeps its stored initial voters when it is reopened with a different list of voters', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   const { base } = await withData(dataOptions(folder, { voters: ['n1', 'n7'] }), ({ store }) =>
     store.load(),
@@ -77,7 +80,7 @@ test('reopening a data folder with other voters keeps the stored initial configu
   assert.deepEqual(base.configuration, { voters: ['n1', 'n2', 'n3'].map(nodeId), learners: [] });
 });
 
-test('data of another cluster is refused', async (t) => {
+test('opening a data folder that belongs to another cluster fails', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   const options = dataOptions(folder, { clusterId: 'c2' });
   await checkRefused(
@@ -87,7 +90,7 @@ test('data of another cluster is refused', async (t) => {
   );
 });
 
-test('data of another node is refused', async (t) => {
+test('opening a data folder that belongs to another node fails', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   const options = dataOptions(folder, { nodeId: 'n2' });
   await checkRefused(options, 'LETO_DATA_FOREIGN', /another node \(n1, not n2\); choose another/);
@@ -168,7 +171,7 @@ test('a data folder cannot be opened while this process or another one has it op
   await withData(options, async () => {});
 });
 
-test('a folder that cannot be written is refused', async (t) => {
+test('opening a data folder that is not writable fails', async (t) => {
   const parent = temporaryFolder(t);
   writeFileSync(join(parent, 'file'), '');
   const words = /^cannot write to .*; make it a writable folder with free space, or choose another/;
@@ -177,7 +180,10 @@ test('a folder that cannot be written is refused', async (t) => {
   }
 });
 
-/** The files that an interruption after each step of the creation leaves; see DataFolder. */
+/**
+ * For each step of creating a data folder (see DataFolder), a function that leaves the files as an interruption after
+ * that step would.
+ */
 const interruptions: readonly { readonly after: string; leave(folder: string): void }[] = [
   {
     after: 'the folder is created',

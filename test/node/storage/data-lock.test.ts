@@ -119,7 +119,7 @@ test(
 );
 
 test(
-  'if the lock socket cannot be created, the data folder is protected by the LevelDB lock alone',
+  "if the socket that locks a data folder cannot be created, LevelDB's own lock still prevents a second open",
   onLinux,
   async (t) => {
     const folder = newFolder(t);
@@ -156,7 +156,7 @@ test('exactly one of several concurrent opens of a data folder succeeds', async 
   }
 });
 
-test('a database opened directly through LevelDB in this process blocks other users and stays locked', async (t) => {
+test("while this process has a node's LevelDB open directly, operations on its data folder fail and leave the lock held", async (t) => {
   const folder = newFolder(t);
   await withData(dataOptions(folder), async () => {});
   endWithTest(t, await openDatabase(join(folder, 'raft-log'), { createIfMissing: false }));

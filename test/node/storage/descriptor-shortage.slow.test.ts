@@ -13,8 +13,8 @@ import type { Database } from '../../../src/node/storage/leveldb/database.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
 /**
- * The timeout of a child process, which is shorter than the time for which a store waits for
- * descriptors.
+ * The timeout of a child process. It is shorter than the time for which a store waits for free file descriptors, so a
+ * store that is stuck waiting fails the test.
  */
 const childMsMax = 50_000;
 

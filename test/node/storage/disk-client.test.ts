@@ -1,5 +1,6 @@
 /**
- * Tests DiskClient, the node's end of the port to its disk thread. The test plays the disk thread.
+ * Tests DiskClient, which a node uses to talk to its disk thread over a MessagePort. The test takes the place of the
+ * disk thread.
  */
 
 import assert from 'node:assert/strict';
@@ -54,7 +55,7 @@ function chunkIdOf(number: number) {
   return { snapshotIndex: 9 as LogIndex, number };
 }
 
-/** Returns the reply of a disk thread. */
+/** Returns the reply that a disk thread sends to a request for a snapshot chunk. */
 function chunkReply(number: number, data: string): DiskReply {
   const bytes = new Uint8Array(Buffer.from(data, 'latin1'));
   const chunk = { number, bytes, checksum: 17, isLast: false };
@@ -106,7 +107,7 @@ test('a snapshot chunk is sent to the disk thread as a string instead of a buffe
   assert.deepEqual(request.snapshot, write.snapshot);
 });
 
-test('more than 32 concurrent chunk reads throw synchronously', (t) => {
+test('DiskClient throws an assertion error on a snapshot chunk read when 32 reads are already pending', (t) => {
   const { client } = connect(t);
   for (let number = 0; number < 32; number += 1) {
     void client.readSnapshotChunk(1 as LogIndex, number);

@@ -1,4 +1,4 @@
-/** Tests the simulated faults of a disk: slow, full, failing and lying. */
+/** Tests the simulated disk faults: a disk that is slow, full or failing, or that fakes fsync ("lying"). */
 
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
@@ -32,7 +32,7 @@ import {
 
 const hourMs = 3_600_000;
 
-/** A disk in this thread, which handles a command as soon as it is sent. */
+/** Runs the code of a disk thread in the test's own thread, so each command is handled as soon as it is sent. */
 class Disk {
   readonly #t: TestContext;
   readonly #commands = new EventEmitter();
@@ -89,7 +89,7 @@ class Incarnation {
     await once(this.#diskPort, 'close');
   }
 
-  /** Ends this incarnation of the node with a clean stop. */
+  /** Stops the node cleanly, and resolves once the disk has seen its port close. */
   async end(): Promise<void> {
     this.client.close();
     await once(this.#diskPort, 'close');
@@ -104,7 +104,7 @@ async function stateIn(options: DataOptions): Promise<DurableState> {
   return withData(options, ({ store }) => store.load());
 }
 
-/** Returns a faulty disk on a fake database, which records the sizes of batches. */
+/** Returns a FaultyDisk over a fake database, and the size of each batch that reaches that database. */
 function fakeDatabase() {
   const batches: number[] = [];
   const database = {
@@ -120,7 +120,7 @@ const put = (key: number, bytes = 1): DiskChange => ({
   operations: [{ type: 'put', key: Uint8Array.of(key), value: new Uint8Array(bytes) }],
 });
 
-test('a slow disk delays a write, and finishes it as soon as the fault is cleared', async (t) => {
+test('a write delayed by the slow-disk fault finishes as soon as the fault is cleared', async (t) => {
   await withData(dataOptions(temporaryFolder(t)), async ({ store }) => {
     store.setFault({ type: 'slow', delayMs: 1 });
     await store.persist(logWrite(hardState(1), []));
@@ -148,7 +148,7 @@ test('closing a slow disk does not wait for the injected delay', async (t) => {
   assert.deepEqual((await stateIn(options)).entries, entries(1, 1, 1));
 });
 
-test('a disk that fakes fsync flushes its cache when the cache is full', async () => {
+test('a simulated disk that fakes fsync writes out its cached writes once they exceed 64 MiB', async () => {
   const { batches, disk } = fakeDatabase();
   disk.setFault({ type: 'lying' });
   for (let key = 0; key < 64; key += 1) await disk.write([put(key, 1024 * 1024)]);
@@ -204,7 +204,7 @@ test('clearing the fake-fsync fault after a kill does not bring back the unsynce
   assert.deepEqual((await stateIn(options)).entries, entries(1, 2, 1));
 });
 
-test('a node restart discards unsynced writes even if the disk did not notice the kill', async (t) => {
+test("a disk that fakes fsync loses its unsynced writes when the node restarts, even if it did not notice the node's kill", async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const node = disk.begin(() => {});
   await node.client.load();
@@ -255,7 +255,7 @@ test('a disk that fakes fsync flushes its confirmed writes before it closes', as
   }
 });
 
-/** A disk thread with a fault, started as the supervisor starts it. */
+/** A real disk thread on which a test can inject faults. It is started through DiskHandle, as in a real cluster. */
 class Handle {
   readonly #t: TestContext;
   readonly #disk: DiskHandle;

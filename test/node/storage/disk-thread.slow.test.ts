@@ -1,5 +1,5 @@
 /**
- * Tests disk threads as the supervisor and a node use them: node restarts, rejected data, failures
+ * Tests disk threads as a node and the cluster's supervising thread use them: node restarts, rejected data, failures
  * and shutdown.
  */
 
@@ -64,7 +64,7 @@ test('a restarted node reads its earlier writes from the same disk thread', asyn
   }
 });
 
-test('a restarted node fails to load if a segment was deleted while it was down', async (t) => {
+test('a restarted node fails to load its data if a log segment file was deleted while it was down', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const last = disk.attachClient();
@@ -99,7 +99,7 @@ test('pending writes from before a node restart never land after writes of the r
     const from = (await before.load()).entries.length;
     before.close();
     const last = disk.attach();
-    // A real node has one write in flight. Twenty make sure that the kill interrupts some.
+    // A real node has only one write in flight. Post twenty, so that some are still pending when the node restarts.
     for (let at = 1; at <= 20; at += 1) {
       postWrite(last, from + at, 1, 'x'.repeat(10_000));
     }
@@ -115,7 +115,7 @@ test('pending writes from before a node restart never land after writes of the r
   }
 });
 
-test('attaching a new client disconnects the previous one, whose writes are no longer confirmed', async (t) => {
+test('when a restarted node attaches to a disk thread, the previous DiskClient fails and its writes are not confirmed', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const failures: LetoError[] = [];
   const client = disk.attachClient((error) => failures.push(error));
@@ -131,7 +131,7 @@ test('attaching a new client disconnects the previous one, whose writes are no l
   );
 });
 
-test('a long log is loaded in messages of a bounded size', async (t) => {
+test('the disk thread sends a long log to its node in several messages of bounded size', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const client = disk.attachClient();
   const log = entries(1, 12_000, 1, 'x'.repeat(1024));
@@ -148,7 +148,7 @@ test('a long log is loaded in messages of a bounded size', async (t) => {
   assert.equal(reply.part.runs.buffer.byteLength, reply.part.runs.length);
 });
 
-test('damaged data is reported to both the supervisor and the node as LETO_DATA_DAMAGED', async (t) => {
+test('a disk thread reports damaged data as LETO_DATA_DAMAGED both to its node and to the thread that started it', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   await withData(options, async () => {});
   rmSync(join(options.folder, 'raft-log'), { recursive: true });
@@ -238,14 +238,14 @@ test('closing the disk waits for the in-flight write', async (t) => {
   }
 });
 
-test('a node is notified when its disk is closed', async (t) => {
+test('a node gets LETO_DISK_FAILED when its disk thread is closed', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const gone = new Promise<LetoError>((resolve) => disk.attachClient(resolve));
   await disk.close();
   assert.equal((await gone).code, 'LETO_DISK_FAILED');
 });
 
-test('the synced mark is updated before each write is confirmed, and node.json gets the write count even after a node kill', async (t) => {
+test('the disk thread counts each write in the synced.mark file before confirming it, and saves the total in node.json on close', async (t) => {
   const folder = temporaryFolder(t);
   const disk = new Disk(t, dataOptions(folder));
   const port = disk.attach();

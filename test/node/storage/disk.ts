@@ -1,4 +1,4 @@
-/** A real disk thread for tests, started and used as a supervisor does. */
+/** A real disk thread for tests, started and used in the same way as in a real cluster. */
 
 import { once } from 'node:events';
 import type { TestContext } from 'node:test';
@@ -32,21 +32,24 @@ export class Disk {
     });
   }
 
-  /** Attaches a new incarnation of the node, and returns the node's end of the port. */
+  /** Connects a newly started or restarted node to the disk thread, and returns the node's end of the port. */
   attach(): MessagePort {
     const { port1, port2 } = new MessageChannel();
     this.#port.postMessage({ type: 'attach', port: port2 }, [port2]);
     return port1;
   }
 
-  /** Attaches a new incarnation of the node, with a DiskClient in this thread. */
+  /**
+   * Connects a newly started or restarted node to the disk thread, and returns its DiskClient, which runs in this
+   * thread.
+   */
   attachClient(onFailed: (error: LetoError) => void = unexpected): DiskClient {
     const client = new DiskClient(this.attach(), onFailed);
     this.#clients.push(client);
     return client;
   }
 
-  /** Resolves when the disk is closed; `reports` is complete then. */
+  /** Resolves when the disk thread has closed. By then, `reports` holds all of its status messages. */
   async close(): Promise<void> {
     this.#port.postMessage({ type: 'close' });
     await this.#closed;

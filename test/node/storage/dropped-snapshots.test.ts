@@ -42,7 +42,7 @@ async function open(t: TestContext) {
   return { folder, store: data.store };
 }
 
-/** Writes one chunk of an optional snapshot of index 5. */
+/** Writes one chunk of a snapshot at index 5. The snapshot is marked optional, so the store may abandon it. */
 function writeChunk(store: DiskStore, number: number, log: Entry[] = []) {
   const snapshot = snapshotAt(5)[number]?.snapshot;
   assert.ok(snapshot);
@@ -69,7 +69,7 @@ const failures: Record<string, (t: TestContext, store: DiskStore) => unknown> = 
 };
 
 for (const [what, fail] of Object.entries(failures)) {
-  test(`after ${what}, a partly written optional snapshot is deleted and the next one succeeds`, async (t) => {
+  test(`after ${what}, the store deletes the node's own partly written snapshot, and can write a later one`, async (t) => {
     const { folder, store } = await open(t);
     const before = await store.load();
     const file = join(folder, 'raft-log', 'snapshot-0.chunks');
@@ -87,7 +87,7 @@ for (const [what, fail] of Object.entries(failures)) {
   });
 }
 
-test('log entries written together with an abandoned snapshot are still persisted, or the write fails', async (t) => {
+test("when a write's snapshot chunk is dropped for lack of space, its log entries are either stored or the whole write fails", async (t) => {
   const { store } = await open(t);
   reportLowSpaceOnce(t);
   assert.equal(await writeChunk(store, 0, entries(10, 1, 1)), 'failed');

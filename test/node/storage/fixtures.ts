@@ -44,7 +44,10 @@ export function logWrite(state: HardState | null, log: readonly Entry[]): Persis
   return { hardState: state, entries: log, snapshot: null };
 }
 
-/** Returns a base whose configuration depends on the index, so that no two are equal. */
+/**
+ * Returns a log position (index, term and membership). The membership depends on the index, so a test notices if two
+ * positions are mixed up.
+ */
 export function point(index: number, term: number): LogBase {
   const configuration = { voters: [nodeId(`n${index}`), nodeId('n2')], learners: [nodeId('n9')] };
   return { index: index as LogIndex, term: term as Term, configuration };
@@ -59,7 +62,10 @@ export function chunksOf(pieces: readonly ByteString[]): SnapshotChunk[] {
   });
 }
 
-/** Returns the writes of a snapshot, one per chunk. Without `base`, the log is discarded. */
+/**
+ * Returns the writes that store a snapshot, one per chunk. The log is kept from `base` on, or discarded if there is no
+ * `base`.
+ */
 export function snapshotWrites(
   snapshot: LogBase,
   pieces: readonly ByteString[],
@@ -106,14 +112,14 @@ export function segmentIn(folder: string, number: number): string {
   return segmentPath(join(folder, databaseName, segmentsName), number);
 }
 
-/** Returns the path of the synced mark in a data folder. */
+/** Returns the path of the file in a data folder that records how many writes have been synced. */
 export function markIn(folder: string): string {
   return join(folder, databaseName, markName);
 }
 
 /**
- * Call this before a write. The returned function restores the synced mark from that moment into a
- * later image of the folder, which is what a crash during the write leaves behind.
+ * Call this before a write. It saves the file that counts synced writes, and the returned function puts that file into
+ * a later copy of the folder. The copy then looks as if the node had crashed during the write.
  */
 export function beforeWrite(folder: string): (image: string) => string {
   const mark = readFileSync(markIn(folder));
@@ -132,7 +138,7 @@ export function crashImage(folder: string, image: string): string {
     const names = namesIn(folder);
     let failure: unknown = null;
     try {
-      // Windows does not let anyone read the LOCK of an open database, and it holds no data.
+      // Skip LevelDB's LOCK file on Windows, where it cannot be read while the database is open. It holds no data.
       const filter = (path: string) => !(isWindows && path.endsWith('LOCK'));
       cpSync(folder, image, { recursive: true, filter });
     } catch (error) {

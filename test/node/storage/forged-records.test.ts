@@ -68,7 +68,7 @@ function change(path: string, edit: (bytes: Buffer) => Buffer): void {
   writeFileSync(path, edit(readFileSync(path)));
 }
 
-test('values that look like log records in a reused segment are ignored after a stop and after a kill', async (t) => {
+test('user values that look like log records, left over in a reused segment file, are not loaded after a stop or a kill', async (t) => {
   const folder = join(temporaryFolder(t), 'n1');
   await withData(dataOptions(folder), async ({ store }) => {
     for (const length of [200_000, 1e6, 4e6, 1e6]) await append(store, forgedValue(store, length));
@@ -94,7 +94,7 @@ for (const [part, from] of [
   ['header', 0],
   ['entries', 4096],
 ] as const) {
-  test(`values that look like log records are ignored in a write that is torn in its ${part}`, async (t) => {
+  test(`user values that look like log records are not loaded as records when their write is torn in its ${part}`, async (t) => {
     const killed = await killedAfter(t, async (store, folder) => {
       const interrupt = beforeWrite(folder);
       await append(store, forgedValue(store, 20_000));
@@ -105,7 +105,7 @@ for (const [part, from] of [
   });
 }
 
-test('a damaged record followed by a valid one is rejected, even if the synced mark covers neither', async (t) => {
+test('a damaged log record followed by a valid one is rejected as damage, even if neither was recorded as synced', async (t) => {
   const killed = await killedAfter(t, async (store, folder) => {
     const interrupt = beforeWrite(folder);
     for (const value of ['x'.repeat(999), '']) await append(store, value);
@@ -128,7 +128,7 @@ test('values that look like LevelDB records inside a torn snapshot are ignored',
   assert.deepEqual([state.snapshot.index, state.entries], [0, entries(1, 1, 1)]);
 });
 
-test('a damaged LevelDB record header followed by later writes is rejected, even if the synced mark is damaged too', async (t) => {
+test('a damaged LevelDB record header with later writes after it is rejected, even if the file that counts synced writes is damaged', async (t) => {
   let headerAt = 0;
   const killed = await killedAfter(t, async (store, folder) => {
     headerAt = statSync(databaseLogIn(folder)).size;

@@ -147,7 +147,7 @@ test('a snapshot that does not fit on the disk leaves the previous snapshot inta
   assert.deepEqual(after.snapshot, point(9, 1));
 });
 
-test('a store opens on a full disk by deleting its spare segments', {
+test('a store opens on a full disk by deleting its preallocated, unused log segment files', {
   skip,
 }, async (t) => {
   const [disk] = smallDisk(t, '3m');
@@ -159,7 +159,7 @@ test('a store opens on a full disk by deleting its spare segments', {
   assert.deepEqual((await withData(dataOptions(folder), ({ store }) => store.load())).entries, log);
 });
 
-/** The file in which release 0.2.0 leaves a first snapshot that did not fit. */
+/** The partial file that release 0.2.0 leaves behind when a node's first snapshot does not fit on the disk. */
 const remains = join('raft-log', 'snapshot-1.chunks');
 
 test('leto-cluster up starts all nodes when an unfinished snapshot of one node has filled the disk', {

@@ -11,7 +11,7 @@ import { entries, hardState, logWrite } from './fixtures.js';
 /** The workerData of the thread. */
 export interface KillableNodeData {
   readonly port: MessagePort;
-  /** One shared number: the last index confirmed to any incarnation of the node. */
+  /** One number in shared memory: the last log index whose write was confirmed, across all restarts of the node. */
   readonly confirmed: Int32Array;
   readonly life: number;
   /** After this many confirmed writes, the thread hangs in a loop during the next write. */

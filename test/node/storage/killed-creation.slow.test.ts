@@ -16,7 +16,8 @@ test('a data folder whose creation is killed at any moment is completed on the n
   for (let round = 0; round < 16 || (interrupted === 0 && round < 160); round += 1) {
     const options = dataOptions(join(temporaryFolder(t), 'n1'));
     const writer = startWriter(t, options);
-    // The folder appears first. After that, the kill comes a little later in each round.
+    // Wait until the folder exists, then wait a little longer in each round, so that the kills hit different stages of
+    // the creation.
     while (!existsSync(options.folder)) await new Promise((resolve) => setImmediate(resolve));
     for (let wait = 0; wait < (round % 16) * 4; wait += 1) readdirSync(options.folder);
     writer.kill('SIGKILL');

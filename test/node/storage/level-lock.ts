@@ -9,7 +9,10 @@ import { promisify } from 'node:util';
 
 const level = createRequire(import.meta.url).resolve('level');
 
-/** With `errorIfExists`, LevelDB fails right after it has taken the lock. */
+/**
+ * A script that tries to open the database. With `errorIfExists`, LevelDB fails right after taking the lock, so the
+ * error code shows whether the lock was free.
+ */
 const probe = `new (require(process.argv[1]).Level)(process.argv[2], { errorIfExists: true })
   .open().catch((error) => console.log(error.cause.code))`;
 

@@ -1,6 +1,6 @@
 /**
- * Tests that every reader reports data from a newer version as newer and leaves it unchanged. The
- * same bytes with a wrong checksum are reported as damaged.
+ * Tests that all code that reads stored data reports a newer format version as such, and leaves the data unchanged. If
+ * the checksum is wrong too, the data must be reported as damaged instead.
  */
 
 import assert from 'node:assert/strict';
@@ -70,7 +70,7 @@ const readers: readonly Reader[] = [
   async (_, folder) => (await DataFolder.open(dataOptions(folder))).close(),
 ];
 
-/** Appends the checksum, or a wrong one. */
+/** Appends the checksum of the bytes, or a wrong checksum if `hasValidChecksum` is false. */
 function withChecksum(bytes: Buffer, hasValidChecksum: boolean): Buffer {
   const checksum = Buffer.alloc(4);
   checksum.writeUInt32LE(hasValidChecksum ? crc32c(bytes) : 0);
@@ -89,8 +89,8 @@ function setFileVersion(path: string, hasValidChecksum: boolean): void {
 }
 
 /**
- * Writes a meta record of version 99. With `isInTable`, reopens LevelDB, which moves its
- * write-ahead log into a table.
+ * Overwrites the store's metadata record with one of format version 99. With `isInTable`, it then reopens LevelDB,
+ * which moves the record from its write-ahead log into a table file.
  */
 async function setMetaVersion(
   folder: string,
@@ -156,7 +156,7 @@ for (const [what, setVersion] of Object.entries(versionChanges)) {
   });
 }
 
-test('offline verify and backup reject a snapshot, entry or rule set from a newer version', async (t) => {
+test('offline verify and backup reject data whose snapshot, entry format or command rules come from a newer release', async (t) => {
   const sound = await writeData(t);
   for (const read of readers) await read(t, sound);
   const command = { spec: assertPresent(findCommand('del'), 'there is no DEL'), args: ['key'] };
@@ -184,7 +184,7 @@ const backups: Record<
 };
 
 for (const [what, [snapshot, setVersion, error]] of Object.entries(backups)) {
-  test(`restoring a backup ${what} fails with the matching error and writes nothing`, async (t) => {
+  test(`restoring a backup ${what} fails with an error that names that problem, and writes nothing`, async (t) => {
     const folder = temporaryFolder(t);
     const path = join(folder, 'backup');
     const writer = await BackupWriter.create(path, { replaces: false });

@@ -12,8 +12,8 @@ import type { KillableNodeData } from './killable-node.js';
 const killCount = 200;
 
 /**
- * Every kill happens while a synced write is in flight. Every tenth incarnation also hangs in a
- * loop.
+ * Every kill happens while a synced write is in flight. In every tenth run, the thread is also stuck in a loop when it
+ * is killed.
  */
 test(`none of ${killCount} kills of a node's thread loses a confirmed write`, async (t) => {
   const options = dataOptions(temporaryFolder(t));
@@ -34,10 +34,7 @@ test(`none of ${killCount} kills of a node's thread loses a confirmed write`, as
   assert.deepEqual(log, entries(1, log.length, 1));
 });
 
-/**
- * Runs one incarnation of the node until it is killed, and resolves with the last index that it
- * loaded from disk.
- */
+/** Starts the node's thread and runs it until it is killed. Resolves with the last log index that it loaded from disk. */
 async function runUntilKilled(
   t: TestContext,
   disk: Disk,

@@ -45,7 +45,7 @@ const removals: Record<string, (folder: string) => void> = {
 };
 
 for (const [what, remove] of Object.entries(removals)) {
-  test(`checkInPlace detects ${what} while the data is open`, async (t) => {
+  test(`the check that open data has not been removed (checkInPlace) throws for ${what}`, async (t) => {
     const folder = join(temporaryFolder(t), 'n1');
     const data = await DataFolder.open(dataOptions(folder));
     atEnd(t, () => data.close({ keepsIdentity: true }));

@@ -79,7 +79,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     });
   }
 
-  test(`no spare segment is created after open data is replaced with a copy (${how})`, async (t) => {
+  test(`closing a store preallocates no log segment in a copy that has replaced its open data folder (${how})`, async (t) => {
     const { folder, data, putBack } = await openWithCopy(t, replace);
     const overHalf = 'x'.repeat(segmentBytesMin * 0.6);
     await data.store.persist(logWrite(hardState(2), entries(1, 1, 2, overHalf)));
@@ -90,7 +90,7 @@ for (const [how, replace] of Object.entries(replacements)) {
   });
 
   for (const end of ['flush', 'discardUnsynced', 'close'] as const) {
-    test(`${end} on a disk that fakes fsync does not modify a copy that replaced the open data (${how})`, async (t) => {
+    test(`calling ${end} on a store that fakes fsync does not modify a copy that has replaced its open data folder (${how})`, async (t) => {
       const { folder, data, putBack } = await openWithCopy(t, replace);
       await data.store.persist(logWrite(hardState(2), []));
       data.store.setFault({ type: 'lying' });

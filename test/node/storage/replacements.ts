@@ -23,7 +23,7 @@ export const replacements: Record<string, (copy: string, folder: string) => void
   'copied over the old files': copyOver,
 };
 
-/** Keeps the inodes, as `cp -R` does. `cpSync` would delete each file first. */
+/** Overwrites the files in place, so they keep their inodes, as with `cp -R`. `cpSync` would delete each file first. */
 function copyOver(copy: string, folder: string): void {
   for (const name of readdirSync(copy, { recursive: true, encoding: 'utf8' })) {
     const from = join(copy, name);

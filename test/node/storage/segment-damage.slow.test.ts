@@ -28,11 +28,14 @@ interface Written {
   readonly closed: string;
   readonly state: DurableState;
   readonly stateBeforeLastWrite: DurableState;
-  /** Where the last record begins and ends in its segment, which is the first one. */
+  /** The byte offsets at which the last log record begins and ends in the first segment file. */
   readonly last: { readonly from: number; readonly to: number };
 }
 
-/** Writes entries with `pad` bytes each, so that two writes of them are in the first segment. */
+/**
+ * Makes three log writes with `pad` extra bytes per entry, and returns the data folder both as a kill and as a clean
+ * stop would leave it.
+ */
 async function writeLog(t: TestContext, pad: number): Promise<Written> {
   const parent = temporaryFolder(t);
   const closed = join(parent, 'n1');
@@ -49,7 +52,7 @@ async function writeLog(t: TestContext, pad: number): Promise<Written> {
   return { killed, closed, state, stateBeforeLastWrite, last: { from, to: usedBytes(closed) } };
 }
 
-/** Returns where the zeros of the first segment begin. */
+/** Returns the offset at which the unused, zero-filled end of the first segment file begins. */
 function usedBytes(folder: string): number {
   const segment = readFileSync(segmentIn(folder, 1));
   return segment.findLastIndex((byte) => byte !== 0) + 1;
@@ -62,7 +65,7 @@ async function load(folder: string): Promise<DurableState> {
   return state;
 }
 
-/** Opens a copy whose first segment was changed. */
+/** Loads a copy of the data folder after `change` has edited the copy's first segment file. */
 async function loadChanged(folder: string, change: (segment: Buffer) => void) {
   const copy = `${folder}-changed`;
   cpSync(folder, copy, { recursive: true });
@@ -119,7 +122,7 @@ test('a torn record does not reappear after new entries are appended', async (t)
   }
 });
 
-test('a flipped bit in any log record is rejected, except in a last record that may be torn', async (t) => {
+test('a flipped bit in a log record is rejected as damage, except that after a kill the last record is dropped as torn', async (t) => {
   const { killed, closed, state, stateBeforeLastWrite, last } = await writeLog(t, 5);
   for (let at = 0; at < last.to; at += 7) {
     const flip = (segment: Buffer) => {
@@ -129,7 +132,7 @@ test('a flipped bit in any log record is rejected, except in a last record that 
     const afterClose = at % 3 === 0 ? await loadChanged(closed, flip) : null;
     if (at >= last.from) assert.deepEqual(afterKill, stateBeforeLastWrite, `byte ${at}`);
     else if (!(afterKill instanceof Error)) {
-      // Records begin at multiples of eight bytes. Nothing reads the bytes between them.
+      // The flip was harmless: it hit the padding that aligns records to eight bytes, which nothing reads.
       assert.deepEqual(afterKill, state, `byte ${at}`);
       continue;
     }
@@ -185,7 +188,7 @@ for (const number of [1, 2, 3]) {
   });
 }
 
-test('a truncated segment is detected even without the synced mark file', async (t) => {
+test('a truncated log segment is detected even if the file that counts synced writes (synced.mark) is missing', async (t) => {
   const folder = await writeSegments(t);
   rmSync(markIn(folder));
   const segment = readFileSync(segmentIn(folder, 2));
@@ -196,7 +199,7 @@ test('a truncated segment is detected even without the synced mark file', async 
   }
 });
 
-test('a partly preallocated segment that an older release wrote to still loads', async (t) => {
+test('a log loads if an older release wrote entries into a segment file that was only partly preallocated', async (t) => {
   const folder = join(temporaryFolder(t), 'n1');
   const log = entries(1, 3, 1, 'x'.repeat(100_000));
   const data = await DataFolder.open(dataOptions(folder));

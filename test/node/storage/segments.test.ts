@@ -34,13 +34,14 @@ async function openNew(t: TestContext): Promise<{ folder: string; data: DataFold
   return { folder, data: await DataFolder.open(dataOptions(folder)) };
 }
 
-test('each write appends one record, syncs once and then updates the synced mark, without using LevelDB', async (t) => {
+test('each log write appends one record with one sync, then updates the count in synced.mark, and never uses LevelDB', async (t) => {
   const { folder, data } = await openNew(t);
   const writes = countCalls(t, 'writeSync');
   const marks = new Set<string>();
   let syncs = 0;
   countCalls(t, 'fdatasyncSync').mockImplementation((fd: number) => {
-    // Count only syncs of the segment. The synced mark is also synced, once a second.
+    // Count only syncs of the segment file. The file that counts synced writes (synced.mark) has its own sync once a
+    // second.
     if (fstatSync(fd).ino !== statSync(segmentIn(folder, 1)).ino) return;
     syncs += 1;
     assert.equal(writes.callCount() % 2, 1, 'the mark is written before the sync');
@@ -59,7 +60,7 @@ test('each write appends one record, syncs once and then updates the synced mark
   await data.close();
 });
 
-test('a log is read in parts of a bounded size', async (t) => {
+test('readLog returns a long log in parts of about 1 MiB', async (t) => {
   const { data } = await openNew(t);
   const pad = 'x'.repeat(kibibyte);
   for (let first = 1; first < 8000; first += 2000) {

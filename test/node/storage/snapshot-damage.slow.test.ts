@@ -89,7 +89,7 @@ function contentsAfter(initial: DurableState, writes: readonly Persist[]): Conte
   return contents;
 }
 
-test('after a kill following any write, the store reopens with exactly the writes so far', async (t) => {
+test('after a kill between any two log or snapshot writes, the store reopens with exactly the completed writes', async (t) => {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
   const data = await DataFolder.open(dataOptions(folder));
@@ -168,7 +168,10 @@ async function withDatabase<T>(location: string, use: (db: Database) => Promise<
   }
 }
 
-/** The first snapshot is empty and occupies slot 0, so the next one is in slot 1. */
+/**
+ * Returns the LevelDB key of a snapshot chunk. Snapshots alternate between two slots. A new store's empty snapshot is
+ * in slot 0, so the first real one is in slot 1.
+ */
 function keyOf(number: number, slot: Slot = 1): Uint8Array {
   return chunkKey({ slot, number });
 }
@@ -208,7 +211,7 @@ const damages: readonly [what: string, words: RegExp, damage: (db: Database) => 
 ];
 
 for (const [what, words, damage] of damages) {
-  test(`a snapshot ${what} is refused, now and at the next start`, async (t) => {
+  test(`a store with a snapshot ${what} is rejected as damaged on two consecutive opens`, async (t) => {
     const location = await withSnapshot(t);
     await withDatabase(location, damage);
     for (let start = 1; start <= 2; start += 1) {
@@ -220,7 +223,7 @@ for (const [what, words, damage] of damages) {
   });
 }
 
-test('a stale meta record from before the latest snapshot is rejected as damage', async (t) => {
+test('a store whose LevelDB metadata record was rolled back to before the latest snapshot is rejected as damaged', async (t) => {
   const location = await withSnapshot(t);
   const old = await withDatabase(location, (database) => database.get(metaKey));
   const store = await DiskStore.open(location);

@@ -1,4 +1,4 @@
-/** Random steps for the property tests of the store, and the writes that they become. */
+/** Random operations for the store's property tests, and functions that turn them into writes. */
 
 import {
   type DurableState,
@@ -12,7 +12,7 @@ import {
 import { fc } from '../../helpers/fast-check.js';
 import { logWrite, snapshotWrites } from './fixtures.js';
 
-/** A step of a test. Its numbers are scaled to fit the state of the store. */
+/** One random operation on the store. Its numbers are relative, and are scaled to the store's current log when it runs. */
 export type Step =
   | Append
   | Vote

@@ -44,7 +44,7 @@ async function checkImage(image: string, confirmed: number): Promise<void> {
   assert.equal(base.index + entries.length, lastIndex);
 }
 
-test('data copied from a writer stopped at any moment is valid and contains every confirmed write', async (t) => {
+test('a copy of a data folder, taken while its writing process is frozen at any moment, is valid and has every confirmed write', async (t) => {
   const parent = temporaryFolder(t);
   const [folder, image, output] = [
     join(parent, 'n1'),

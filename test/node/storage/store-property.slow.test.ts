@@ -19,7 +19,7 @@ class Pair {
   #data: DataFolder;
   #model: MemoryStore;
   #durable: Persist[] = [];
-  /** The writes that a lying disk has confirmed but not synced. */
+  /** The writes that were confirmed but not synced while the disk was faking fsync. */
   #lies: Persist[] = [];
   #isLying = false;
   /** The remaining writes of the snapshot in progress. */

@@ -73,7 +73,7 @@ test('a temporary read error is not reported as damage, and the data loads once 
   assert.deepEqual(await entriesIn(folder), written);
 });
 
-test('data is not treated as unused when its lock cannot be checked', async (t) => {
+test('an operation that needs an unused data folder fails if it cannot check whether the folder is locked', async (t) => {
   const folder = await usedFolder(t);
   for (const code of ['EPERM', 'ENOENT']) {
     const failing = [
@@ -94,7 +94,7 @@ test('unused data can be deleted even when the system temp folder is read-only',
   assert.equal(existsSync(folder), false);
 });
 
-test('damage is reported even if the lock cannot be tested', async (t) => {
+test("a truncated log segment is reported as damage even if an OS error prevents checking the folder's lock", async (t) => {
   const folder = await usedFolder(t);
   truncateSync(join(folder, 'raft-log', 'segments', '00000001.segment'), 10);
   failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /leto-lock-/ });

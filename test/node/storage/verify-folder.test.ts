@@ -20,7 +20,10 @@ import {
   snapshotWrites,
 } from './fixtures.js';
 
-/** Writes a snapshot at 4 and a log from 3 to 12, in tables and in the write-ahead log. */
+/**
+ * Writes a snapshot at index 4 and log entries 3 to 12. The store is reopened midway, so LevelDB has both table files
+ * and a write-ahead log.
+ */
 async function writeData(t: TestContext): Promise<string> {
   const folder = join(temporaryFolder(t), 'n1');
   const pad = 'x'.repeat(1000);
@@ -83,7 +86,7 @@ for (const [what, damage, message] of damages) {
   });
 }
 
-test('a folder without data is refused, and no temporary files remain', async (t) => {
+test('verifyFolder rejects a folder that holds no node data, and leaves no temporary files', async (t) => {
   const message = /^there is no data in .*; pass the -raftdir of a node$/;
   const { TMPDIR: before = tmpdir() } = process.env;
   t.after(() => {

@@ -20,7 +20,7 @@ export function copyVersion1Folder(target: string): void {
   cpSync(fileURLToPath(folder), target, { recursive: true });
 }
 
-/** Fields of the meta record that a test may override so that they contradict the log. */
+/** Fields of the database's metadata record that a test may override so that they contradict the log. */
 export interface Version1Claims {
   readonly currentTerm?: number;
   readonly lastIndex?: number;

@@ -10,7 +10,7 @@ import { DiskStore } from '../../../src/node/storage/disk-store.js';
 import { entries, hardState, logWrite } from './fixtures.js';
 import { takeAllDescriptors } from './take-descriptors.js';
 
-/** More than LevelDB writes to one file, so that it must open others. */
+/** Enough entries to exceed one file, so the store must open new files while it writes. */
 const entryCount = 24;
 const entryBytes = 1024 * 1024;
 

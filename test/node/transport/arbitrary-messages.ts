@@ -12,7 +12,10 @@ import type { PeerMessage } from '../../../src/node/transport/index.js';
 import { fc } from '../../helpers/fast-check.js';
 import { receiver, sender } from './messages.js';
 
-/** Objects with a null prototype would not be deeply equal to the ones that are read. */
+/**
+ * Generate only objects with a normal prototype. One with a null prototype would not be deeply equal to its decoded
+ * copy.
+ */
 const plain = { noNullPrototype: true } as const;
 
 const term = fc.maxSafeNat() as fc.Arbitrary<Term>;
@@ -72,7 +75,7 @@ const configuration = fc.record(
 const lastLog = fc.record({ lastLogIndex: index, lastLogTerm: term });
 const vote = fc.record({ voteGranted: fc.boolean() });
 
-/** Keyed by type, so that a message type without an arbitrary does not compile. */
+/** A generator for each message type. Adding a message type without a generator here is a compile error. */
 const arbitraries: { readonly [T in PeerMessage['type']]: fc.Arbitrary<PeerMessage> } = {
   PreVote: message('PreVote', lastLog),
   PreVoteReply: message('PreVoteReply', vote),
@@ -112,7 +115,8 @@ const arbitraries: { readonly [T in PeerMessage['type']]: fc.Arbitrary<PeerMessa
     fc.record({ snapshotIndex: index, nextChunk: number }),
   ),
   TimeoutNow: message('TimeoutNow', fc.record({})),
-  // Exclude term 0, in which a LongTurn is decoded as a prefix of the next message.
+  // Exclude term 0. On the wire, a LongTurn of term 0 is not a message of its own, but carries extra fields for the
+  // next message.
   LongTurn: message('LongTurn', fc.record({ forMs: fc.nat() })).filter(({ term }) => term > 0),
   Publish: message('Publish', fc.record({ isSharded: fc.boolean(), channel: data, text: data })),
   Digests: message(

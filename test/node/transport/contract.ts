@@ -1,4 +1,4 @@
-/** The contract that every Transport passes. */
+/** The tests that every implementation of Transport must pass. */
 
 import assert from 'node:assert/strict';
 import { describe, type TestContext, test } from 'node:test';
@@ -12,7 +12,7 @@ import { append, mebibyte, receiver, sender, vote } from './messages.js';
 /** Starts and links the nodes of one kind of transport, and closes them after the test. */
 export interface Network {
   start(endpoint: Endpoint): Promise<Transport>;
-  /** Links the current incarnations of both nodes. */
+  /** Connects two nodes. If a node has restarted, its newest instance is used. */
   link(a: NodeId, b: NodeId): void;
 }
 

@@ -7,7 +7,7 @@ import type { Message, NodeId } from '../../../src/core/raft/index.js';
 import type { TransportHandlers } from '../../../src/node/transport/index.js';
 import { Changes } from './changes.js';
 
-/** One incarnation of a node on the network. */
+/** A test node on the network, from one start until it stops. A restarted node gets a new Endpoint. */
 export class Endpoint implements TransportHandlers {
   readonly messages: Message[] = [];
   readonly lost: NodeId[] = [];

@@ -78,7 +78,7 @@ function start(t: TestContext, speed = 1) {
 
 const votes = (count: number) => Array.from({ length: count }, (_, at) => vote(at + 1));
 
-test('without a fault a batch is passed on unchanged', (t) => {
+test('a link without an injected fault passes a batch of messages on unchanged', (t) => {
   const { wire, transport } = start(t);
   const batch = [vote(1), vote(2, sender, other)];
   transport.send(batch);
@@ -166,7 +166,7 @@ test('a message that is sent later but due sooner is delivered sooner', (t) => {
   assert.deepEqual(wire.terms, [2, 1]);
 });
 
-test('link delays use virtual time, so they take eight times as long at one-eighth speed', (t) => {
+test("a link's delay follows the cluster's adjustable clock, so it takes eight times as long at one-eighth speed", (t) => {
   const { wire, transport, break: break_, pass } = start(t, 0.125);
   break_({ delayMs: 20 });
   transport.send([vote(1)]);
@@ -176,7 +176,7 @@ test('link delays use virtual time, so they take eight times as long at one-eigh
   assert.deepEqual(wire.terms, [1]);
 });
 
-test('while time is stopped, delayed messages are delivered only by deliverNext', (t) => {
+test("while the cluster's clock is stopped, a slow link delivers a delayed message only when deliverNext is called", (t) => {
   const { clock, wire, transport, break: break_, pass } = start(t);
   assert.equal(transport.nextDueMs, Number.POSITIVE_INFINITY);
   break_({ delayMs: 20 });
@@ -205,7 +205,7 @@ test('delayed messages are lost when the link is cut', (t) => {
   assert.deepEqual(wire.terms, []);
 });
 
-test('delayed messages stay delayed when the link is healed', (t) => {
+test('a message already delayed by a slow link keeps its delay after the link is healed, so newer messages overtake it', (t) => {
   const { wire, transport, break: break_, heal, pass } = start(t);
   break_({ delayMs: 20 });
   transport.send([vote(1)]);
@@ -247,7 +247,7 @@ test('closing drops the delayed messages and closes the wrapped transport', asyn
   assert.ok(wire.isClosed);
 });
 
-test('the listener is called once per message, when it is delivered or lost', (t) => {
+test('FaultyTransport calls its listener once per message, when the message is delivered or lost', (t) => {
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
   const clock = { nowMs: 0, speed: 1 };

@@ -40,7 +40,7 @@ export async function start(t: TestContext, endpoint: Endpoint, protection: Prot
   return transport;
 }
 
-/** Starts two nodes, each with its own protection. `call` makes the first dial the second. */
+/** Starts two nodes, each with its own secret and TLS settings. `call` makes the first connect to the second. */
 export async function callingPair(t: TestContext, caller: Protection, called: Protection) {
   const [a, b] = [new DialingEndpoint(sender), new Endpoint(receiver)];
   const [fromA, toB] = [await start(t, a, caller), await start(t, b, called)];

@@ -1,4 +1,4 @@
-/** A network of nodes in one process, for the transport contract. */
+/** A network of nodes in one process, for the shared transport tests in contract.ts. */
 
 import type { TestContext } from 'node:test';
 import { MessageChannel } from 'node:worker_threads';
@@ -7,7 +7,7 @@ import { PortTransport } from '../../../src/node/transport/index.js';
 import type { Network } from './contract.js';
 import type { Endpoint } from './endpoint.js';
 
-/** Links nodes by ports, as the supervisor does. */
+/** Connects nodes through MessagePorts, as a cluster in one process does. */
 export class PortNetwork implements Network {
   readonly #transports = new Map<NodeId, PortTransport>();
 

@@ -1,4 +1,4 @@
-/** Tests the queues and links of PortTransport that the contract does not cover. */
+/** Tests the send queues and connections of PortTransport, beyond the shared transport tests in contract.ts. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -58,7 +58,7 @@ test('a peer that keeps reading can be sent any number of bytes', async (t) => {
   assert.equal(peer.messages.length, 200);
 });
 
-test('linking a restarted peer closes its previous port', async (t) => {
+test("connecting a restarted peer through a new MessagePort closes the peer's previous port", async (t) => {
   const { endpoint, transport, port } = linked(t);
   const isClosed = new Promise((resolve) => port.once('close', resolve));
   const { port1, port2 } = endWithTest(t, new MessageChannel());

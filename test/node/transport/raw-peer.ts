@@ -19,7 +19,7 @@ export function framed(payload: Uint8Array): Buffer {
   return encodeFrame(payload);
 }
 
-/** Returns the frame of a valid hello from `sender` to `receiver`, with changes. */
+/** Returns a valid handshake frame from `sender` to `receiver`. Fields in `hello` override the defaults. */
 export function helloFrame(hello: Partial<Hello> = {}, nonce: Buffer | null = null): Buffer {
   const usual = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
   return framed(encodeHello({ ...usual, ruleSetMax: 1, ...hello }, nonce));

@@ -1,6 +1,6 @@
 /**
- * Tests what a node announces in its hello (the first frame of a connection): its addresses and
- * whether it has any history. Also tests that redialling stops after a peer has left.
+ * Tests what a node announces in its handshake: its addresses, and whether it has any Raft state. Also tests that a
+ * node stops reconnecting to a peer that has left.
  */
 
 import assert from 'node:assert/strict';
@@ -30,7 +30,7 @@ const addresses: AdvertisedAddresses = {
 
 const other = nodeId('another peer');
 
-/** An endpoint that records the addresses and claims of the peers that connect. */
+/** An endpoint that records, for each peer that connects, its addresses and whether it says that it has Raft state. */
 class Listener extends Endpoint {
   readonly met: [NodeId, AdvertisedAddresses, HistoryClaim][] = [];
   readonly gone: NodeId[] = [];
@@ -113,7 +113,7 @@ test('a peer is dialled at each of its addresses in turn', async (t) => {
   assert.ok(fromA.isLinked(receiver));
 });
 
-test('a peer sends its current history claim (whether it has data) in every handshake', async (t) => {
+test('each handshake tells the peer whether the sender has any Raft state at that moment', async (t) => {
   const listener = new Listener(receiver);
   const { port } = await startNode(t, listener, null);
   const asking = { isBlank: true, isAwaitingClaim: true };
@@ -157,7 +157,7 @@ test('a handshake with a truncated address closes the connection', async (t) => 
   await caller.closed();
 });
 
-test('stopRedialing keeps the connection until the peer closes it', async (t) => {
+test('after stopRedialing, the connection to a peer stays open, but is not reopened once the peer closes it', async (t) => {
   const network = new TcpNetwork(t);
   const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
   const [fromA, fromB] = [await network.start(a), await network.start(b)];
@@ -170,8 +170,8 @@ test('stopRedialing keeps the connection until the peer closes it', async (t) =>
   const { port } = fromB;
   await fromB.close();
   await a.lostPeers(1);
-  // In the time that it takes to dial another peer four times, a redial of this peer would also
-  // have happened.
+  // Wait until another peer on this port has been dialled four times. That is long enough to see an unwanted redial of
+  // the first peer.
   const called: string[] = [];
   const changes = new Changes();
   const server = createServer((socket) => {

@@ -1,4 +1,4 @@
-/** A network of nodes linked by TCP on loopback, for the transport contract and other tests. */
+/** A network of nodes connected by TCP on loopback, for the shared transport tests in contract.ts and for other tests. */
 
 import type { TestContext } from 'node:test';
 import type { NodeId } from '../../../src/core/raft/index.js';
@@ -8,12 +8,12 @@ import type { Endpoint } from './endpoint.js';
 
 export const clusterId = 'the cluster of this test';
 export const host = '127.0.0.1';
-/** No protection at all. */
+/** Connection settings with neither a shared secret nor TLS. */
 export const open: Protection = { secret: null, tls: null };
-/** Options for a node that supports and uses rule set 1. */
+/** Options for a node that supports and uses only version 1 of the rules by which log entries are applied. */
 export const firstRuleSet = { ruleSetMax: 1, currentRuleSet: () => 1 };
 
-/** The history claim of a node that has a term. */
+/** The handshake fields by which a node says that it already has Raft state (a term or a log). */
 export const hasHistory = { isBlank: false, isAwaitingClaim: false };
 
 /** Links nodes by TCP. A node that restarts gets another port, unless it is given one. */
@@ -28,7 +28,7 @@ export class TcpNetwork implements Network {
     });
   }
 
-  /** Starts a node. `port` may be the port of its previous incarnation. */
+  /** Starts a node. To restart a node at its old address, pass its previous `port`. */
   async start(endpoint: Endpoint, port = 0): Promise<TcpTransport> {
     const options = {
       id: endpoint.id,

@@ -142,7 +142,8 @@ test(
     const hello = helloFrame({ from: other });
     for (let at = 0; at < 4; at += 1) {
       stranger.write(hello.subarray(at, at + 1));
-      // After this round trip, the stranger is connected and its byte has been read.
+      // Exchange a message with the real peer. By the time it arrives, the node has also accepted the slow client and
+      // read its byte.
       peer.write(voteFrame(2 + at));
       await endpoint.receivedTerm(2 + at);
       mock.timers.tick(1300);

@@ -40,15 +40,15 @@ function skipRedialDelays(t: TestContext) {
     changes.happened();
     return realSetTimeout(callback, 0);
   });
-  // Freeze the clock: the reason is reported again after a long-lived connection, which a busy
-  // machine could cause.
+  // Freeze the clock. A node reports the reason for a rejection again if the connection lasted long, which could happen
+  // on a busy machine.
   mock.method(performance, 'now', () => 0);
   t.after(() => mock.restoreAll());
   return { redialled: (count: number) => changes.until(() => redials >= count) };
 }
 
 for (const [what, caller, called, why] of mismatches) {
-  test(`a node ${what} is rejected on every redial, and reports the reason once`, async (t) => {
+  test(`a node ${what} is rejected each time it reconnects, but reports the reason only once`, async (t) => {
     const { redialled } = skipRedialDelays(t);
     const { a, b, fromA, call } = await callingPair(t, caller, called);
     call();
@@ -156,7 +156,7 @@ async function impostor(t: TestContext, answer: (frame: Buffer, number: number) 
   return { port: await listen(endWithTest(t, server), { host, port: 0, flag: '--port' }), heard };
 }
 
-test('a fake server that echoes the proof of the secret back receives no Raft messages', async (t) => {
+test("a fake server that answers with the connecting node's own proof of the shared secret receives no Raft messages", async (t) => {
   const { port, heard } = await impostor(t, (frame, number) =>
     number % 2 === 0
       ? encodeHelloAnswer({ type: 'nonce', bytes: makeNonce() })

@@ -1,4 +1,4 @@
-/** Handshakes at a Raft port from several addresses of this host. */
+/** Tests handshakes that reach a Raft port from several IP addresses of this host. */
 
 import { test } from 'node:test';
 import { nodeId } from '../../../src/core/raft/index.js';

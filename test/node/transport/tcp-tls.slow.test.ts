@@ -1,4 +1,4 @@
-/** Tests TLS between peers: matching and mismatching certificates, and strangers. */
+/** Tests TLS between peers: matching and mismatching certificates, and clients that are not cluster members. */
 
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';

@@ -1,4 +1,7 @@
-/** Tests TcpTransport beyond the contract: redialling, bounded queues, and the choice of a port. */
+/**
+ * Tests what the shared transport tests in contract.ts do not cover for TcpTransport: reconnecting, bounded queues, and
+ * the choice of a port.
+ */
 
 import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
@@ -88,7 +91,7 @@ test('a peer is dialled at its new address while the old one is still connected'
   assert.equal(await Promise.race([old, moved].map(heardBy)), moved);
 });
 
-test('a connection to a fallback address is kept when the same addresses are given again', async (t) => {
+test("a connection to a peer's second address stays open when link() is called again with unchanged addresses", async (t) => {
   const network = new TcpNetwork(t);
   const b = new Endpoint(receiver);
   const fromA = await network.start(new Endpoint(sender));
@@ -127,8 +130,8 @@ test('redials to a peer that keeps closing the connection back off to at most 1 
     delaysMs.push(delayMs);
     return realSetTimeout(callback, 0);
   });
-  // Freeze the clock: a long-lived connection resets the backoff, and a busy machine could cause
-  // one.
+  // Freeze the clock. A connection that lasts long resets the backoff, and on a busy machine that could happen by
+  // accident.
   mock.method(performance, 'now', () => 0);
   t.after(() => mock.restoreAll());
   const changes = new Changes();
@@ -218,18 +221,22 @@ test('port 0 stands for any free port, so two listeners get different ports', as
   assert.ok((await listen(server, { host, port: 0, flag: '--port' })) > 0);
 });
 
-test('no message overtakes a long frame whose decoding is deferred', patience, async (t) => {
-  const deferred: number[] = [];
-  const maybeDefer = (frameBytes: number, decode: () => void) => {
-    if (frameBytes < mebibyte) return false;
-    deferred.push(frameBytes);
-    setTimeout(decode, 20);
-    return true;
-  };
-  const [a, b] = [new Endpoint(sender), Object.assign(new Endpoint(receiver), { maybeDefer })];
-  const { fromA } = await linkPair(t, a, b);
-  const messages = [vote(1), append(2 * mebibyte, 2), append(mebibyte / 2, 3), vote(4)];
-  for (const message of messages) fromA.send([message]);
-  assert.deepEqual(await b.received(messages.length), messages);
-  assert.equal(deferred.length, 1);
-});
+test(
+  'messages are delivered in order even when the receiver postpones decoding a large frame',
+  patience,
+  async (t) => {
+    const deferred: number[] = [];
+    const maybeDefer = (frameBytes: number, decode: () => void) => {
+      if (frameBytes < mebibyte) return false;
+      deferred.push(frameBytes);
+      setTimeout(decode, 20);
+      return true;
+    };
+    const [a, b] = [new Endpoint(sender), Object.assign(new Endpoint(receiver), { maybeDefer })];
+    const { fromA } = await linkPair(t, a, b);
+    const messages = [vote(1), append(2 * mebibyte, 2), append(mebibyte / 2, 3), vote(4)];
+    for (const message of messages) fromA.send([message]);
+    assert.deepEqual(await b.received(messages.length), messages);
+    assert.equal(deferred.length, 1);
+  },
+);

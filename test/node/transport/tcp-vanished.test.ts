@@ -46,7 +46,7 @@ test('a peer that stops sending keep-alive frames is reported lost and redialled
   fromA.link(receiver, { host, port });
   const peer = await called(1);
   peer.write(framed(encodeHelloAnswer({ type: 'pulse' })));
-  // Wait two event loop turns for the pulse to be received.
+  // Wait two event loop turns, so that the node receives the keep-alive frame.
   await turn();
   await turn();
   for (let looks = 0; a.lost.length === 0; looks += 1) {

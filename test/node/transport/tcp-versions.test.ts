@@ -1,4 +1,4 @@
-/** Tests which protocol versions and rule sets a node accepts from its peers. */
+/** Tests which versions of the wire protocol, and of the rules for applying log entries, a node accepts from its peers. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,8 +12,8 @@ import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
 import { clusterId, hasHistory, host, open } from './tcp-network.js';
 
 /**
- * Returns a hello in the format of protocol version 6, with the given version number and extra
- * numbers appended.
+ * Returns a handshake in the layout of protocol version 6 that claims to be `version`. The numbers in `added` are
+ * appended as extra fields.
  */
 function helloOf(version: number, ...added: number[]): Uint8Array {
   const writer = new ByteWriter();
@@ -37,7 +37,7 @@ test('handshakes from the previous and the next protocol version are accepted, a
   assert.throws(() => ruleSetMaxIn(helloOf(8, 9, 2)), { reason: 'version' });
 });
 
-test('a peer that does not support the current rule set version is disconnected, even if already connected', async (t) => {
+test("a peer that is too old for the cluster's current version of the command rules is disconnected, even if already connected", async (t) => {
   const endpoint = new Endpoint(receiver);
   const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
   const claims = { advertisedAddresses: null, protection: open, historyClaim: () => hasHistory };

@@ -42,7 +42,7 @@ test('a frame holds any number of messages, in their order', () => {
   );
 });
 
-test('the diskTest and isTestingDisk fields round-trip, and diskTest is encoded as a term-0 LongTurn for older releases', () => {
+test('the disk-test fields of AppendEntries and its reply round-trip, and the request uses a message type that older releases know', () => {
   const request = raft.appendEntries(sender, receiver, 3);
   const reply = raft.appendEntriesReply(sender, receiver, 3);
   const marked = [
@@ -53,7 +53,7 @@ test('the diskTest and isTestingDisk fields round-trip, and diskTest is encoded 
   assert.deepEqual(frameOf(marked[0]), frameOf(raft.longTurn(sender, receiver, 0, 7), request));
 });
 
-test('sender and receiver of a message come from the link, not from the frame', () => {
+test('a decoded message takes its sender and receiver from the connection, not from the encoded bytes', () => {
   const frame = frameOf(raft.preVoteReply(sender, receiver, 3, true));
   const [message] = readMessages(new ByteReader(frame), receiver, sender);
   assert.equal(message?.from, receiver);
@@ -140,8 +140,8 @@ test('decoding a snapshot configuration with more than 64 members throws LETO_DA
 });
 
 /**
- * These bytes may change only together with the protocol version, because nodes of different builds
- * may run side by side.
+ * The exact encoding of each message type. It may change only together with the protocol version, because different
+ * releases may run in one cluster.
  */
 const forms: readonly [PeerMessage, readonly number[]][] = [
   [raft.preVote(sender, receiver, 3, [300, 2]), [1, 3, 0xac, 2, 2]],

@@ -13,7 +13,8 @@ const options: ts.CompilerOptions = {
   module: ts.ModuleKind.NodeNext,
   moduleResolution: ts.ModuleResolutionKind.NodeNext,
   types: ['node'],
-  // These are the declarations from the last build. The package ships them bundled.
+  // Resolve the package's name to the type declarations of the last build. The published package has the same
+  // declarations, bundled.
   paths: {
     'leto-cluster': [join(root, 'dist/src/programs/library/index.d.ts')],
     'leto-cluster/*': [join(root, 'dist/src/programs/library/*.d.ts')],

@@ -64,8 +64,8 @@ function linksOfDocument(name: string) {
 }
 
 /**
- * Yields the repository paths that appear as inline code. src/README.md omits the `src/` prefix, so
- * its paths do not match.
+ * Yields the repository paths that appear as inline code. Paths in src/README.md are not found, because that file
+ * writes them without the `src/` prefix.
  */
 function* pathsIn(text: string): Generator<string> {
   const outside = withoutCode(text);

@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { anchorOf } from '../../../tools/site/site-page.js';
 
 interface Link {
-  /** The linked file, from the same root as the file that links to it. */
+  /** The path of the linked file, relative to the same root folder as the path of the file that contains the link. */
   readonly file: string;
   /** Empty when the link names no heading. */
   readonly anchor: string;

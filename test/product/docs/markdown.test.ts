@@ -27,7 +27,7 @@ a;
 \`\`\`
 `;
 
-test("blocksOf returns each code block's language, line number and marker comment", () => {
+test("blocksOf returns each code block's language, its line number, and how the comment above it says to test it", () => {
   const blocks = blocksOf('a.md', document);
   assert.deepEqual(
     blocks.map(({ language, line, use }) => [language, line, use]),

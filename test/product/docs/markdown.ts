@@ -1,4 +1,4 @@
-/** Parses the fenced code blocks of a Markdown document, and the marker comment above each. */
+/** Parses the fenced code blocks of a Markdown document, and the HTML comment above each that says how to test it. */
 
 /**
  * How the tests use a block, as set by the comment directly above its fence:

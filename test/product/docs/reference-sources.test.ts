@@ -15,7 +15,7 @@ test('the comment on every error code says what happened and what to do', () => 
   assert.deepEqual(silent, []);
 });
 
-test('the reference lists every environment variable that the source code reads', () => {
+test('the reference docs list every environment variable that the source code reads', () => {
   const files = [...sourceFiles('src'), 'bin/leto.js', 'bin/leto-cluster.js'];
   const read = files.flatMap((file) =>
     variablesIn(readDocument(file)).map((name) => ({ file, name })),
@@ -34,7 +34,10 @@ test('variablesIn finds environment reads by property, index, destructuring and 
 /** Node functions that read an environment variable. */
 const indirectReads = { tmpdir: 'TMPDIR', homedir: 'HOME', getColorDepth: 'TERM' };
 
-/** A read whose name cannot be determined is returned as it is written, so that it counts as undocumented. */
+/**
+ * Returns the names of the environment variables that the source reads. If a name cannot be determined, the expression
+ * itself is returned, so the test reports it as undocumented.
+ */
 function variablesIn(source: string): string[] {
   const direct = [
     ...source.matchAll(/(?<!\.\.\.)process\.env(?:\.(\w+)|\['(\w+)'\]|\[(\w+)\])?/g),

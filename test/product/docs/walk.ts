@@ -17,12 +17,12 @@ const execute = promisify(execFile);
 const readyMsMax = 60_000;
 /** The polling interval while a node starts. */
 const pollIntervalMs = 50;
-/** A cluster uses consecutive ports, so each documented port maps to a range of this many. */
+/** A cluster uses consecutive ports, so each port in a document is mapped to a range of this many free ports. */
 const neighboursMax = 10;
 
 /** Matches the errors of a node that is not the leader at the moment. */
 const leaderless = /\bnot (current )?leader\b|\b(BUSY|CLUSTERDOWN|UNCERTAIN)\b/i;
-/** The maximum number of attempts at a block when elections interfere. */
+/** How often a block of commands is run at most, if elections keep changing its output. */
 const attemptsMax = 5;
 
 /** The default ports of `leto-cluster up` and `leto`. */
@@ -45,7 +45,7 @@ export class Walk {
   readonly #folder: string;
   readonly #ports = new Map<number, number>();
   readonly #running: { readonly words: string; readonly child: ChildProcess }[] = [];
-  /** The number of running commands that have already become ready. */
+  /** How many of the long-running commands that were started are known to be ready. */
   #readyCount = 0;
 
   private constructor(folder: string) {
@@ -122,7 +122,8 @@ export class Walk {
     while (performance.now() < deadlineMs) {
       const printed = await this.#run(`redis-cli -p ${first} raft leader`);
       const [, leader, port] = /"(\S+)"[^"]*"\S*:(\d+)"/.exec(printed) ?? [];
-      // The nodes of a static cluster serve Redis clients at other ports, and all of them redirect.
+      // Give up if nothing listens on this port. That is so for a cluster started with --cluster, whose nodes use other
+      // Redis ports and all redirect to the leader anyway.
       if (leader === id || printed.includes('Could not connect')) return;
       if (port !== undefined) await this.#run(`redis-cli -p ${port} raft transfer ${id}`);
       await pause(pollIntervalMs);

@@ -9,7 +9,7 @@ const skip = missing('redis-cli') || missing('curl') || missing('openssl');
 for (const name of documents()) {
   const blocks = blocksOfDocument(name);
   for (const walkName of walkNames(blocks)) {
-    test(`the shell commands in ${name} print the documented output (${walkName})`, {
+    test(`the "${walkName}" sequence of shell commands in ${name} prints the documented output`, {
       skip,
     }, async () => {
       const walk = await Walk.begin();

@@ -1,4 +1,4 @@
-/** `leto-cluster bench` as a process. */
+/** Runs `leto-cluster bench` as a child process. */
 
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -11,7 +11,7 @@ import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources
 
 const program = Program.create(fileScope());
 
-test('bench reports throughput (also for an --against server), failover, memory and startup time', async (t) => {
+test('bench reports throughput, failover time, memory and startup time, and compares throughput with a server given by --against', async (t) => {
   const other = await endWithTest(
     t,
     LocalCluster.start({ name: 'bench-other', port: 0, nodes: 1 }),
@@ -31,7 +31,7 @@ test('bench reports throughput (also for an --against server), failover, memory 
       assert.ok(['set', 'get'].includes(op) && [64, 1024].includes(valueBytes));
       assert.ok(clients >= 1 && pipeline >= 1);
     }
-    // In such a short run, an election may fail every request of one load configuration.
+    // Require only one nonzero result. In such a short run, an election may fail every request of a single measurement.
     assert.ok(throughput.some(({ opsPerSecond }: { opsPerSecond: number }) => opsPerSecond > 0));
   }
   assert.equal(report.failover.kills, 10);

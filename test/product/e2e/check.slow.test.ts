@@ -1,4 +1,7 @@
-/** `leto-cluster check` as a process, on a cluster that it starts and on a running one. */
+/**
+ * Runs `leto-cluster check` as a child process, both on a cluster that it starts itself and on one that is already
+ * running.
+ */
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -46,7 +49,7 @@ test('check reports a linearizable history while nodes are killed under load', a
   assert.equal(judge(history, bounds).type, 'linearizable');
 });
 
-test('check finds that local reads are not linearizable', async () => {
+test("`check --reads local` reports that reads from a node's local state are not linearizable", async () => {
   const flags = ['--faults', 'none', '--reads', 'local', '--probe'];
   const check = (seconds: number) => program.run('check', '--seconds', `${seconds}`, ...flags);
   const { code, stdout } = await runLongEnough(3, check, (it) => it.code !== 0);

@@ -78,7 +78,7 @@ function readersIn(folder: string, run: Run): Record<string, (file: string) => u
   };
 }
 
-test('after a change of line endings or encoding, text files still load and binary files fail with the cause', async (t) => {
+test('after their line endings or encoding are converted, text files still load, and binary files fail with an error naming the conversion', async (t) => {
   const program = Program.create(t);
   const at = (name: string) => join(program.home, name);
   const run: Run = async (...words) => {

@@ -18,7 +18,7 @@ interface StatusDocument {
   readonly links: readonly { readonly from: string; readonly to: string }[];
 }
 
-test('`up -d` starts without a damaged node and exits with code 4, and the suggested repair works', async (t) => {
+test('`up -d` with one damaged node starts the other nodes, exits with code 4, and prints repair steps that work', async (t) => {
   const program = Program.create(t);
   const dataDir = join(program.home, 'data');
   const start = ['up', '-d', '--port', '0', '--data-dir', dataDir, '--json', ...steadyFlags];

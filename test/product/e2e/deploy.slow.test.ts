@@ -77,7 +77,7 @@ test('with deploy/leto.conf, the bootstrap node rejoins the cluster after losing
   await ask('/readyz', / 503$/);
 });
 
-test('/healthz and password-protected /metrics accept any Host header, except over loopback', {
+test('/healthz and a password-protected /metrics accept any Host header on a network address, but not on loopback', {
   skip: missing('curl') || withoutHosts(),
 }, async (t) => {
   const folder = temporaryFolder(t, 'names');

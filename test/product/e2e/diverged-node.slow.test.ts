@@ -13,7 +13,10 @@ import { clusterPorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
-/** The first thread that rounds 4711.5 gets a wrong result. All later calls are correct. */
+/**
+ * A bug to inject: the first call of Math.floor(4711.5) in any thread returns a wrong result, so exactly one node
+ * diverges.
+ */
 const plantedBug = `
 const { floor } = Math;
 Math.floor = (number) => {
@@ -53,7 +56,7 @@ for (const transport of ['message-port', 'tcp']) {
     const client = connectTo(t, port);
     await client.connect();
     await client.set('k', 0);
-    // The node that answers may be the one that stops.
+    // Ignore errors, because the node that this client is connected to may be the one that diverges and stops.
     await client.eval("redis.call('set', 'k', math.floor(ARGV[1]))", 0, 4711.5).catch(() => {});
 
     let stopped: { id: string; state: string; error: string }[] = [];

@@ -27,7 +27,7 @@ async function listed(program: Program): Promise<Line[]> {
 /** These tests do not depend on the cluster size, and a single node starts fastest. */
 const upAlone = ['up', '-d', '-n', '1', '--port', '0'];
 
-/** Returns a program with a stopped cluster, and the data folder of that cluster. */
+/** Starts and stops a cluster. Returns the command-line runner that knows this cluster, and the cluster's data folder. */
 async function withStopped(t: TestContext): Promise<[Program, string]> {
   const program = Program.create(t);
   const dataDir = join(program.home, 'data');
@@ -126,7 +126,7 @@ test('a failed `check` neither creates nor overwrites its --history file', async
   assert.equal(existsSync(absent), false);
 });
 
-test('a stopped cluster is listed again after a temporary cluster of the same name ends', async (t) => {
+test('a stopped cluster reappears in the cluster list after a temporary cluster that reused its name ends', async (t) => {
   const [program, dataDir] = await withStopped(t);
   const stopped = [{ name: 'default', state: 'stopped', dataDir }];
   assert.equal((await program.run(...upAlone)).code, 0);

@@ -14,8 +14,8 @@ import { Program } from '../../helpers/program.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
 /**
- * Makes Node throw when a script calls one particular command. The message quotes a value, as V8's
- * often do.
+ * A bug to inject: a node throws when a Lua script calls the command `secret-word`. The error message quotes that
+ * value, as V8's often do, so the test can check that it is not leaked.
  */
 const plantedBug = `
 const { toLowerCase } = String.prototype;
@@ -24,14 +24,14 @@ String.prototype.toLowerCase = function planted() {
   return toLowerCase.call(this);
 };`;
 
-test('when a log entry crashes the nodes, the error gives its index and -before-index recovers the earlier state', async (t) => {
+test('when applying a log entry crashes the nodes, the error gives its index, and a backup with -before-index recovers the state before it', async (t) => {
   const program = Program.create(t);
   const [preload, data, file, rescued] = ['bug.cjs', 'data', 'backup', 'rescued'].map((name) =>
     join(program.home, name),
   ) as [string, string, string, string];
   writeFileSync(preload, plantedBug);
   process.env.LETO_THREAD_OPTIONS = `--require ${JSON.stringify(preload)}`;
-  // An offline backup applies the log in the main thread.
+  // Inject the bug into the main thread too, because an offline backup applies the log there.
   const { NODE_OPTIONS: options = '' } = process.env;
   process.env.NODE_OPTIONS = `${options} ${process.env.LETO_THREAD_OPTIONS}`;
   t.after(() => Object.assign(process.env, { NODE_OPTIONS: options, LETO_THREAD_OPTIONS: '' }));

@@ -12,12 +12,12 @@ import { testKilledLeaders, testKillOfAll } from './kills.js';
 
 const waitTimeoutMs = 60_000;
 
-// With the product's default timing, followers notice a dead leader only by their election timeouts.
+// Pass no timing options, so this run uses the default election timeouts, by which followers notice the dead leader.
 testKilledLeaders('message-port', 20, {});
 testKilledLeaders('tcp', 20);
 testKillOfAll('tcp');
 
-test('stopping leaders gracefully under load leaves no write with an unknown outcome (3.10)', async () => {
+test('repeatedly stopping the leader gracefully under load leaves no write with an unknown outcome (Raft dissertation, 3.10)', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const load = new WriteLoad(leaderIn(cluster), 4);

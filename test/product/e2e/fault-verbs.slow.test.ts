@@ -1,4 +1,4 @@
-/** The fault verbs of `leto-cluster`: their effect, their output, and their errors. */
+/** Tests the `leto-cluster` subcommands that inject faults: their effect, their output and their errors. */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

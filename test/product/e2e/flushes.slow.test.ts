@@ -1,4 +1,4 @@
-/** Which clusters flush their data to the device, and which do not. */
+/** Tests which clusters flush their data to the storage device, and which skip that. */
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -30,7 +30,7 @@ function run(t: TestContext, ...args: string[]) {
     }),
   );
   const exit = once(child, 'exit');
-  // A graceful stop deletes the cluster's temporary folder.
+  // Stop the child with SIGTERM and wait for it, so that it deletes its cluster's temporary folder.
   atEnd(t, () => child.kill() && exit);
   const kinds = () => [...new Set(readFileSync(FLUSH_NOTES, 'utf8').match(/\w+/g))].sort();
   return { child, exit, kinds };

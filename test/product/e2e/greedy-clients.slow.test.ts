@@ -69,9 +69,12 @@ test('floods of pipelined commands and idle connections cause no election and no
       });
     });
   }
-  await t.test('idle connections', async () => {
-    await assertUndisturbedBy(idleClients, () => load.acknowledged(100));
-  });
+  await t.test(
+    'many idle connections to the leader cause no election and no failed write',
+    async () => {
+      await assertUndisturbedBy(idleClients, () => load.acknowledged(100));
+    },
+  );
   await load.stop();
 });
 

@@ -23,14 +23,20 @@ import { Hosts, withoutHosts } from './hosts.js';
 const seed = 1;
 const clientCount = 4;
 const keyCount = 6;
-/** This many answers under a fault show that the cluster serves clients. */
+/**
+ * The number of answered operations that the test waits for under each fault, to show that the cluster still serves
+ * clients.
+ */
 const answersMin = 100;
 const waitTimeoutMs = 3000;
-/** The nodes' clocks run at normal speed throughout. */
+/**
+ * The history of clock speeds that the linearizability check needs for key expiry. Here the clocks always run at normal
+ * speed.
+ */
 const speeds = [{ fromNs: 0, speed: 1 }];
 const bounds = { configurationsMax: 2_000_000, isOverdue: () => false };
 
-/** Three `leto` nodes as in Leto's README, each on a separate host. */
+/** Three `leto` nodes, each on a separate host, set up as in the README of the original Leto project. */
 class LetoHosts {
   readonly hosts: Hosts;
   readonly addresses: readonly Address[];

@@ -11,7 +11,10 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** Unique to this process; the name of an interface has at most 15 characters. */
+/**
+ * The prefix for the names of namespaces and network interfaces. It is unique to this process, and short because an
+ * interface name has at most 15 characters.
+ */
 const name = `leto${process.pid}`;
 /** RFC 2544 reserves these addresses for network tests. */
 const subnet = `198.18.${process.pid % 256}`;
@@ -31,9 +34,9 @@ function hasFailed({ status }: { readonly status: number | null }): boolean {
 }
 
 /**
- * Hosts are network namespaces on the ports of a switch, which is a namespace too; this process is
- * connected to the switch as well. A cut link is an entry in a host's neighbour table with a
- * hardware address that no host has, so packets are lost silently, and in that direction only.
+ * Each host is a network namespace, connected to a virtual switch in another namespace. This process is connected to
+ * the switch too. To cut a link, the sender's neighbour (ARP) table gets a hardware address that no host has, so
+ * packets are lost silently and in that direction only.
  */
 export class Hosts {
   readonly #count: number;
@@ -73,7 +76,7 @@ export class Hosts {
   async name(hostsByName: Readonly<Record<string, number>>): Promise<void> {
     const lines = Object.entries(hostsByName).map(([name, host]) => `${addressOf(host)} ${name}\n`);
     for (const namespace of this.numbers.map(namespaceOf)) {
-      // `ip netns exec` shows the files of this folder in /etc.
+      // `ip netns exec` mounts the files of this folder over those in /etc.
       await mkdir(join(settingsFolder, namespace), { recursive: true });
       await writeFile(join(settingsFolder, namespace, 'hosts'), lines.join(''));
     }

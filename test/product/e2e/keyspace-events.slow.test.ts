@@ -74,7 +74,7 @@ test('a restarted node does not republish keyspace events while it replays its l
   await client.set('old', 1);
   const node = cluster.node('n3');
   await node.kill();
-  // The node cannot apply its log until it hears from the leader, so the subscriber comes first.
+  // Isolate the node, so that it cannot replay its log before the test has subscribed.
   await cluster.isolate(node.id);
   await node.restart();
   const reader = await connect(t, node.port);

@@ -24,25 +24,31 @@ test('the Kubernetes manifest and the documented commands work against a real AP
 }, async (t) => {
   const hosts = await Hosts.create(t, 7);
   const api = await ApiServer.start(t, hosts.on(1));
-  await t.test('a new cluster', async (t) => {
-    await api.run('label', 'namespace/default', 'pod-security.kubernetes.io/enforce=restricted');
-    const operator = new Operator(t, api, 'default', hosts);
-    await step(t, 'starts under the restricted Pod Security profile', operator, create);
-    await step(t, 'has data for every documented Prometheus query', operator, () =>
-      scrape(t, operator, hosts),
-    );
-    await step(t, 'scales up, and keeps its size when the manifest is reapplied', operator, grow);
-    await step(t, 'recovers when the volume of the first pod is replaced', operator, replace);
-    await step(t, 'scales down, and lets a removed pod rejoin', operator, shrink);
-    await step(t, 'stays down after a majority of its volumes is lost', operator, loseMajority);
-    await step(t, 'can be restored from a surviving volume', operator, restore);
-  });
-  await t.test("a cluster created from an earlier release's manifest", async (t) => {
-    await api.run('create', 'namespace', 'released');
-    const operator = new Operator(t, api, 'released', hosts);
-    await step(t, 'splits into two clusters when it is scaled up', operator, split);
-    await step(t, "rejects the second cluster's pod after an upgrade", operator, upgrade);
-  });
+  await t.test(
+    'a new cluster deployed from the current manifest can be monitored, scaled and restored',
+    async (t) => {
+      await api.run('label', 'namespace/default', 'pod-security.kubernetes.io/enforce=restricted');
+      const operator = new Operator(t, api, 'default', hosts);
+      await step(t, 'starts under the restricted Pod Security profile', operator, create);
+      await step(t, 'has data for every documented Prometheus query', operator, () =>
+        scrape(t, operator, hosts),
+      );
+      await step(t, 'scales up, and keeps its size when the manifest is reapplied', operator, grow);
+      await step(t, 'recovers when the volume of the first pod is replaced', operator, replace);
+      await step(t, 'scales down, and lets a removed pod rejoin', operator, shrink);
+      await step(t, 'stays down after a majority of its volumes is lost', operator, loseMajority);
+      await step(t, 'can be restored from a surviving volume', operator, restore);
+    },
+  );
+  await t.test(
+    "a cluster from an earlier release's manifest splits when scaled up, and rejects the split-off pod after an upgrade",
+    async (t) => {
+      await api.run('create', 'namespace', 'released');
+      const operator = new Operator(t, api, 'released', hosts);
+      await step(t, 'splits into two clusters when it is scaled up', operator, split);
+      await step(t, "rejects the second cluster's pod after an upgrade", operator, upgrade);
+    },
+  );
 });
 
 /**
@@ -143,7 +149,7 @@ async function restore(operator: Operator): Promise<void> {
   await operator.type('kubectl scale statefulset/leto --replicas=3');
   for (const block of [0, 1, 2]) await operator.follow('Restore a backup', block);
   await untilAllHaveBalance(operator, five.slice(0, 3));
-  // The volumes of the pods that were scaled away are gone too.
+  // The restore must also have deleted the volumes of the pods that were removed by scaling down.
   assert.equal((await operator.type('kubectl get pvc -o name')).split('\n').length, 3);
 }
 
@@ -151,7 +157,8 @@ async function split(operator: Operator): Promise<void> {
   const released = execFileSync('git', ['show', 'eeee35a:deploy/kubernetes.yaml'], { cwd: root });
   writeFileSync(join(operator.folder, 'released.yaml'), released);
   await operator.type(documentedCommands('Create the cluster')[0]?.words ?? '');
-  // In the old manifest, every `apply` leaves JOIN empty, so a new pod starts a second cluster.
+  // In the old manifest, every `apply` leaves the JOIN setting empty, so a new pod starts a second cluster instead of
+  // joining the first.
   await operator.type('kubectl apply -f released.yaml');
   await operator.type('kubectl scale statefulset/leto --replicas=4');
   await operator.untilReady(...four);

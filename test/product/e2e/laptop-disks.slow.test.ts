@@ -23,7 +23,8 @@ import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 const fileOf = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
 const letoFile = fileOf('bin/leto.js');
 /**
- * Shorter than any timeout that these failures could run into, so a slow failure fails the test.
+ * The time limit for one command. It is shorter than the programs' own timeouts, so a command that fails only by timing
+ * out fails the test.
  */
 const runMsMax = 25_000;
 
@@ -146,7 +147,7 @@ test('leto fails with a one-line ulimit hint if the open-file limit is too low',
   assert.match(stderr, /^leto: cannot start 1 node: .*ulimit -n 4096.*\n$/);
 });
 
-test('ReadyFile writes to a named pipe without replacing or deleting it', async (t) => {
+test('a --ready-file that is a named pipe is written to, and is neither replaced nor deleted', async (t) => {
   const folder = temporaryFolder(t);
   const pipe = join(folder, 'pipe');
   execFileSync('mkfifo', [pipe]);

@@ -1,4 +1,4 @@
-/** Lessons in a real terminal, shown below the cluster's panels or as slides. */
+/** Tests lessons in a real terminal, in both layouts: below the cluster dashboard, and as slides. */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -59,7 +59,7 @@ function run(terminal: Terminal, line: string): void {
 }
 
 test(
-  'a student can complete steps from the prompt, another shell or a shortcut, then go back and quit',
+  'a student can complete lesson steps at the prompt, from another shell or with a key, and can go back a step and quit',
   options,
   async () => {
     const { terminal, program, lesson } = open();
@@ -107,7 +107,7 @@ test(
 );
 
 test(
-  'in a slide lesson, a student can type a command, switch to the dashboard and kill a node',
+  'in a lesson shown as slides, a student can type a command, switch to the dashboard and kill a node',
   options,
   async () => {
     const directed = lessonText

@@ -25,7 +25,7 @@ function eventsIn(stdout: string): TimedLessonEvent[] {
     .map((line) => JSON.parse(line) as TimedLessonEvent);
 }
 
-/** Returns the titles of the steps that were already complete when they started. */
+/** Returns the titles of the lesson steps whose goal was already met when the step began. */
 function earlySteps(notes: readonly TimedLessonEvent[]): string[] {
   return notes.flatMap((note) => (note.type === 'step' && note.isComplete ? note.title : []));
 }
@@ -57,11 +57,11 @@ function startLesson(...words: readonly string[]) {
   return { child, closed: program.ended(child), says, output: () => stdout };
 }
 
-describe('lessons', { concurrency: 2 }, () => {
+describe('lessons run with the `lesson` command', { concurrency: 2 }, () => {
   for (const lesson of lessons) {
     const { name, steps } = lesson;
     const skip = needsRedis(lesson) && missing('redis-server');
-    test(`lesson ${name} completes with --auto, and its report lists the evidence for each step`, {
+    test(`lesson ${name} runs to its end with --auto, and its report lists what was observed in each step`, {
       skip,
     }, async () => {
       const file = join(program.home, `${name}.md`);
@@ -133,7 +133,7 @@ test('a lesson advances on Enter or on a command from another shell, and Ctrl-C 
   assert.equal((await program.run('status', '--name', 'lesson')).code, 3);
 });
 
-test("a write sent to a lesson's cluster from another terminal gets its reply in a later step", async () => {
+test("a write sent to a lesson's cluster from another terminal is answered once the student has advanced the lesson far enough", async () => {
   const { child, closed, says } = startLesson('first-write', '--json', '--name', 'other');
   await says(/"type":"step","number":1/);
   child.stdin?.write('\n');

@@ -129,7 +129,7 @@ test('a node with a full disk exits with a one-line error, and the other two kee
   const ended = third.ended().finally(() => {
     isFull = true;
   });
-  // On a busy machine another node may lead by now.
+  // Send the write to every node, because on a busy machine the leader may have changed.
   const isWritten = async (value: string) => {
     const asked = [1, 2, 3].map((number) => nodes.ask(number, 'set', 'a', value).catch(() => null));
     return (await Promise.all(asked)).includes('OK');

@@ -29,7 +29,7 @@ async function threeToMove(t: TestContext) {
     const reply = await nodes.askAt(at, 'raft', 'status').catch(() => null);
     return Array.isArray(reply) ? reply : [];
   };
-  /** Resolves when the configuration of the node at this port has these Raft ports. */
+  /** Resolves when the node with the Redis port `at` lists these Raft ports as the members' addresses. */
   const knows = (at: number, raftPorts: readonly number[]) =>
     until(async () => {
       const fields = await status(at);
@@ -73,11 +73,11 @@ test("three nodes restarted one by one on new ports keep their data and learn ea
   await holds();
 });
 
-test('nodes that change ports before the new addresses are committed find each other with -join', async (t) => {
+test('nodes restarted on new ports in quick succession, before their new addresses are committed, find each other with -join', async (t) => {
   const { processes, run, holds, respPort, raftPort, knows } = await threeToMove(t);
   for (const number of numbers) {
     await processes[number - 1]?.end('SIGTERM');
-    // The next node may stop before any member has logged, or even received, this node's address.
+    // Pass -join, because the nodes restart so quickly that no running member may know the others' new addresses.
     const hint = number === 1 ? [] : ['-join', `:${respPort(1)}`];
     await run(number, ...hint).waitForLog(/is running/);
   }

@@ -13,7 +13,7 @@ import { steadyTimeouts } from '../../helpers/timing.js';
 
 const host = '127.0.0.1';
 const steady = ['-election-timeout', steadyTimeouts.electionTimeoutMs.join('-')];
-/** A log so long that the gate blocks it before the learner can catch up and be promoted. */
+/** A log so long that the proxy of `startGate` stalls its transfer before the learner can catch up and be promoted. */
 const longLog = { entries: 3000, valueBytes: 2000 };
 const gateBytesMax = 2_000_000;
 
@@ -137,7 +137,7 @@ test('a node finishes an interrupted join once the other members are back up', a
   await assertJoins(nodes, 3, again);
 });
 
-test('a node with an interrupted join refuses to continue it in a different cluster', async (t) => {
+test('a node whose join was interrupted refuses to finish it when -join points to a different cluster', async (t) => {
   const { nodes } = await interruptJoin(t);
   const again = nodes.run(3, '-join', `:${nodes.respPort(4)}`);
   await again.waitForLog(/is running/);
@@ -180,7 +180,8 @@ test('a join completes through another member when the leader given in -join is 
 
 test('a node that restarts before it learns of its promotion catches up as a voter', async (t) => {
   const { nodes, viaFirst } = await startVoters(t, 2);
-  // The leader measures a learner's lag in entries, so a few large ones do not delay promotion.
+  // Write a few large entries. The leader measures a learner's lag in entries, so it promotes the node while they are
+  // still in transit.
   await fillLog(t, nodes, { entries: 10, valueBytes: 500_000 });
   const gate = await startGate(t, nodes.raftPort(3));
   const joiner = await nodes.join(3, 1, ...gate.flags);
@@ -259,7 +260,7 @@ test('a removed node with the wrong password logs why it cannot confirm its memb
   await nodes.run(3, '-password-file', file).waitForLog(/cannot confirm its membership.*AUTH/);
 });
 
-test('a --cluster member that was removed while it was down logs its removal after a restart', async (t) => {
+test('a member listed in --cluster that was removed while it was down logs its removal when it restarts', async (t) => {
   const nodes = await LetoNodes.create(t);
   const run = (number: number) =>
     nodes.runStatic(number, '-listen', `:${nodes.respPort(number)}`, ...steady);

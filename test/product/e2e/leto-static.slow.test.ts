@@ -1,4 +1,7 @@
-/** Static clusters of `leto` processes, with the flags of goraft's kvapi. */
+/**
+ * Tests clusters of `leto` processes whose members are listed at startup, using the flags of kvapi, the example server
+ * of goraft.
+ */
 
 import assert from 'node:assert/strict';
 import { readdir, rm } from 'node:fs/promises';
@@ -21,7 +24,7 @@ async function startAll(t: TestContext) {
   return { nodes, get };
 }
 
-test("goraft's HTTP API: /set and /get work on every node, and with only two of three nodes up", async (t) => {
+test('leto serves the /set and /get HTTP routes of the goraft project on every node, also with only two of three nodes up', async (t) => {
   const { nodes, get } = await startAll(t);
   for (const number of [1, 2, 3]) {
     const path = `/set?key=k${number}&value=v${number}`;
@@ -65,7 +68,7 @@ test('a member that lost its data folder refuses to start, and rejoins after LEA
   assert.equal((await nodes.http(2, '/get?key=a')).text, '1');
 });
 
-test('leto refuses data from a different --cluster list, and SIGINT stops a member that waits for its peers', async (t) => {
+test('leto refuses a data folder created with a different --cluster list, and exits with code 0 on SIGINT while it waits for peers', async (t) => {
   const { nodes, get } = await startAll(t);
   assert.equal(await get(1).end('SIGTERM'), 0);
   const other = ['--cluster', `1,:${nodes.raftPort(1)};2,:${nodes.raftPort(2)}`];
@@ -77,7 +80,7 @@ test('leto refuses data from a different --cluster list, and SIGINT stops a memb
   assert.equal(await waiting.end('SIGINT'), 0);
 });
 
-test("a missing --node flag prints goraft's error message and exits with code 2", async (t) => {
+test('leto --cluster without --node prints "Missing required parameter" and exits with code 2', async (t) => {
   const node = new LetoProcess(t, ['--cluster', '1,:3031', '--http', ':2021']);
   assert.equal(await node.ended(), 2);
   assert.match(node.log, /^leto: Missing required parameter: --node \$index\n/);

@@ -1,4 +1,4 @@
-/** The verbs `log`, `why` and `logs` on a running cluster. */
+/** Tests the subcommands `log`, `why` and `logs` on a running cluster. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -18,7 +18,7 @@ async function succeed(...args: string[]): Promise<string> {
   return stdout;
 }
 
-test("log, why and logs print a node's entries, an entry's history and a node's log lines, and reject bad arguments", async (t) => {
+test("the subcommands `log`, `why` and `logs` print a node's Raft entries, one entry's history and the node's text log", async (t) => {
   const port = String(await reservePorts(3));
   const status = JSON.parse(
     await succeed('up', '-d', '-p', port, '--json', ...steadyFlags),

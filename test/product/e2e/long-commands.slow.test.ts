@@ -1,4 +1,4 @@
-/** Commands over 100,000 members, which block a node for a long time on a slow machine. */
+/** Tests commands on collections of 100,000 elements, which block a node for a long time on a slow machine. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

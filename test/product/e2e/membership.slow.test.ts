@@ -18,7 +18,7 @@ async function untilSame(cluster: LocalCluster): Promise<void> {
 }
 
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
-  test(`${transport}: growing from 1 to 5 nodes and shrinking to 3 under load loses no acknowledged write (4.1)`, async () => {
+  test(`${transport}: growing from 1 to 5 nodes and shrinking to 3 under load loses no acknowledged write (Raft dissertation 4.1)`, async () => {
     await using cluster = await LocalCluster.start({
       ...steadyTiming,
       port: 0,

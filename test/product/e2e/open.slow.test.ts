@@ -88,7 +88,7 @@ test(
 );
 
 test(
-  "without a browser, --open prints the page's URL with a hint, and the lesson still runs",
+  'if no browser can be started, `lesson --open` prints the URL of the web page and runs the lesson anyway',
   options,
   async (t) => {
     const words = ['lesson', 'first-write', '--open', '--auto', '--pace', '0'];

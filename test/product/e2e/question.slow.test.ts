@@ -1,6 +1,6 @@
 /**
- * A student who was not watching wants to know which entry was dropped, which nodes had it, what
- * its client got as a reply, and why. One command or one key in the terminal must answer that.
+ * Tests that a student who missed the moment when a log entry was dropped can find out which entry it was, which nodes
+ * had it, what reply its client got, and why. One command or one key press must be enough.
  */
 
 import assert from 'node:assert/strict';
@@ -59,10 +59,10 @@ before(async () => {
   await until(({ dropped }) => dropped.length > 0);
 });
 
-/** The numbers differ from run to run: times, ports, terms and indexes. */
+/** Replaces numbers with `#`, because times, ports, terms and indexes differ from run to run. */
 const withoutNumbers = (text: string) => text.trim().replaceAll(/(?<!n)\d+/g, '#');
 
-test('`why` explains a dropped log entry exactly as docs/tour.md shows', async () => {
+test('the `why` subcommand explains a dropped log entry with the text that docs/tour.md shows', async () => {
   const history = await succeed('why');
   const [block] = blocksOfDocument('docs/tour.md').filter(({ text }) =>
     text.startsWith('$ leto-cluster why\n'),

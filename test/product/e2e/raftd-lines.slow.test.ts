@@ -1,4 +1,4 @@
-/** The command lines from raftd's README, run with `leto`. */
+/** Runs the command lines from the README of raftd, an example Raft server, with `leto` in its place. */
 
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
@@ -32,7 +32,7 @@ async function terminals(t: TestContext) {
   return { cwd, leto, says, answers };
 }
 
-test('three nodes join by HTTP addresses, and restart without -join in another order', async (t) => {
+test("nodes form a cluster when -join names a member's HTTP address, and later restart in a different order without -join", async (t) => {
   const { leto, says, answers } = await terminals(t);
   const second = leto('-p 4002 -join localhost:4001 node.2');
   await says(second, 'cannot join through localhost:4001 yet, .*: nothing listens there');

@@ -27,7 +27,7 @@ function eventsOf(stdout: string): ClusterEvent[] {
 }
 
 test(
-  'up --record records a run, replay --json prints its events, and report renders it as HTML',
+  "`up --record` saves a cluster's run to a file, `replay --json` prints its events, and `report` renders it as HTML",
   options,
   async () => {
     const ready = join(program.home, 'ready.json');
@@ -66,22 +66,35 @@ test(
   },
 );
 
-test('a killed program leaves a readable recording', options, async () => {
-  const cut = join(program.home, 'killed.jsonl');
-  const port = String(await reservePorts(3));
-  const ready = join(program.home, 'ready.json');
-  const up = program.start('up', '--headless', '-p', port, '--record', cut, '--ready-file', ready);
-  await fileAppears(ready);
-  assert.equal((await program.run('kill', 'n1')).code, 0);
-  while (!(await readFile(cut, 'utf8')).includes('"killed"')) await shortPause();
-  up.kill('SIGKILL');
-  await program.ended(up);
-  const { length } = await readFile(cut);
-  await truncate(cut, length - 1);
-  const { code, stdout } = await program.run('replay', cut, '--json');
-  assert.equal(code, 0);
-  assert.ok(eventsOf(stdout).some(({ event }) => event === 'ready'));
-});
+test(
+  'the recording file of `up --record` is readable after the process is killed',
+  options,
+  async () => {
+    const cut = join(program.home, 'killed.jsonl');
+    const port = String(await reservePorts(3));
+    const ready = join(program.home, 'ready.json');
+    const up = program.start(
+      'up',
+      '--headless',
+      '-p',
+      port,
+      '--record',
+      cut,
+      '--ready-file',
+      ready,
+    );
+    await fileAppears(ready);
+    assert.equal((await program.run('kill', 'n1')).code, 0);
+    while (!(await readFile(cut, 'utf8')).includes('"killed"')) await shortPause();
+    up.kill('SIGKILL');
+    await program.ended(up);
+    const { length } = await readFile(cut);
+    await truncate(cut, length - 1);
+    const { code, stdout } = await program.run('replay', cut, '--json');
+    assert.equal(code, 0);
+    assert.ok(eventsOf(stdout).some(({ event }) => event === 'ready'));
+  },
+);
 
 test(
   'up --record exits with code 1 if the file already exists or cannot be created',

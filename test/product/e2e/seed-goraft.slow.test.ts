@@ -1,6 +1,6 @@
 /**
- * Runs the examples from goraft's README, and checks problems that its users have had, with `leto`
- * in place of its kvapi.
+ * Runs the examples from goraft's README with `leto` in place of goraft's example server, kvapi. Also checks that
+ * problems reported by goraft's users do not occur.
  */
 
 import assert from 'node:assert/strict';
@@ -69,29 +69,33 @@ async function socketCount(pid: number): Promise<number> {
 
 const idleMs = 2000;
 /**
- * Allows for three listening sockets, two connections per peer, and some that clients left open.
+ * The most sockets that a node may have open: three listening sockets, two connections per peer, and a few that clients
+ * left open.
  */
 const socketsMax = 20;
 
-test('leto does not have the known problems of goraft', async (t) => {
+test('a three-node leto cluster avoids the crashes, socket leaks and wrong HTTP replies known from the goraft project', async (t) => {
   // The ids start at 0, as in goraft's README. goraft's own program rejects that id.
   const { nodes, get, leader, followers } = await start(t, 0, 1, 2);
   const [one] = followers as [number, number];
   const all = [leader, ...followers];
 
-  await t.test('goraft: 0 is accepted as a node id', async () => {
+  await t.test('unlike goraft, leto accepts 0 as a node id', async () => {
     const { id } = JSON.parse((await nodes.http(0, '/status')).text);
     assert.equal(id, '0');
   });
 
-  await t.test('goraft: a missing key returns 404, with or without relaxed=true', async () => {
-    for (const number of all) {
-      assert.equal((await nodes.http(number, '/get?key=missing')).status, 404);
-      assert.equal((await nodes.http(number, '/get?key=missing&relaxed=true')).status, 404);
-    }
-  });
+  await t.test(
+    'HTTP /get returns 404 for a missing key, with or without relaxed=true',
+    async () => {
+      for (const number of all) {
+        assert.equal((await nodes.http(number, '/get?key=missing')).status, 404);
+        assert.equal((await nodes.http(number, '/get?key=missing&relaxed=true')).status, 404);
+      }
+    },
+  );
 
-  await t.test('goraft: a follower answers /get, and redirects /set to the leader', async () => {
+  await t.test('a follower answers HTTP /get, and redirects /set to the leader', async () => {
     await retryUntil('the leader changed', async () => {
       const leads = await nodes.leader(0);
       const follower = all.find((number) => number !== leads) as number;
@@ -102,37 +106,40 @@ test('leto does not have the known problems of goraft', async (t) => {
     for (const number of all) assert.equal((await nodes.http(number, '/get?key=a')).text, '1');
   });
 
-  await t.test('goraft: a value of more than 112 bytes does not crash the node', async () => {
-    for (const bytes of [113, 1025, 2 * 1024 * 1024]) {
-      const body = 'x'.repeat(bytes);
-      assert.equal((await nodes.http(one, `/db/${bytes}`, { method: 'POST', body })).status, 200);
-      const { status, text } = await nodes.http(one, `/get?key=${bytes}`);
-      assert.deepEqual([status, text], [200, body]);
-    }
-  });
-
   await t.test(
-    'goraft: 100 writes do not leak sockets between peers',
-    { skip: noProcesses },
+    'a value of more than 112 bytes, the limit of the goraft project, is stored and read back without crashing the node',
     async () => {
-      const { pid } = get(one);
-      for (let count = 0; count < 100; count += 1) await nodes.command(one, 'set', 'a', `${count}`);
-      await until(async () => (await socketCount(pid)) <= socketsMax);
+      for (const bytes of [113, 1025, 2 * 1024 * 1024]) {
+        const body = 'x'.repeat(bytes);
+        assert.equal((await nodes.http(one, `/db/${bytes}`, { method: 'POST', body })).status, 200);
+        const { status, text } = await nodes.http(one, `/get?key=${bytes}`);
+        assert.deepEqual([status, text], [200, body]);
+      }
     },
   );
 
-  await t.test('goraft: idle nodes do not keep a core busy', { skip: noProcesses }, async () => {
-    const pids = all.map((number) => get(number).pid);
-    const before = await Promise.all(pids.map(cpuMs));
-    // A busy machine gives the nodes less CPU time, so load can cause a false pass but never a
-    // false failure.
-    await setTimeout(idleMs);
-    const after = await Promise.all(pids.map(cpuMs));
-    for (const [at, pid] of pids.entries()) {
-      const usedMs = (after[at] as number) - (before[at] as number);
-      assert.ok(usedMs < idleMs / 2, `${pid} took ${usedMs} ms of ${idleMs}`);
-    }
+  await t.test('100 writes do not leak sockets between peers', { skip: noProcesses }, async () => {
+    const { pid } = get(one);
+    for (let count = 0; count < 100; count += 1) await nodes.command(one, 'set', 'a', `${count}`);
+    await until(async () => (await socketCount(pid)) <= socketsMax);
   });
+
+  await t.test(
+    'an idle node uses less than half of a CPU core',
+    { skip: noProcesses },
+    async () => {
+      const pids = all.map((number) => get(number).pid);
+      const before = await Promise.all(pids.map(cpuMs));
+      // A busy machine gives the nodes less CPU time, so load can cause a false pass but never a
+      // false failure.
+      await setTimeout(idleMs);
+      const after = await Promise.all(pids.map(cpuMs));
+      for (const [at, pid] of pids.entries()) {
+        const usedMs = (after[at] as number) - (before[at] as number);
+        assert.ok(usedMs < idleMs / 2, `${pid} took ${usedMs} ms of ${idleMs}`);
+      }
+    },
+  );
 });
 
 test('a value of the maximum size, 64 MiB, survives a restart', async (t) => {

@@ -1,6 +1,6 @@
 /**
- * Runs the examples from Leto's README, and checks problems that its users have had, with `leto` in
- * its place.
+ * Runs the examples from the README of the original Leto project with our `leto`. Also checks that problems reported by
+ * Leto's users do not occur.
  */
 
 import assert from 'node:assert/strict';
@@ -16,7 +16,7 @@ import { missing, redisCli } from '../../helpers/tools.js';
 const cli = { skip: missing('redis-cli') };
 
 test(
-  "the examples in Leto's README work: SET, GET, DELETE, JOIN, LEAVE, SNAPSHOT and stopping the leader",
+  'the README examples of the original Leto project work: SET, GET, DELETE, JOIN, LEAVE, SNAPSHOT and stopping the leader',
   cli,
   async (t) => {
     const { nodes, first, second, third } = await LetoNodes.three(t);
@@ -26,7 +26,8 @@ test(
     const get = (number: number) => withRetry(() => cli(number, 'get', 'foo'));
     assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
     for (const number of [1, 2, 3]) assert.equal(await get(number), 'bar');
-    // A repeated DELETE may find no key the second time.
+    // Retry the write and the DELETE together. If an election interferes, the key may already be gone when DELETE is
+    // repeated.
     await retryUntil('the leader changed', async () => {
       assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
       return (await cli(await nodes.leader(1), 'delete', 'foo')) === '1';
@@ -113,25 +114,26 @@ async function connectToAll(t: TestContext, nodes: LetoNodes) {
   return { clients, one, answerTo, atLeader };
 }
 
-test('leto does not have the known problems of the original Leto', async (t) => {
+test("a three-node cluster avoids the original Leto project's bugs with missing keys, binary values, stale reads and bad input", async (t) => {
   const { nodes, first } = await LetoNodes.three(t, '-trace');
   const { clients, one, answerTo, atLeader } = await connectToAll(t, nodes);
-  await t.test('Leto: a missing key is null, not an empty string', async () => {
+  await t.test('GET returns null for a missing key, not an empty string', async () => {
     assert.equal(await atLeader((leader) => leader.get('missing')), null);
     assert.equal(await atLeader((leader) => leader.set('empty', '')), 'OK');
     assert.equal(await atLeader((leader) => leader.get('empty')), '');
   });
 
-  await t.test('Leto: DEL and DELETE return how many keys they removed', async () => {
+  await t.test('DEL and DELETE return how many keys they removed', async () => {
     assert.equal(await atLeader((leader) => leader.del('missing')), 0);
-    // A repeated DELETE may find no key the second time.
+    // Retry the write and the DELETE together. If an election interferes, the key may already be gone when DELETE is
+    // repeated.
     await retryUntil('the leader changed', async () => {
       assert.equal(await atLeader((leader) => leader.set('empty', '')), 'OK');
       return (await atLeader((leader) => leader.call('delete', 'empty'))) === 1;
     });
   });
 
-  await t.test('Leto: non-UTF-8 values are read back intact on every node', async () => {
+  await t.test('non-UTF-8 values are read back intact on every node', async () => {
     for (const value of values) {
       assert.equal(await atLeader((leader) => leader.set(value, value)), 'OK');
       for (const client of clients) {
@@ -140,7 +142,7 @@ test('leto does not have the known problems of the original Leto', async (t) => 
     }
   });
 
-  await t.test('Leto: a read returns the last write, on every node', async () => {
+  await t.test('GET returns the last written value on every node', async () => {
     for (let count = 0; count < 50; count += 1) {
       assert.equal(await atLeader((leader) => leader.set('count', count)), 'OK');
       for (const client of clients) {
@@ -149,28 +151,25 @@ test('leto does not have the known problems of the original Leto', async (t) => 
     }
   });
 
-  await t.test('Leto: a huge multibulk length closes only the connection', async () => {
+  await t.test('a huge multibulk length gets a protocol error, not a crash', async () => {
     assert.equal(attack.length, 13);
     const error = '-ERR Protocol error: invalid multibulk length\r\n';
     assert.equal(await sendRaw(t, nodes.respPort(1), attack, null), error);
     assert.equal(await one.ping(), 'PONG');
   });
 
-  await t.test(
-    'Leto: an error does not close the connection, and inline commands work',
-    async () => {
-      const bytes = lines.map((line) => `${line}\r\n`).join('');
-      let received = '';
-      await retryUntil('the leader changed', async () => {
-        received = await sendRaw(t, nodes.respPort(await nodes.leader(1)), bytes, 'hello\r\n');
-        return !/^-(not leader|UNCERTAIN)/m.test(received);
-      });
-      assert.equal(received, `${replies.join('\r\n')}\r\n`);
-    },
-  );
+  await t.test('a connection still accepts inline commands after an error', async () => {
+    const bytes = lines.map((line) => `${line}\r\n`).join('');
+    let received = '';
+    await retryUntil('the leader changed', async () => {
+      received = await sendRaw(t, nodes.respPort(await nodes.leader(1)), bytes, 'hello\r\n');
+      return !/^-(not leader|UNCERTAIN)/m.test(received);
+    });
+    assert.equal(received, `${replies.join('\r\n')}\r\n`);
+  });
 
   await t.test(
-    'Leto: values are never logged, not even with -trace or during a snapshot',
+    "stored values never appear in a node's log output, not even with -trace or during a snapshot",
     async () => {
       assert.equal(await atLeader((leader) => leader.set('door', secret)), 'OK');
       assert.equal(await answerTo(() => one.get('door')), secret);
@@ -196,7 +195,8 @@ test('a deleted key stays deleted on a node that catches up from a snapshot', as
   await nodes.waitForReply(3, 'old', 'get', 'deleted');
   await third.end('SIGKILL');
   await nodes.command(1, 'del', 'deleted');
-  // Write more than the leader keeps of its log before a snapshot for lagging nodes.
+  // A leader keeps some entries from before its snapshot for lagging nodes. Write more than that, so the third node
+  // must be sent the snapshot.
   for (let part = 0; part < 9; part += 1) {
     await nodes.command(1, 'set', `large${part}`, 'x'.repeat(1024 * 1024));
   }

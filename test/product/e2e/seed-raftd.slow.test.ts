@@ -1,6 +1,6 @@
 /**
- * Runs the examples from raftd's README, and checks problems that its users have had, with `leto`
- * in its place.
+ * Runs the examples from raftd's README with `leto` in its place. Also checks that problems reported by raftd's users
+ * do not occur.
  */
 
 import assert from 'node:assert/strict';
@@ -42,7 +42,7 @@ async function curlWithRetry(...words: string[]): Promise<HttpReply> {
 
 const written = { status: 200, body: '' };
 
-test("the examples in raftd's README work: POST, GET on every node, and killing and restarting the leader", {
+test('the README examples of the raftd project work with leto: POST, GET on every node, and killing and restarting the leader', {
   skip,
 }, async (t) => {
   const { nodes, run, urls, processes } = await three(t);
@@ -81,18 +81,21 @@ test("the examples in raftd's README work: POST, GET on every node, and killing 
   assert.deepEqual(await curlWithRetry(`${urlOf(nodes, killed)}/db/foo`), expected);
 });
 
-test('leto does not have the known problems of raftd', { skip }, async (t) => {
+test("a three-node leto cluster avoids the raftd project's problems with missing keys, deletes, joins, stale reads and restarts", {
+  skip,
+}, async (t) => {
   const { nodes, processes, run, urls } = await three(t);
   const [one, two, three_] = urls as [string, string, string];
 
-  await t.test('raftd: a missing key is 404, not an empty value', async () => {
+  await t.test('GET /db/<key> returns 404 for a missing key, not an empty value', async () => {
     assert.equal((await curlWithRetry(`${two}/db/missing`)).status, 404);
     assert.deepEqual(await curlWithRetry('-L', '-XPOST', `${one}/db/empty`), written);
     assert.deepEqual(await curlWithRetry(`${two}/db/empty`), { status: 200, body: '' });
   });
 
-  await t.test('raftd: a key can be deleted', async () => {
-    // A repeated DELETE may find no key the second time.
+  await t.test('DELETE /db/<key> removes the key', async () => {
+    // Retry the write and the DELETE together. If an election interferes, the key may already be gone when DELETE is
+    // repeated.
     await retryUntil('the leader changed', async () => {
       await curlWithRetry('-L', '-XPOST', `${one}/db/empty`);
       return (await curlWithRetry('-L', '-XDELETE', `${three_}/db/empty`)).status === 200;
@@ -101,7 +104,7 @@ test('leto does not have the known problems of raftd', { skip }, async (t) => {
   });
 
   await t.test(
-    'raftd: a node can join through a follower, and every node serves its status',
+    'a node can join through a follower, and every node serves its own status at /status',
     async () => {
       for (const [at, url] of urls.entries()) {
         const status = JSON.parse((await curlWithRetry(`${url}/status`)).body);
@@ -110,7 +113,7 @@ test('leto does not have the known problems of raftd', { skip }, async (t) => {
     },
   );
 
-  await t.test('raftd: a read returns the last write, on every node', async () => {
+  await t.test('GET /db/<key> returns the last written value on every node', async () => {
     for (let count = 0; count < 10; count += 1) {
       await curlWithRetry('-L', `${one}/db/count`, '-d', `${count}`);
       for (const url of urls)
@@ -118,7 +121,7 @@ test('leto does not have the known problems of raftd', { skip }, async (t) => {
     }
   });
 
-  await t.test('raftd: a killed node restarts from its snapshot', async () => {
+  await t.test('a killed node restarts from its snapshot', async () => {
     assert.equal(await nodes.ask(1, 'snapshot'), 'OK');
     await processes[0]?.end('SIGKILL');
     const again = run(1, '-join', `:${nodes.respPort(2)}`);

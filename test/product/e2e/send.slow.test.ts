@@ -37,7 +37,7 @@ test('send prints replies like redis-cli, and exits with code 1 on an error repl
   assert.match((await program.run('send', 'n1', 'get', 'a')).stdout, /^\(error\) NOAUTH/);
 });
 
-test('a command printed by a lesson works in a shell, even with quotes and shell metacharacters', async (t) => {
+test('a `send` command line that a lesson prints can be pasted into a shell, even if it has quotes and shell metacharacters', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'words.md');
   const value = "$(pwd)`pwd`;日本'";

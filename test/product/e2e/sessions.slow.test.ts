@@ -13,7 +13,7 @@ import { steadyTiming } from '../../helpers/timing.js';
 const waitTimeoutMs = 60_000;
 const once = encodeRequest(['RAFT', 'SESSION', 'shop-7', '1']) + encodeRequest(['INCR', 'orders']);
 
-test('with RAFT SESSION, an INCR retried after a lost reply and a failover is applied once (6.3)', async (t) => {
+test('with RAFT SESSION, an INCR retried after a lost reply and a failover is applied once (Raft dissertation 6.3)', async (t) => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
@@ -26,7 +26,7 @@ test('with RAFT SESSION, an INCR retried after a lost reply and a failover is ap
     waitTimeoutMs,
     'the INCR to be committed everywhere',
   );
-  // The leader may have replied by now, but this client has not read the reply.
+  // Reset the connection without reading the reply, so the client cannot know whether its write took effect.
   socket.resetAndDestroy();
 
   await cluster.kill(leader.id);

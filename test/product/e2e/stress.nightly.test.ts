@@ -1,4 +1,4 @@
-/** `leto-cluster stress` as a process. */
+/** Runs `leto-cluster stress` as a child process. */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
@@ -12,7 +12,7 @@ const program = Program.create(fileScope());
 
 const small = ['--entries', '1500', '--clients', '3', '--batch', '64'];
 
-test('stress confirms that all nodes agree after inserts, after a restart and after a lost disk', async () => {
+test('the `stress` subcommand finds equal data on all nodes after its inserts, after a restart and after a node loses its disk', async () => {
   const { code, stdout, stderr } = await program.run('stress', ...small);
   assert.equal(code, 0, stderr + stdout);
   assert.match(stdout, /^after the inserts: all committed up to \d+ in term \d+$/m);
@@ -26,13 +26,13 @@ test('stress confirms that all nodes agree after inserts, after a restart and af
   assert.match(stderr, /^inserting 100 %$/m);
 });
 
-test('stress confirms that all nodes agree after their oldest log entries are evicted from memory', async () => {
+test('the `stress` subcommand finds that all nodes agree even after their oldest log entries are evicted from memory', async () => {
   const { code, stdout, stderr } = await program.run('stress', '--entries', '100000');
   assert.equal(code, 0, stderr + stdout);
   assert.match(stdout, /\(earlier ones have left the memory\); 100000 keys with their values$/m);
 });
 
-test('stress --json reports each stage of a four-node TCP run, and keeps --data-dir', async () => {
+test('`stress --json` reports each stage of a run on four nodes over TCP, and does not delete the folder given as --data-dir', async () => {
   const dataDir = join(program.home, 'kept');
   const place = ['--transport', 'tcp', '-n', '4', '--data-dir', dataDir];
   const { code, stdout, stderr } = await program.run('stress', ...small, ...place, '--json');

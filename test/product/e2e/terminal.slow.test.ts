@@ -111,7 +111,7 @@ test(
 );
 
 test(
-  'commands from another terminal update the UI without stale messages, and `down` restores the screen',
+  'the terminal UI shows a kill and a restart made from another terminal, and clears the hints that they make outdated',
   options,
   async (t) => {
     const terminal = await open(t, 120, 40);
@@ -181,7 +181,7 @@ test(
     terminal.keys(...Array.from({ length: Number(leader?.slice(1)) - 1 }, () => 'j'));
     terminal.keys(':', 'set a 1', 'Enter');
     await terminal.shows(/> set a 1 +│\n│ OK/);
-    // Nodes report their keys a moment later.
+    // Wait until a node reports the new key, because the quit prompt takes its key count from those reports.
     process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
     const client = await endWithTest(t, ControlClient.connect('default'));
     const seen = await client.watch();

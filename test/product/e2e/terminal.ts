@@ -12,11 +12,14 @@ import { atEnd, type CleanupScope } from '../../helpers/resources.js';
  */
 const pollIntervalMs = 25;
 
-/** In the host's locale, the terminal UI might draw in ASCII. */
+/** Force a UTF-8 locale, because in the host's locale the terminal UI might fall back to ASCII. */
 const utf8Locale = { LC_ALL: 'C.UTF-8' };
 
 export class Terminal {
-  /** The name is unique, because a server that is still shutting down would kill a new session. */
+  /**
+   * The name of the tmux server. It is unique, because an earlier server of that name that is still shutting down would
+   * kill the new session.
+   */
   readonly #server = `leto-test-${randomUUID()}`;
 
   constructor(t: CleanupScope, columns: number, rows: number, env: NodeJS.ProcessEnv) {
@@ -24,7 +27,7 @@ export class Terminal {
     const session = ['-f', '/dev/null', 'new-session', '-d', ...size, 'sh'];
     execFileSync('tmux', ['-L', this.#server, ...session], { env: { ...env, ...utf8Locale } });
     atEnd(t, () => this.#tmux('kill-server'));
-    // The server is a daemon, which would outlive a test that is killed.
+    // The tmux server is a daemon and would outlive a killed test, so make it exit when this process is gone.
     const wait = `while kill -0 ${process.pid} && tmux -L ${this.#server} has-session; do sleep 1; done`;
     this.#tmux('run-shell', '-b', `(${wait}; tmux -L ${this.#server} kill-server) >/dev/null 2>&1`);
   }

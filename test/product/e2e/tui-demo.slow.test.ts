@@ -74,29 +74,36 @@ function isAhead(id: string): boolean {
   return report !== undefined && report !== null && report.lastLogIndex > report.commitIndex;
 }
 
-test('with time stopped, n steps through an election message by message', options, async () => {
-  await retryUntil('time stopped during an election', async () => {
-    await tui.untilReady();
-    await tui.waitForScreen(/time is stopped: n runs the first/, '1', 'Space');
-    await tui.until(({ held }) => held.length > 0);
-    if (tui.leader() !== '') return true;
+test(
+  "while the cluster's clock is stopped, pressing n steps through an election one message at a time",
+  options,
+  async () => {
+    await retryUntil('time stopped during an election', async () => {
+      await tui.untilReady();
+      await tui.waitForScreen(/time is stopped: n runs the first/, '1', 'Space');
+      await tui.until(({ held }) => held.length > 0);
+      if (tui.leader() !== '') return true;
+      await tui.perform('speed 1', 'Space');
+      return false;
+    });
+    const term = termOf(tui.view());
+    await tui.perform('kill leader', 'L');
+    await tui.until(() => tui.leader() === '');
+    await stepTo('PreVote');
+    await stepTo('RequestVote');
+    while (tui.leader() === '') await step();
+    assert.ok(termOf(tui.view()) > term);
+    await tui.waitForScreen(
+      new RegExp(`^ leader ${tui.leader()} in term .*┏ ▸?${tui.leader()} `, 's'),
+    );
     await tui.perform('speed 1', 'Space');
-    return false;
-  });
-  const term = termOf(tui.view());
-  await tui.perform('kill leader', 'L');
-  await tui.until(() => tui.leader() === '');
-  await stepTo('PreVote');
-  await stepTo('RequestVote');
-  while (tui.leader() === '') await step();
-  assert.ok(termOf(tui.view()) > term);
-  await tui.waitForScreen(
-    new RegExp(`^ leader ${tui.leader()} in term .*┏ ▸?${tui.leader()} `, 's'),
-  );
-  await tui.perform('speed 1', 'Space');
-});
+  },
+);
 
-/** Runs one held event, and waits until the view reflects it. */
+/**
+ * While time is stopped, runs the next pending message or timer, and waits until the cluster's reported state has
+ * changed.
+ */
 async function step(): Promise<void> {
   const before = tui.view().held;
   tui.press('n');
@@ -104,8 +111,8 @@ async function step(): Promise<void> {
 }
 
 /**
- * Steps until the screen shows a message of this type as the next event. The screen lags behind the
- * view.
+ * Runs pending messages and timers until the screen shows a message of this type as the next one. If the cluster
+ * already reports it as next, just waits for the screen to catch up.
  */
 async function stepTo(type: MessageNote['type']): Promise<void> {
   const line = new RegExp(`next +n\\d → n\\d +${type} `);

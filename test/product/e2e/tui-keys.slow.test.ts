@@ -134,25 +134,29 @@ test(
     await tui.waitForScreen(/2 links? lossy|1 link lossy/);
     await tui.perform('undo.*', 'u');
     await links([]);
-    // The screen shows a command that works in a shell, where `undo` takes no arguments.
+    // The screen must show the action as a valid shell command, and in a shell `undo` takes no arguments.
     assert.match(tui.terminal.screen(), lastAction('undo'));
   },
 );
 
-test('e makes one election timer expire, and R starts and stops a recording', options, async () => {
-  await tui.untilReady();
-  await tui.select(follower());
-  await tui.performWhenReady('timeout n\\d', 'e');
-  await tui.waitForScreen(/REC 0:0[1-9]/, 'R');
-  await tui.until(({ faults }) => faults.recording !== null);
-  const { file = '' } = tui.view().faults.recording ?? {};
-  await tui.perform('record --stop', 'R');
-  await tui.until(({ faults }) => faults.recording === null);
-  assert.ok(statSync(file).size > 0);
-  rmSync(file);
-});
+test(
+  "e makes the selected node's election timer expire, and R starts and stops recording the run to a file",
+  options,
+  async () => {
+    await tui.untilReady();
+    await tui.select(follower());
+    await tui.performWhenReady('timeout n\\d', 'e');
+    await tui.waitForScreen(/REC 0:0[1-9]/, 'R');
+    await tui.until(({ faults }) => faults.recording !== null);
+    const { file = '' } = tui.view().faults.recording ?? {};
+    await tui.perform('record --stop', 'R');
+    await tui.until(({ faults }) => faults.recording === null);
+    assert.ok(statSync(file).size > 0);
+    rmSync(file);
+  },
+);
 
-/** Runs one held event, and resolves when another event is held in its place. */
+/** While time is stopped, runs the next pending message or timer, and resolves when the list of pending ones has changed. */
 async function step(): Promise<void> {
   const before = JSON.stringify(tui.view().held);
   await tui.perform('step', 'n');
@@ -160,15 +164,15 @@ async function step(): Promise<void> {
 }
 
 /**
- * Presses a key that only applies to messages, and retries until it acts on one. The first held
- * event may be a timer, or may run before the key press arrives.
+ * Presses a key that acts only on a pending message, and retries until that works. The first pending event may be a
+ * timer instead, or may run before the key press arrives.
  */
 async function actOnMessage(key: string, verb: string): Promise<void> {
   await retryUntil('a key met a timer instead of a message', async () => {
     do await step();
     while (tui.view().held[0]?.type !== 'message');
     if (await tui.tryPerform(`${verb} \\w+`, key)) return true;
-    // Any key clears the error line, which the next step would otherwise mistake for its own
+    // Press a harmless key to clear the error line. Otherwise the next attempt would take that error for its own
     // result.
     await tui.waitForScreen(/Next: press n/, '4');
     return false;
@@ -176,7 +180,7 @@ async function actOnMessage(key: string, verb: string): Promise<void> {
 }
 
 test(
-  'while time is stopped, b delays a pending message, Backspace drops one, and Enter runs an event',
+  "while the cluster's clock is stopped, b delays a pending message, Backspace drops one, and Enter runs a pending event",
   options,
   async () => {
     await tui.untilReady();
@@ -190,7 +194,7 @@ test(
 );
 
 test(
-  '[ and ] change the speed, Space stops time, and n runs the next pending event',
+  "[ and ] change the speed of the cluster's clock, Space stops the clock, and n runs the next pending message or timer",
   options,
   async () => {
     const speed = (wanted: number) => tui.until((view) => view.speed === wanted);
@@ -266,7 +270,7 @@ test(
 );
 
 test(
-  'Space stops time and opens the Messages panel, even right after a Redis command',
+  "Space stops the cluster's clock and opens the Messages panel, even right after a Redis command",
   options,
   async () => {
     await tui.perform('speed 0', 'Space');
@@ -298,7 +302,7 @@ test(
     await tui.untilReady();
     await tui.waitForScreen(/writes succeed[\s\S]* \d+ writes acknowledged/, 'w');
     await tui.waitForScreen(/^.*accepts writes[\s\S]* \d+ writes acknowledged, all read back/, 'w');
-    // The write load uses one key. The other key is `a`, from an earlier test.
+    // Expect two keys: the one that the continuous writes use, and `a` from an earlier test.
     await tui.until(({ nodes }) => nodes.every(({ report }) => report?.keys === 2));
   },
 );
@@ -306,7 +310,7 @@ test(
 /** Returns a pattern for a whole screen on which the panel with this digit has the focus. */
 function focused(digit: number): RegExp {
   const title = ['Logs', 'Links', 'Messages', 'All events', 'Inspector', 'Client'][digit - 2];
-  // While the nodes have the focus, no frame is marked.
+  // While the node list has the focus, no panel title has the ▶ marker.
   const panels = title ? `.*▶ ${title}.*` : '[^▶]*▸n\\d [^▶]*';
   return new RegExp(`^[^\\n]* in term ${panels}${noPrompt.source}`, 's');
 }
@@ -329,7 +333,7 @@ test(
 );
 
 test(
-  "/ filters the events panel by text, and the inspector's keys by prefix",
+  "/ filters the events panel by text, and the list of a node's stored keys by prefix",
   options,
   async () => {
     await tui.waitForScreen(/events matching killed[\s\S]*n\d was killed/, '5', '/', 'killed');
@@ -390,7 +394,7 @@ test(
       [120, 40],
     ] as const) {
       tui.terminal.resize(columns, rows);
-      // The program learns of the new size a moment later.
+      // Wait until the program has noticed the new size and redrawn the screen.
       await tui.terminal.shows(new RegExp(`^(.*\\n){${rows - 1}}.*q quit`));
       for (const digit of [7, 6, 5, 4, 3, 2, 1]) {
         const screen = await tui.waitForScreen(focused(digit), String(digit));
@@ -405,7 +409,7 @@ test(
 );
 
 test(
-  'q stops the cluster after confirmation, and this file has tested every key binding',
+  'q stops the cluster after confirmation, and every key binding has been pressed by some test in this file',
   options,
   async () => {
     await tui.waitForScreen(/stop the cluster\?/, 'q');

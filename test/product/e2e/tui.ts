@@ -1,6 +1,4 @@
-/**
- * Drives the terminal UI of a real cluster by keys, and reads its view through the control socket.
- */
+/** Drives the terminal UI of a real cluster with key presses, and reads the cluster's state through its control socket. */
 
 import assert from 'node:assert/strict';
 import { type ClusterView, isReady, leaderOf } from '../../../src/core/control/index.js';
@@ -19,7 +17,7 @@ interface TuiDriverOptions {
   readonly columns: number;
   readonly rows: number;
   readonly env?: NodeJS.ProcessEnv;
-  /** The flags for the timing of the cluster; `steadyFlags` by default. */
+  /** The command-line flags that set the cluster's timeouts. The default is `steadyFlags`. */
   readonly timing?: readonly string[];
 }
 
@@ -68,7 +66,7 @@ export class TuiDriver {
     return this.terminal.shows(pattern);
   }
 
-  /** Resolves when the cluster view satisfies the condition. */
+  /** Resolves when the state that the cluster reports satisfies the condition. */
   async until(holds: (view: ClusterView) => boolean): Promise<void> {
     while (!holds(this.view())) await shortPause();
   }
@@ -84,7 +82,10 @@ export class TuiDriver {
     await this.waitForScreen(selected(id), ...Array.from({ length: at }, () => 'j'));
   }
 
-  /** Presses keys, and resolves with whether their action succeeded. `verb` is a pattern, as for `lastAction`. */
+  /**
+   * Presses keys, and resolves with whether their action succeeded. `verb` is a pattern for the `leto-cluster`
+   * subcommand, with arguments, that the screen shows for the action.
+   */
   async tryPerform(verb: string, ...keys: string[]): Promise<boolean> {
     const before = this.view().lastAct;
     const outcome = new RegExp(`${lastAction(verb).source}|${refusal.source}`, 'm');

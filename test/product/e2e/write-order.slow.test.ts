@@ -13,13 +13,16 @@ import { retryUntil } from '../../helpers/leto.js';
 import { shortPause } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 
-/** More in-flight writes than a node forwards at a time, so that some are always queued. */
+/**
+ * The number of writes that a client keeps in flight. It is more than a follower forwards at a time, so some are always
+ * queued.
+ */
 const openMax = 400;
 
 /** The outcome of a write: its reply, or the kind of error that its client got. */
 type WriteOutcome = number | 'open' | 'refused' | 'uncertain';
 
-/** Appends 0, 1, 2, ... to a separate list, with many writes in flight, until `check` is called. */
+/** A client that appends 0, 1, 2, ... to its own Redis list, with many writes in flight, until `check` is called. */
 class Writer {
   readonly #client: Redis;
   readonly #list: string;
@@ -77,7 +80,7 @@ class Writer {
   }
 }
 
-/** Transfers leadership to a node. Retries, because the node may miss the short timeout. */
+/** Transfers leadership to a node. Retries, because a transfer may not finish within this test's short election timeout. */
 function transferTo(cluster: LocalCluster, id: string): Promise<void> {
   const leads = async () => (await leaderAfter(cluster, null)) === id;
   return retryUntil('a transfer failed', async () => {
@@ -89,7 +92,7 @@ function transferTo(cluster: LocalCluster, id: string): Promise<void> {
 const failuresPerLeader = 3;
 
 test('writes forwarded to the leader keep their order across leadership transfers', async (t) => {
-  // Each transfer that is made to fail lasts an election timeout.
+  // Use short election timeouts, because each transfer that the test makes fail takes one whole timeout.
   const options = { port: 0, follower: 'proxy', electionTimeoutMs: [100, 200] } as const;
   const cluster = await endWithTest(t, LocalCluster.start(options));
   await cluster.waitForReady();

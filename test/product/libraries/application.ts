@@ -24,7 +24,8 @@ interface Figures {
   /** The longest time between two confirmations. */
   gapMsMax: number;
   /**
-   * Confirmed effects that are missing: orders that were never packed, visits, and limiter points.
+   * The number of confirmed effects that are missing from the stored data: packed orders, session visit counts and rate
+   * limiter points.
    */
   lost: number;
   /** Effects that were applied more than once. */

@@ -14,7 +14,7 @@ const skip = missing('redis-server') || (!pythonWithRedis && 'python3-redis is n
  */
 const recoveryTimeoutMs = { recovers: 60_000, stuck: 2000 };
 
-test('each Redis client recovers from each fault, or gets stuck, as docs/guides/clients.md says', {
+test('the table in docs/guides/clients.md correctly says which Redis clients recover from which faults and which get stuck', {
   skip,
 }, async () => {
   const measured = await measureTable((row, setup, fault) =>

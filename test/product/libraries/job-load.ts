@@ -1,6 +1,6 @@
 /**
- * The BullMQ load of the profiler and of `bench:peers`: one bulk of jobs, and then one worker that completes them. It is
- * here because only code in `test` can import the packages of test/package.json.
+ * The BullMQ workload for the profiler and for `bench:peers`: it adds all jobs in one call, and then one worker
+ * completes them. It is in this folder because only code in `test` can import the packages of test/package.json.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -15,12 +15,15 @@ export interface JobLoad {
   readonly cleansUp?: boolean;
 }
 
-/** Resolves with the jobs per second, from the start of the bulk to the last completion. Rejects at the first error. */
+/**
+ * Resolves with the jobs per second, measured from adding the jobs until the last one completes. Rejects at the first
+ * error.
+ */
 export async function runJobLoad(address: Address, load: JobLoad): Promise<number> {
   const connection = { ...address, maxRetriesPerRequest: null, retryStrategy: () => null };
   // A new name keeps jobs of an earlier run out of this one.
   const queue = new Queue(randomUUID().slice(0, 8), { connection, prefix: 'bench' });
-  // The calls below reject with the same errors.
+  // Ignore error events, because the awaited calls below reject with those errors anyway.
   queue.on('error', () => {});
   try {
     await queue.waitUntilReady();

@@ -8,7 +8,7 @@ import { FlowProducer, Queue, QueueEvents, Worker } from 'bullmq';
 import { closeAtEnd, host, leaderOptions, type Program, type Target } from './target.js';
 
 const numbers = Array.from({ length: 60 }, (_, at) => at);
-/** The leader dies while this job runs. */
+/** The number of the job during which the test kills the leader. */
 const fatalNumber = 20;
 const listenersMax = 100;
 const doubled = numbers.map((number) => number * 2);
@@ -47,7 +47,7 @@ export const bullmq: Program = async (t, target) => {
   };
   const worker = closeAtEnd(t, new Worker('mail', work, { connection, concurrency: 5 }));
   worker.on('error', () => {});
-  // Each awaited job adds listeners.
+  // Raise the listener limit to avoid Node's warning, because each awaited job adds listeners.
   queue.setMaxListeners(listenersMax);
   events.setMaxListeners(listenersMax);
   const jobs = await queue.addBulk(

@@ -43,7 +43,7 @@ const programs: Readonly<Record<string, Program>> = {
   bullmq,
 };
 
-/** The programs that tolerate losing their connection when the leader dies. */
+/** The library test programs that tolerate losing their connection when the leader dies. */
 const reconnecting: Readonly<Record<string, Program>> = { bull, bullmq };
 
 const file = fileScope();
@@ -54,8 +54,8 @@ async function runOnRedis() {
 }
 
 /**
- * An election normally takes 10% of this. If one takes longer, the machine is so busy that commands
- * may time out while they wait for a leader, which is not the library's fault.
+ * The longest election that the test accepts, about ten times the usual duration. A longer one means that the machine
+ * is so busy that commands may time out without any fault of the library.
  */
 const electionMsMax = 2000;
 const attemptsMax = 2;
@@ -70,7 +70,8 @@ async function runAtFollower() {
     assert.ok(port);
     assert.ok(leader);
     const gap = new LeaderlessTime(() => cluster.status().leader !== null);
-    // Kill the original leader by id, because the programs' node may lead by then and must survive.
+    // Kill the original leader, not the current one. The node that the programs are connected to may be leader by then,
+    // and it must survive.
     const killLeader = () => cluster.kill(leader);
     const outcomes = await runTogether(programs, { port, sentinels: null, killLeader });
     const longestMs = gap.end();
@@ -117,7 +118,7 @@ const servers = [
 ] as const;
 
 for (const [does, those, skip, runAll] of servers) {
-  describe(`each library ${does}`, { skip }, () => {
+  describe(`each library built on Redis ${does}`, { skip }, () => {
     let outcomes: Awaited<ReturnType<typeof runTogether>>;
     before(async () => {
       outcomes = await runAll();

@@ -62,9 +62,9 @@ export const rateLimitRedis: Program = async (t, target) => {
 };
 
 /**
- * Bottleneck drops a limiter that is silent for a second and runs no job, and on Redis 7 that
- * limiter never comes back. Each of the two limiters therefore runs one endless job, and the page
- * jobs share the other two slots.
+ * Tests the Bottleneck rate limiter with two instances that share four job slots. Each instance runs one endless job,
+ * because Bottleneck drops an instance that is idle for a second, and on Redis 7 it never comes back. The real jobs
+ * share the other two slots.
  */
 export const bottleneck: Program = async (t, { port, killLeader }) => {
   const open = () => {

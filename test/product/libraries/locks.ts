@@ -11,7 +11,10 @@ import { connect, type Program, type Target } from './target.js';
 
 const clientCount = 4;
 const rounds = 5;
-/** A lock is held until all other programs are ready for the kill, which is slow on a busy machine. */
+/**
+ * The expiry time of a lock. It is long because a lock stays held until all other test programs are ready for the
+ * leader's kill, which is slow on a busy machine.
+ */
 const lockMs = 120_000;
 const patient = { retryCount: 10_000, retryDelay: 10, retryJitter: 10 };
 

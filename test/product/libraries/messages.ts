@@ -37,7 +37,8 @@ export const socketIo: Program = async (t, target) => {
     while (rooms.some(({ heard }) => heard.length < count)) await shortPause();
   };
   const [first, second] = rooms;
-  // fetchSockets rejects if the other server does not answer within 5 s.
+  // Wait until the two servers see each other's clients. fetchSockets rejects if the other server does not answer
+  // within 5 s, so retry on errors.
   const socketsSeen = () => first.server.in('news').fetchSockets();
   while ((await socketsSeen().catch(() => [])).length < 2) await shortPause();
   first.server.to('news').emit('headline', 'one');

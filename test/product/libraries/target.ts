@@ -27,7 +27,10 @@ export interface Target {
   readonly killLeader: () => Promise<void>;
 }
 
-/** A target whose `killLeader` acts immediately, without waiting for the other programs. */
+/**
+ * A `Target` whose `killLeader` kills the leader immediately, instead of waiting until all test programs have asked for
+ * it.
+ */
 type KillableTarget = Omit<Target, 'killLeader'> & {
   readonly killLeader: () => Promise<unknown>;
 };
@@ -103,14 +106,15 @@ export function urlOf({ port }: Target): string {
   return `redis://${host}:${port}`;
 }
 
-/** Closes a resource gracefully at the end. `endWithTest` would choose its abrupt shutdown. */
+/** Calls the resource's graceful `close` when the test ends. `endWithTest` would call its abrupt shutdown method instead. */
 export function closeAtEnd<R extends { close(): unknown }>(t: CleanupScope, resource: R): R {
   atEnd(t, () => resource.close());
   return resource;
 }
 
 /**
- * Returns the ioredis options for finding the leader. Those for Sentinel follow its documentation.
+ * Returns the ioredis options for connecting to the leader. With Sentinel, the client reconnects on a READONLY error,
+ * as the ioredis documentation recommends.
  */
 export function leaderOptions({ port, sentinels }: Target) {
   if (!sentinels) return { host, port };

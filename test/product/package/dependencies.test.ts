@@ -22,7 +22,10 @@ const entries = [
   ...['library/index.cjs', 'library/lab.js', ...pureEntries],
 ];
 
-/** `import` in its three forms, and `require`, also one made by `createRequire`. */
+/**
+ * Matches the name of a loaded module in `import … from`, a bare `import`, `import()` and `require()`, including a
+ * `require` made by `createRequire`.
+ */
 const imports =
   /(?:^(?:import|export|\}).*?\bfrom |^import |\b(?:import|require\d*)\(|createRequire\)?\(.*?\)\()"([^"]+)"/gm;
 
@@ -52,7 +55,7 @@ test('the bundles import exactly the packages in dependencies and peerDependenci
 });
 
 test('the Node bundles contain no third-party code', () => {
-  // esbuild names each source file in a comment.
+  // esbuild writes the path of each source file into the bundle as a comment, so these comments show what was bundled.
   const sources = bundles(entries).flatMap((code) => code.match(/^\/\/ \S+\.\w+$/gm) ?? []);
   assert.ok(sources.length > 0);
   const onlyInClone = ['// tools/map-stacks.ts', '// tools/source-places.ts'];
@@ -62,7 +65,7 @@ test('the Node bundles contain no third-party code', () => {
   );
 });
 
-test('node.cjs is pure ASCII, because one other character would double its memory use in each thread', () => {
+test('the bundle node.cjs is pure ASCII, because a single non-ASCII character would double the memory its source takes per thread', () => {
   assert.deepEqual(
     bundles(['node/node.cjs'])
       .join('')
@@ -71,7 +74,7 @@ test('node.cjs is pure ASCII, because one other character would double its memor
   );
 });
 
-test('the raft, replica and world entry points import no Node or npm modules, so browsers can load them', () => {
+test('the raft, replica and world (simulator) entry points import no Node or npm modules, so browsers can load them', () => {
   const pure = bundles(pureEntries);
   assert.deepEqual(
     pure.flatMap(importsOf).filter((name) => !name.startsWith('.')),

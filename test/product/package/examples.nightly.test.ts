@@ -31,7 +31,7 @@ async function installAndTest(cwd: string): Promise<void> {
     );
 }
 
-describe('the examples', { skip: offline() }, () => {
+describe('the example projects, installed with the packed package', { skip: offline() }, () => {
   before(async () => {
     tarball = await pack(folder);
   });
@@ -41,7 +41,7 @@ describe('the examples', { skip: offline() }, () => {
       installAndTest(await projectOf(t, example)));
 
   const skip = missing('redis-server');
-  test("the vitest example also passes on real Redis with `engine: 'sentinel'`", {
+  test("the vitest example passes against real Redis servers when it is started with `engine: 'sentinel'`", {
     skip,
   }, async (t) => {
     const cwd = await projectOf(t, 'vitest');

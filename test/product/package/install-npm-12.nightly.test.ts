@@ -1,4 +1,4 @@
-/** By default, npm 12 refuses git URLs and blocks install scripts. */
+/** Runs the install tests with npm 12, which by default refuses git URLs and blocks install scripts. */
 
 import { testInstalls } from './installs.js';
 

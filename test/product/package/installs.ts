@@ -87,7 +87,10 @@ async function setAndGet(t: TestContext, port: number) {
   return client;
 }
 
-/** Runs both programs. `cluster` and `leto` are what a user types to start each. */
+/**
+ * Runs the installed programs `leto-cluster` and `leto`. The parameters `cluster` and `leto` are the shell commands
+ * that start them.
+ */
 async function runPrograms(t: TestContext, cwd: string, cluster: string, leto: string) {
   const port = await reservePorts(5);
   const { stdout } = await shell(`${cluster} up -d -p ${port} --failover fast --json`, cwd);
@@ -101,7 +104,7 @@ async function runPrograms(t: TestContext, cwd: string, cluster: string, leto: s
     setAndGet(t, port + 3),
     running.then(({ stderr }) => assert.fail(`leto has ended: ${stderr}`)),
   ]);
-  // A signal to the shell would not reach the program.
+  // Kill leto by its own process id, because a signal sent to the shell that started it would not reach it.
   process.kill(Number(/process_id:(\d+)/.exec(await client.info('server'))?.[1]), 'SIGKILL');
   await assert.rejects(running);
 }
@@ -114,7 +117,7 @@ await client.set('greeting', 'hello');
 process.stdout.write(await client.get('greeting'));
 await cluster.close();`;
 
-/** The tests run in order: the clone is installed, packed and linked first. */
+/** Defines the tests that work in a clone of the repository. They depend on running in order: install, link, then pack. */
 function testClone(): void {
   test('npm ci in a clone builds working programs, without type declarations or install-script warnings', async (t) => {
     const { stderr } = await shell('npm ci', repository);
@@ -176,7 +179,7 @@ export function testInstalls(npmVersion: number | null): void {
   const isNodeTooOld = npmVersion !== null && Number.parseInt(process.versions.node, 10) < 22;
   const skip = (isNodeTooOld && `npm ${npmVersion} needs Node 22`) || missing('git') || offline();
 
-  describe('installing', { skip }, () => {
+  describe('installing the package with npm', { skip }, () => {
     before(async () => {
       await Promise.all([shareDownloads(cache), commitWorkingTree()]);
       if (npmVersion === null) return;

@@ -19,7 +19,10 @@ interface Manager {
   /** The npm package that has the program. */
   readonly name: string;
   readonly version: string;
-  /** The manual's commands: to install SOURCE, to start one of our programs, and to run a script. */
+  /**
+   * `add`, `exec` and `run` are the commands that the manual gives for this package manager. They install the package
+   * (SOURCE stands for its location), start one of our programs, and run a script.
+   */
   readonly add: string;
   readonly exec: string;
   readonly run: string;
@@ -75,7 +78,7 @@ const folder = temporaryFolder(fileScope(), 'managers');
 const npmCache = join(folder, 'npm-cache');
 let tarball: string;
 
-/** Returns a function that runs a line in `cwd`, with the programs of the project `tools` on the PATH. */
+/** Returns a function that runs a shell command in `cwd`, with the programs installed in the folder `tools` on the PATH. */
 function shellIn(cwd: string, tools: string) {
   const env = {
     ...terminalEnvironment([join(tools, 'node_modules/.bin')]),
@@ -98,8 +101,8 @@ function shellIn(cwd: string, tools: string) {
 }
 
 /**
- * Installs a package manager, and uses it to install the tarball in a new project. Returns that
- * project's shell.
+ * Installs a package manager, and uses it to install the tarball in a new project. Returns a function that runs shell
+ * commands in that project.
  */
 async function installWith(t: TestContext, { name, version, add, exec }: Manager) {
   assert.ok(readDocument('docs/guides/install.md').includes(`\`${add}\``), `document ${add}`);
@@ -121,7 +124,7 @@ async function installWith(t: TestContext, { name, version, add, exec }: Manager
 
 const isNodeTooOld = Number.parseInt(process.versions.node, 10) < 22;
 
-describe('other package managers', { skip: offline() }, () => {
+describe('installing the package with pnpm, Yarn and Bun', { skip: offline() }, () => {
   before(async () => {
     [tarball] = await Promise.all([pack(folder), shareDownloads(npmCache)]);
   });

@@ -1,4 +1,7 @@
-/** The package as its users get it. examples.nightly.test.ts installs it in a project for each example. */
+/**
+ * Checks the contents and types of the packed npm package. examples.nightly.test.ts also installs it and runs each
+ * example with it.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -25,7 +28,8 @@ test("the package's code and types resolve in every module resolution mode", asy
   assert.deepEqual(messages, []);
   const analysis = await checkPackage(createPackageFromTarballData(data));
   assert.ok(analysis.types);
-  // The pure core ships only as ES modules, which `require` can load from Node 20.19 on.
+  // Ignore the warning that `require` resolves to an ES module. The I/O-free entry points ship only as ES modules, and
+  // `require` can load those from Node 20.19 on.
   const problems = analysis.problems.filter(({ kind }) => kind !== 'CJSResolvesToESM');
   assert.deepEqual(problems, []);
 });

@@ -65,7 +65,10 @@ export async function unpack(tarball: string, folder: string): Promise<void> {
   await execute('tar', ['-xzf', tarball, '--strip-components=1', '-C', folder]);
 }
 
-/** Copies an example to `folder` as a project whose packages are those of this clone. */
+/**
+ * Copies an example into `folder` and unpacks the tarball into its node_modules. The dependencies are linked from this
+ * clone, so nothing is downloaded.
+ */
 export async function createProject(
   example: string,
   folder: string,

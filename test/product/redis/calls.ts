@@ -5,8 +5,8 @@ import { fc } from '../../helpers/fast-check.js';
 type Word = fc.Arbitrary<string>;
 
 /**
- * A command. If the order of its reply is unspecified, `unordered` is the size of the groups to
- * sort (2 for pairs). It is 0 if the order matters.
+ * A generated command. If Redis leaves the order of the reply's items unspecified, they are sorted before comparing, in
+ * groups of `unordered` items (2 for field-value pairs). `unordered` is 0 if the order matters.
  */
 export interface Call {
   readonly words: readonly string[];

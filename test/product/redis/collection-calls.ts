@@ -7,7 +7,8 @@ const pairs = fc.array(fc.tuple(member, member), { minLength: 1, maxLength: 3 })
 const scored = fc.array(fc.tuple(float, member), { minLength: 1, maxLength: 3 });
 const flat = (drawn: fc.Arbitrary<[string, string][]>) => drawn.map((each) => each.flat());
 /**
- * 1000 exceeds the size of any collection, so a command that picks random members returns them all.
+ * Count arguments for commands that pick random members. 1000 exceeds the size of any collection here, so both servers
+ * return all members and their replies can be compared.
  */
 const all = fc.constantFrom('1000', '0', '', 'x');
 
@@ -141,7 +142,10 @@ export const sortedSetCalls = [
   call('zintercard', ...combined, maybe(word('limit'), integer)),
 ];
 
-/** Lexicographic ranges are only defined when all scores are equal. */
+/**
+ * Commands on lexicographic ranges of sorted sets. All members get the score 0, because Redis defines these ranges only
+ * when all scores are equal.
+ */
 export const lexicalCalls = [
   call(
     'zadd',

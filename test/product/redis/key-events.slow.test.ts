@@ -38,7 +38,10 @@ function textOf(reply: ReplyTree | undefined): string {
   return (reply && 'line' in reply && reply.line.split('\r\n')[1]) || '';
 }
 
-/** Returns the events of each step in an empty Redis that has only these classes turned on. */
+/**
+ * Runs the steps in an empty Redis, and returns the keyspace events of each. `letters` selects the event classes, as in
+ * `notify-keyspace-events`.
+ */
 async function notificationsFromRedis(steps: readonly Step[], letters: string) {
   const { redis, listener } = (await started) ?? assert.fail();
   const partsOf = (reply: ReplyTree) => ('items' in reply ? reply.items.slice(2).map(textOf) : []);
@@ -72,7 +75,10 @@ async function eventsInRedis(steps: readonly Step[]): Promise<string[][]> {
   );
 }
 
-/** Redis deletes a key that was stored with an expiry time in the past only on the next lookup. */
+/**
+ * Returns a command that looks up the key of the given command. If a key was stored with an expiry time in the past,
+ * Redis deletes it and sends the event only on the next lookup.
+ */
 function lookUp(words: readonly string[]): readonly string[] {
   return ['exists', words[1] ?? ''];
 }
@@ -86,8 +92,8 @@ test('Redis sends exactly the keyspace events that our unit tests expect', { ski
 });
 
 /**
- * With `hasTtls`, each key gets a TTL before the command. A `persist` event afterwards shows that
- * the key kept it.
+ * Returns the commands to send for one random call. With `hasTtls`, each key gets a TTL before the call and a PERSIST
+ * after it, so that a `persist` event shows whether the call kept the TTL.
  */
 function stepOf({ words }: Call, hasTtls: boolean): Step {
   const keys = hasTtls ? words.filter((word) => /^[a-z]+[1-3]$/.test(word)) : [];

@@ -42,7 +42,8 @@ async function startServers() {
   );
   const library =
     "#!lua name=l\nredis.register_function{function_name='r', callback=function() return 1 end, flags={'no-writes'}}";
-  // Once an ACL user exists, followers authenticate to the leader under a separate name.
+  // The data includes an ACL user, because followers then authenticate to the leader under a separate name, and the
+  // tests should cover that case.
   const data = [
     ...wordsIn('acl setuser ann on nopass, zadd z 1 a, set k 1'),
     ['function', 'load', library],
@@ -57,7 +58,10 @@ async function startServers() {
   return { leader, follower, master, replica };
 }
 
-/** Opens a connection to one of our nodes, and one to its counterpart. */
+/**
+ * Opens a connection to one of our nodes, and one to the Redis master or replica that it is compared with. `place` is
+ * "leader" or the mode of a follower.
+ */
 async function connectBoth(t: TestContext, place: string) {
   started ??= startServers();
   const { leader, follower, master, replica } = await started;
@@ -129,7 +133,8 @@ for (const place of ['leader', ...followerModes]) {
     for (const protocol of ['2', '3']) {
       const start = wordsIn(`hello ${protocol}, acl log reset, auth nobody x, auth default x`);
       for (const peer of [ours, theirs]) await peer.ask(start);
-      // RESP2 has no maps, so there a missing field would shift the others.
+      // Compare the replies that omit fields only in RESP3. RESP2 sends a map as a flat array, in which a missing field
+      // would shift all later ones.
       for (const words of protocol === '2' ? complete : [...complete, ...partial]) {
         const [[own], [other]] = [await ours.ask([words]), await theirs.ask([words])];
         assertSameTypes(words, own ?? assert.fail(), other ?? assert.fail());
@@ -185,7 +190,8 @@ test('COMMAND reports the same arity and key positions as Redis', { skip }, asyn
     }),
   );
   const differing = [...(own ?? [])].filter(([name, row]) => row !== (other?.get(name) ?? row));
-  // Redis reports shard channels as keys.
+  // Some differences are expected. Redis reports the channels of sharded pub/sub commands as keys, and Redis 7.0 has an
+  // older form of ZRANK and ZREVRANK.
   const newer = (await theirs.version()).startsWith('7.0.') ? ['zrank', 'zrevrank'] : [];
   assert.deepEqual(differing.map(([name]) => name).sort(), [
     'spublish',
@@ -217,7 +223,8 @@ for (const mode of followerModes.filter((each) => each !== 'proxy')) {
       .filter((name) => findCommand(name)?.since !== undefined)
       .flatMap((name) => [generator.draw(name), generator.draw(name), generator.draw(name)])
       .filter(([name = '', ...args]) => name !== 'xread' || !args.includes('block'))
-      // These modes redirect every script that may write.
+      // Leave out scripts unless the mode is `readonly`, because followers in the other modes redirect every script
+      // that may write.
       .filter(([name]) => mode === 'readonly' || (name !== 'eval' && name !== 'evalsha'));
     const calls = [...drawn, ...furtherCalls];
     const [own, other] = [await ours.ask(calls), await theirs.ask(calls)];

@@ -97,7 +97,7 @@ function encode(words: Words): string {
 export class MachinePeer {
   #client = new MachineClient();
 
-  /** Resets to an empty state, under the latest rule set that matches this version of Redis. */
+  /** Resets to an empty state, using the latest version of our command rules that matches this version of Redis. */
   reset(version: string): void {
     const isOld = version.startsWith('7.0.');
     this.#client = new MachineClient(

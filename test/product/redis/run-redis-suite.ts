@@ -29,9 +29,9 @@ const leftOutTags = '-slow -needs:debug -needs:repl -large-memory';
 const ignored = ['--ignore-encoding', '--ignore-digest'];
 
 /**
- * The first test needs to change `maxmemory`. When that fails, it leaves a transaction open, which
- * breaks all later tests. The others wait forever for the commands of a script, which our MONITOR
- * does not show.
+ * Tests of Redis's suite that are skipped. The first needs to change `maxmemory`; when that fails, it leaves a
+ * transaction open, which breaks all later tests. The others wait forever for MONITOR to show the commands of a script,
+ * which ours does not do.
  */
 const skipped = [
   'EXEC fails if there are errors while queueing commands #2',
@@ -53,14 +53,14 @@ function unitsIn(path: string): string[] {
 }
 
 /**
- * Matches CONFIG SET calls that apply a unit's overrides, or set the size limits of compact
- * encodings.
+ * Matches the CONFIG SET calls in Redis's suite that apply a test file's own configuration, or that set the size limits
+ * of compact encodings such as listpacks.
  */
 const settings = /r config set (\$param \$val\b|\w+-(max|compress)-\S+ [^\s\]};]+)/g;
 
 /**
- * Copies the suite and patches it to continue when one of these parameters cannot be set, because
- * few of its tests depend on them. Returns the folder of the copy.
+ * Copies the suite and patches it to continue when a CONFIG SET call that matches `settings` fails, because few of its
+ * tests depend on those parameters. Returns the folder of the copy.
  */
 function copySuite(t: CleanupScope, path: string): string {
   const folder = temporaryFolder(t, 'redis-suite');
@@ -108,7 +108,10 @@ const cluster = await endWithTest(cleanups, startCluster({ nodes: 1 }));
 await cluster.waitForReady();
 const { port } = await cluster.leader();
 const folder = copySuite(cleanups, source);
-/** The suite's processes communicate through one of the ports below this one. */
+/**
+ * The suite's processes talk to each other through one of the ports just below its base port, so those ports are
+ * reserved.
+ */
 const basePort = (await reservePorts(suitePortsMax)) + suitePortsMax;
 let [allPassed, allFailed] = [0, 0];
 for (const unit of wanted.length > 0 ? wanted : unitsIn(source)) {

@@ -10,7 +10,8 @@ test('real Redis returns the replies that our Lua script tests expect', {
   skip: missing('redis-server'),
 }, async (t) => {
   const redis = await RedisPeer.start(t);
-  // SCRIPT FLUSH also undoes a script's changes to a Lua library.
+  // Reset Redis before each script. SCRIPT FLUSH also undoes any changes that the previous script made to Lua's
+  // standard libraries.
   const reset = [['flushall'], ['script', 'flush']];
   for (const { words, reply } of probeFiles.flatMap(readProbes)) {
     const [, , found] = await redis.ask([...reset, words]);

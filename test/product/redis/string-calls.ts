@@ -108,7 +108,8 @@ export const keyCalls = [
   call(
     'sort',
     any,
-    // The order of a set is unspecified after BY without a `*`, and for equal weights with ALPHA.
+    // BY and ALPHA are generated in only some combinations, because Redis leaves the order of a set unspecified after
+    // BY without a `*`, and for equal weights with ALPHA.
     fc.oneof(maybe(word('by'), sortingPattern), maybe(word('alpha'))),
     maybe(word('limit'), integer, integer),
     maybe(word('get'), pattern),

@@ -10,12 +10,15 @@ type Edit = readonly [before: string, after: string];
 
 interface Difference {
   readonly release: Release;
-  /** The wrong result of that release, or another reason why its test cannot pass. */
+  /** Why the old test cannot pass unedited, such as the wrong result that it expects. */
   readonly reason: string;
   readonly edit: Edit;
 }
 
-/** Changes that a program can notice. Each one corrects a wrong result. */
+/**
+ * Changes in behaviour that a user's program can notice. Each was accepted because it corrects a wrong result of the
+ * earlier release.
+ */
 const corrections: readonly Difference[] = [
   {
     release: '7d4de23',
@@ -51,9 +54,9 @@ const corrections: readonly Difference[] = [
 ];
 
 /**
- * Breaking changes that fixed nothing: the second 0.1.0 broke programs written against the first.
- * Later programs rely on the new behaviour, so neither change can be reverted. Do not add to this
- * list.
+ * Breaking changes that fixed no bug. Version 0.1.0 was released twice, and the second release (eeee35a) broke programs
+ * written against the first (7d4de23). Later programs rely on the new behaviour, so neither change can be reverted. Do
+ * not add to this list.
  */
 const breaks: readonly Difference[] = [
   {
@@ -111,7 +114,7 @@ const harmless: readonly Difference[] = [
  */
 const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
   '7d4de23': [
-    // Usage errors
+    // Reworded usage errors.
     ['twin is running already', 'twin is already running'],
     ['/two numbers of milliseconds/', '/two times with the shorter one first/'],
     ['must be the lower one', 'must be lower than the second'],
@@ -127,7 +130,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
     ['as in -id id1\\nUsage of leto:\\n', 'as in -id id1, unless you give -p\\n'],
     ['n9; there are n1', 'n9; the nodes are n1'],
     ['entries 3 to 2 are none', 'no entries from 3 to 2'],
-    // Files
+    // Reworded messages about files.
     ['run\\.html is there already', 'run\\.html exists already'],
     ['taken\\.jsonl is there already', 'taken\\.jsonl already exists'],
     ["/can't record to", '/cannot record to'],
@@ -138,7 +141,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
     ['version 99, and this program', 'version 99, but this program'],
     ['No space left on device.*make room', '[Nn]o space left on device.*free some space'],
     ['term 1, vote for id1', 'term 1, voted for id1'],
-    // Members
+    // Reworded messages about cluster members.
     ['there are no data of 2 in \\S+node-2, and', '\\S+node-2 holds no data of 2, but'],
     ['has been at work already', 'has run before'],
     [
@@ -150,7 +153,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
     ['calls id4 in vain: its secret is another', 'cannot connect to id4: its secret differs'],
     ['has no data in .*, with the same', 'has no data in .* with the same'],
     ['id1 is, without HTTP', 'the leader id1 serves no HTTP'],
-    // Events and reports
+    // Reworded texts of events and reports.
     ['} starts$`', '} started$`'],
     ['/ runs: /', '/ is running: /'],
     ['/stops/', '/is stopping/'],

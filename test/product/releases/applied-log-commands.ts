@@ -1,6 +1,6 @@
 /**
- * The commands in the applied-log fixtures: all commands and Lua libraries, on small and large
- * keys, and at the limits.
+ * The commands in the saved Raft logs that replay-logs.ts replays. They cover every command and Lua library, small and
+ * large keys, and commands that run into the resource limits.
  */
 
 import { probeFiles, readProbes } from '../../core/lua/probes.js';
@@ -21,7 +21,10 @@ const fill = (body: string, count = 1500): Words => [
   '0',
 ];
 
-/** Commands on more than 1,024 elements use a different cost estimate. */
+/**
+ * Commands that create large keys. These are needed because the cost of a command is estimated differently on keys with
+ * more than 1,024 elements.
+ */
 const largeKeys = [
   fill("redis.call('rpush', 'list1', i % 50) redis.call('sadd', 'set1', i)"),
   fill("redis.call('hset', 'hash1', i, i) redis.call('zadd', 'zset1', i % 7, i)"),
@@ -31,7 +34,10 @@ const largeKeys = [
 
 const repeated = (count: number, ...words: string[]) => Array<string[]>(count).fill(words).flat();
 
-/** The state after these commands depends on exactly where a limit aborts them. */
+/**
+ * Commands that run until a resource limit aborts them. The resulting state shows exactly where that happened, so any
+ * change to a limit is detected.
+ */
 const atLimits = [
   ...largeKeys,
   fill("redis.call('incr', 'until the steps end') local text = ('x'):rep(50000)", 1e9),

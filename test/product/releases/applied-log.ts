@@ -1,6 +1,6 @@
 /**
- * An applied-log fixture: a log with the result of each entry in a release.
- * run-write-applied-log.ts writes these.
+ * The format of a fixture that holds a Raft log together with the result that an earlier release got when it applied
+ * each entry. run-write-applied-log.ts writes these fixtures.
  */
 
 import { createHash } from 'node:crypto';
@@ -11,11 +11,17 @@ import { encodeReply } from '../../../src/node/resp/index.js';
 /** A log that begins with an empty state. */
 export interface AppliedLog {
   readonly name: string;
-  /** `steps` is the entry's cost, which decides where a script or a transaction is aborted. */
+  /**
+   * Each entry with its reply and its cost in `steps`. The cost must not change, because it decides where a long script
+   * or transaction is aborted.
+   */
   readonly entries: readonly (readonly [data: string, reply: string, steps: number])[];
   /** The state after the last entry. */
   readonly snapshot: string;
-  /** The digest of that state, which nodes of different versions compare. Absent before rule set 2. */
+  /**
+   * A checksum of the final state, which nodes of different versions compare with each other. It is absent from logs
+   * written before version 2 of the command rules.
+   */
   readonly digest?: number;
 }
 

@@ -14,7 +14,7 @@ import { Program, programFile } from '../../helpers/program.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { releaseBuild } from './release-build.js';
 
-/** In this order, every command succeeds regardless of which node leads at the start. */
+/** The subcommands to run. They are ordered so that each one succeeds whichever node is the leader at the start. */
 const verbLines = [
   'status',
   'events',
@@ -58,7 +58,8 @@ async function programOf(commit: string | null): Promise<string> {
 }
 
 /**
- * Starts a cluster with one commit's program, to be controlled by another's. Null means this build.
+ * Starts a cluster with the CLI of the commit `cluster`, to be controlled with the CLI of the commit `client`. Null
+ * stands for the current build.
  */
 async function upWith(t: TestContext, cluster: string | null, client: string | null) {
   const [clusterFile, clientFile] = [await programOf(cluster), await programOf(client)];
@@ -96,7 +97,10 @@ async function assertListsStopsAndDestroys({ up, run, dataDir }: Pair): Promise<
   assert.equal(existsSync(dataDir), false);
 }
 
-/** Returns the number of a message that is held while time is stopped. */
+/**
+ * While the cluster's clock is stopped, steps until a message is waiting for delivery, and returns that message's
+ * number.
+ */
 async function heldMessage(t: TestContext): Promise<number> {
   const client = await endWithTest(t, ControlClient.connect('default'));
   for (;;) {
@@ -109,7 +113,7 @@ async function heldMessage(t: TestContext): Promise<number> {
   }
 }
 
-test('against a cluster started by release 7d4de23, subcommands fail with a one-line request to restart it', async (t) => {
+test('if the running cluster was started by release 7d4de23, subcommands fail with a one-line error that says to restart the cluster', async (t) => {
   const pair = await upWith(t, '7d4de23', null);
   for (const line of [...verbLines, 'attach --web', 'events -f', 'logs n1 -f']) {
     const { code, stdout, stderr } = await pair.run(line.replace('<message>', '1'));

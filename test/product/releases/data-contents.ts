@@ -12,14 +12,14 @@ import { manyPrefix, type Words } from './stored-state.js';
 type Line = string | Words;
 
 /**
- * `s` before the snapshot, `t` in the tail of the log. It is the prefix of the names that are
- * written.
+ * When data is written: `s` before the snapshot, or `t` after it, in the tail of the log. The letter is also the prefix
+ * of the names written in that phase.
  */
 export type Phase = 's' | 't';
 
 interface Feature {
   readonly writes: (p: Phase) => readonly Line[];
-  /** Named commands that reveal state which no key shows. See stored-state.ts. */
+  /** Commands, by name, whose replies reveal state that is not stored in keys, such as ACL users. See stored-state.ts. */
   readonly probes?: (p: Phase) => Record<string, readonly Line[]>;
 }
 
@@ -40,7 +40,8 @@ export function largeValue(kilobytes: number): string {
 }
 
 /**
- * The store only packs shards that hold many keys, so some keys are chosen to fill the last shard.
+ * Returns many key names, some of them chosen to fall into the store's last shard. The store switches a shard to its
+ * compact layout only when it holds many keys, and the fixture should cover that layout.
  */
 function manyKeys(): string[] {
   const names = range(150_000).map((number) => manyPrefix + number);
@@ -93,8 +94,8 @@ const features = {
     }),
   },
   /**
-   * A value that is larger than one log entry, and than the part of a snapshot kept in the
-   * database.
+   * A value so large that it is split across several log entries, and that part of the snapshot overflows from LevelDB
+   * into a separate file.
    */
   large: { writes: (p) => [['set', `${p}:large`, largeValue(400)]] },
   many: {
@@ -164,7 +165,7 @@ const features = {
       [`login ${p}`]: [`auth ${p}-reader ${p}-password`, `get ${p}:text`],
     }),
   },
-  /** ACL rules that eeee35a accepted, but could not read back from its own snapshots. */
+  /** Unusual ACL rules, which release eeee35a accepted but could not read back from its own snapshots. */
   awkward: {
     writes: (p) => [
       ['acl', 'setuser', `${p}-app`, 'on', '>pw', '(~cache:(eu):* +get)', '(&a) +get|))'],
@@ -196,7 +197,10 @@ function moreStrings(p: Phase): Line[] {
   ];
 }
 
-/** Here and in `sets`, the `big-` keys are large enough to use their type's other encoding. */
+/**
+ * Returns commands that write lists and hashes. Here and in `sets`, the `big-` keys are large enough to be stored in
+ * the encoding for large collections.
+ */
 function listsAndHashes(p: Phase): Line[] {
   return [
     `rpush ${p}:list d b a c b e`,

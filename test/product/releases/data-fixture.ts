@@ -31,8 +31,8 @@ export interface DataFixture {
 type Files = Map<string, Buffer>;
 
 /**
- * An archive is one JSON line that lists these, followed by the bytes of each file without its
- * trailing zeros.
+ * One file in an archive. An archive starts with one JSON line that lists its files, followed by the bytes of each file
+ * without its trailing zeros.
  */
 type Listed = [path: string, bytes: number, storedBytes: number];
 
@@ -70,7 +70,8 @@ export function saveFixture({ commit, name, ...content }: DataFixture, files: Fi
   });
   const list = Buffer.from(`${JSON.stringify(stored.map(({ listed }) => listed))}\n`);
   const archive = Buffer.concat([list, ...stored.map(({ bytes }) => bytes)]);
-  // Use the largest window, because the nodes of a cluster hold nearly the same bytes.
+  // Use Brotli's largest window, so that it finds the repetition between the nodes of a cluster, which hold nearly the
+  // same bytes.
   const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
   const path = join(fixtures, commit, 'data', name);
   mkdirSync(dirname(path), { recursive: true });

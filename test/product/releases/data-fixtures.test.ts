@@ -1,6 +1,6 @@
 /**
- * The data and backups of the latest release load completely. earlier-data.slow.test.ts covers the
- * other builds.
+ * Tests that the data folders and backups written by the latest release load completely in this build.
+ * earlier-data.slow.test.ts covers older builds.
  */
 
 import assert from 'node:assert/strict';

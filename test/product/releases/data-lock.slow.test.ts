@@ -66,7 +66,7 @@ async function checkProgramsRefused(t: TestContext, dataDir: string): Promise<vo
   assert.equal(await startInProcess(root, dataDir), locked);
 }
 
-test('a running cluster locks its data against other threads, package copies and processes', async (t) => {
+test("a running cluster's data folder cannot be opened by another thread, another process or a second copy of the package", async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const first = await start(t, root, dataDir);
   symlinkSync(dataDir, `${dataDir}-link`, 'junction');
@@ -89,7 +89,7 @@ test('a running cluster locks its data against other threads, package copies and
   assert.equal(existsSync(dataDir), false);
 });
 
-test('this build respects the data lock of release eeee35a, and the two can use a folder in turn', async (t) => {
+test('this build refuses a data folder that release eeee35a has open, and each can open the folder once the other has closed it', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const release = await releaseBuild('eeee35a');
   const old = await start(t, release, dataDir);

@@ -5,7 +5,10 @@ import { gunzipSync } from 'node:zlib';
 
 const fixtures = new URL('../../../../test/product/releases/fixtures/', import.meta.url);
 
-/** The fast test tier opens the data of this commit, and the slow tier that of all others. */
+/**
+ * The commit of the latest release. The quick tests open the data written by this commit, and the slow tests open the
+ * data of all other commits.
+ */
 export const latestRelease = 'f3c0a47';
 
 export function fixtureBytes(commit: string, name: string): Buffer {
@@ -17,7 +20,10 @@ export function fixtureText(commit: string, name: string): string {
   return String(fixtureBytes(commit, name));
 }
 
-/** Matches the error for data of version 99, for `assert.throws`. */
+/**
+ * For `assert.throws`: matches the error that asks for an upgrade, which the tests provoke with files that claim format
+ * version 99.
+ */
 export const newerError = {
   code: 'LETO_DATA_FOREIGN',
   message: /is for a newer leto-cluster: its format has version 99, .*; upgrade leto-cluster/,

@@ -1,7 +1,7 @@
 /**
- * Challenge links and saved failures contain steps that the current code replays. If a test here
- * fails, a change to the harness, the paper's Raft or a challenge's opening steps has broken what
- * users saved. Do not change the fixture.
+ * Links to lab challenges and saved failed grading runs contain steps that the current code replays. If a test here
+ * fails, a change to the grader, to the Raft implementation that the challenges run, or to a challenge's opening steps
+ * has broken what users saved. Do not change the fixture.
  */
 
 import assert from 'node:assert/strict';
@@ -32,7 +32,7 @@ const failures = [
   fixtureText('f3c0a47', 'failure.html.gz'),
 ];
 
-test('saved links to solved lab challenges still win at the same step, and re-encode unchanged', () => {
+test('a saved link to a solved lab challenge still replays to a win at the saved step, and encodes back to the same link', () => {
   assert.ok(links.length > 0);
   for (const [link, { step }] of links) {
     const position = fromChallengeLink(`${link.replaceAll('&', '&amp;')}).`);
@@ -57,7 +57,7 @@ test('a malformed challenge link is rejected with a specific error', () => {
   assert.throws(() => fromChallengeLink('#v=99'), newerError);
 });
 
-test('saved lab failures still replay to a lost write, and a newer format version is rejected', () => {
+test('saved failed grading runs of the lab still replay to a lost write, and a file with a newer format version is rejected', () => {
   for (const failure of failures) {
     const trace = traceOfFailureDocument(failure);
     assert.ok(trace);
@@ -68,7 +68,7 @@ test('saved lab failures still replay to a lost write, and a newer format versio
   }
 });
 
-test('the lab solution from 0.2.0 serves a read after replaying a failure saved by 0.2.0', async (t) => {
+test('the lab solution from 0.2.0 serves a read after replaying the steps of a failed grading run that 0.2.0 saved', async (t) => {
   const saved = traceOfFailureDocument(fixtureText('e392ced', 'failure.html.gz'));
   assert.ok(saved);
   const trace = { ...saved, steps: [...saved.steps, { type: 'calm', goal: 'read' } as const] };
@@ -76,7 +76,7 @@ test('the lab solution from 0.2.0 serves a read after replaying a failure saved 
   assert.ok(passed);
 });
 
-test('a lab failure saved in format version 2, with a custom message, still replays to a lost write', () => {
+test('a failed grading run saved in format version 2, with a custom message, still replays to a lost write', () => {
   const trace = traceOfFailureDocument(fixtureText('0.3.0', 'failure-without-player.html'));
   assert.ok(trace);
   const VotesForAnyLog = class extends ForwardingRaft {
@@ -86,7 +86,7 @@ test('a lab failure saved in format version 2, with a custom message, still repl
   assert.ok(harms.some(({ losesWrite }) => losesWrite));
 });
 
-test('a lab failure saved in format version 3, with a snapshot, still replays to a Log Matching violation', () => {
+test('a failed grading run saved in format version 3, with a snapshot, still replays to a Log Matching violation', () => {
   const trace = traceOfFailureDocument(fixtureText('5c039a4', 'failure-without-player.html'));
   assert.ok(trace);
   const KeepsAnySuffix = class extends SnapshotRaft {

@@ -1,4 +1,7 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/**
+ * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
+ * library-helpers.ts before changing them.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/**
+ * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
+ * library-helpers.ts before changing them.
+ */
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
@@ -30,7 +33,7 @@ async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await shortPause();
 }
 
-test("the view watched through ControlClient follows the cluster's own view", async (t) => {
+test("ControlClient.watch() delivers a cluster's node states, cut links and events over the control socket as they change", async (t) => {
   const client = await endWithTest(t, ControlClient.connect(name));
   const distant = await client.watch();
   assert.equal(distant.view().cluster, name);

@@ -13,7 +13,7 @@ import { pathToFileURL } from 'node:url';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { leto, startCluster, waitTimeoutMs } from './library-helpers.js';
 
-test('startCluster accepts all options of the first release, and dispatch() notifies listeners', async (t) => {
+test('startCluster accepts all options of the first release, and a kill sent with dispatch() reaches the event listeners', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   await using cluster = await startCluster({
     ...{ name: 'old', nodes: 1, port: 0, raftPort: 0, httpPort: 0, transport: 'tcp', dataDir },
@@ -31,7 +31,7 @@ test('startCluster accepts all options of the first release, and dispatch() noti
   assert.ok(heard.has('change') && heard.has('later 0'));
 });
 
-test('a cluster served by ControlServer stays listed in the home folder until forgetCluster', async (t) => {
+test('knownNames() lists a cluster that ControlServer served even after it is closed, until forgetCluster is called', async (t) => {
   const home = temporaryFolder(t);
   process.env.LETO_CLUSTER_HOME = home;
   const dataDir = join(temporaryFolder(t), 'data');
@@ -56,7 +56,7 @@ test('a cluster served by ControlServer stays listed in the home folder until fo
   await assert.rejects(leto.ControlClient.connect('old'), isUnknown);
 });
 
-test("DiskThread opens a node's data, and a second DiskThread gets LETO_DATA_LOCKED", async (t) => {
+test("a second DiskThread on a node's data folder fails with LETO_DATA_LOCKED while the first has the folder open", async (t) => {
   const entry = pathToFileURL(createRequire(import.meta.url).resolve('leto-cluster'));
   const worker = new URL('../storage/disk-worker.js', entry);
   const folder = join(temporaryFolder(t), 'n1');

@@ -1,4 +1,7 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/**
+ * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
+ * library-helpers.ts before changing them.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -111,7 +114,7 @@ test('ask() rejects for an unknown, paused or dead node, a bad range, or a close
   await assert.rejects(log('n1'), { code: 'LETO_CLUSTER_GONE' });
 });
 
-test("a node's log lines record starts, clients and faults, and survive a kill", async () => {
+test("a node's text log records its starts, client connections and faults, and is kept when the node is killed", async () => {
   await using cluster = await startReady();
   const heard: string[] = [];
   const stop = cluster.onLines('n2', (lines) => heard.push(...lines));

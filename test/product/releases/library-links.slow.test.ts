@@ -1,4 +1,7 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/**
+ * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
+ * library-helpers.ts before changing them.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,8 +29,8 @@ type Fact = readonly [
 ];
 
 /**
- * The partition tests wait for election timeouts, so they keep the short default. Slow and lossy
- * links need longer ones.
+ * The test cases, each with its title, its body and its cluster options. The partition tests wait for elections, so
+ * they keep the short default election timeout. The tests of slow and lossy links need a longer one.
  */
 const facts: readonly Fact[] = [
   [

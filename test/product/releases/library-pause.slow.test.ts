@@ -1,4 +1,7 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/**
+ * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
+ * library-helpers.ts before changing them.
+ */
 
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
@@ -25,7 +28,7 @@ function eventsOf(cluster: Cluster, id: string): string[] {
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   describe(`${transport}: pausing nodes`, () => {
     for (const reads of ['linearizable', 'lease'] as ReadMode[]) {
-      test(`a ${reads} read sent to a paused leader is not stale when the node resumes`, async () => {
+      test(`a ${reads} read sent to a paused leader does not return a stale value when the node resumes after being replaced`, async () => {
         await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport, reads });
         await cluster.waitForReady();
         const old = await leaderAfter(cluster, null);
@@ -128,7 +131,7 @@ test('close() leaves no worker thread or MessagePort behind after many kinds of 
   const before = threadResourceCount();
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
-  // The threads of an open cluster do not keep the process alive either.
+  // Even while the cluster is open, its threads must not count as resources that keep the process alive.
   assert.equal(threadResourceCount(), before);
   await cluster.link('n1', 'n2', { delayMs: 5000 });
   await cluster.isolate('n3');

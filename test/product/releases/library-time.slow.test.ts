@@ -1,4 +1,7 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/**
+ * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
+ * library-helpers.ts before changing them.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +21,7 @@ import {
 } from './library-helpers.js';
 
 const transports: readonly TransportKind[] = ['message-port', 'tcp'];
-/** More than any of these tests needs. */
+/** An upper bound on the number of step() calls, higher than any of these tests needs. */
 const stepsMax = 200;
 
 async function readyCluster(transport: TransportKind, nodes = 3): Promise<Cluster> {
@@ -32,7 +35,10 @@ function rolesOf(cluster: Cluster): string {
   return roles.join(', ');
 }
 
-/** Describes the first held event, as in `n1 <- PreVote` or `n1 timer`. */
+/**
+ * Describes the message or timer that the next step() will run while the clock is stopped, as in `n1 <- PreVote` or `n1
+ * timer`.
+ */
 function nextOf(cluster: Cluster): string {
   const [first] = cluster.view().held;
   if (!first) return 'nothing';
@@ -50,7 +56,7 @@ function eventsOf(cluster: Cluster, ...names: readonly ClusterEvent['event'][]):
 }
 
 for (const transport of transports) {
-  test(`${transport}: with time stopped, step() advances an election one message at a time`, async () => {
+  test(`${transport}: with the cluster's clock stopped, step() advances an election one message at a time`, async () => {
     await using cluster = await readyCluster(transport);
     await cluster.speed(0);
     assert.equal(cluster.status().speed, 0);
@@ -83,7 +89,7 @@ for (const transport of transports) {
     await assertEqualLogs(cluster);
   });
 
-  test(`${transport}: with time stopped, a write is acknowledged only after step() delivers it to a majority`, async () => {
+  test(`${transport}: with the cluster's clock stopped, a write is acknowledged only after step() delivers it to a majority`, async () => {
     await using cluster = await readyCluster(transport);
     const leader = await leaderAfter(cluster, null);
     await cluster.speed(0);
@@ -133,7 +139,7 @@ function assertSplit(cluster: Cluster, count: number): void {
 }
 
 for (const loss of ['pause', 'isolate'] as const) {
-  test(`align() also causes a split vote when the leader is lost through ${loss}()`, async () => {
+  test(`align(), which makes election timers expire together, causes a split vote when the leader is lost through ${loss}()`, async () => {
     await using cluster = await readyCluster('message-port');
     const old = await leaderAfter(cluster, null);
     await cluster.align();
@@ -143,7 +149,7 @@ for (const loss of ['pause', 'isolate'] as const) {
   });
 }
 
-test('with time stopped, align() expires the election timers immediately, and stepping splits the vote', async () => {
+test("with the cluster's clock stopped, align() expires all election timers at once, and calling step() leads to a split vote", async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0);
@@ -157,7 +163,7 @@ test('with time stopped, align() expires the election timers immediately, and st
   assertSplit(cluster, 2);
 });
 
-test('a pending align() is cancelled when leadership is transferred', async () => {
+test('a request by align() to make election timers expire together is cancelled when leadership is transferred', async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.align();
@@ -170,7 +176,7 @@ test('a pending align() is cancelled when leadership is transferred', async () =
   assert.equal(leaderOf(cluster.view())?.id, next);
 });
 
-test('a node restarted while time is stopped holds incoming messages until step() delivers them', async () => {
+test("a node restarted while the cluster's clock is stopped receives no message until step() delivers it", async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0);
@@ -186,7 +192,7 @@ test('a node restarted while time is stopped holds incoming messages until step(
   await assertEqualLogs(cluster);
 });
 
-test('with time stopped, a message on a delayed link appears as a timer on its sender', async () => {
+test("with the cluster's clock stopped, a message on a delayed link is listed as a pending timer of its sender until the delay ends", async () => {
   await using cluster = await readyCluster('message-port');
   const leader = await leaderAfter(cluster, null);
   const [a = ''] = othersThan(cluster, leader);
@@ -201,7 +207,7 @@ test('with time stopped, a message on a delayed link appears as a timer on its s
   assert.equal(nextOf(cluster), `${a} <- AppendEntries`);
 });
 
-test('step() rejects unless time is stopped and a node is running, and speed() rejects 1.5', async () => {
+test("step() rejects unless the cluster's clock is stopped and a node is running, and speed() rejects the factor 1.5", async () => {
   await using cluster = await readyCluster('message-port');
   await assert.rejects(cluster.step(), {
     code: 'LETO_NODE_STATE',
@@ -213,7 +219,7 @@ test('step() rejects unless time is stopped and a node is running, and speed() r
   await assert.rejects(cluster.step(), { code: 'LETO_NODE_STATE', message: /no node is running/ });
 });
 
-test('close() completes while time is stopped and a client is waiting for a write', async () => {
+test("close() completes while the cluster's clock is stopped and a client is waiting for a write", async () => {
   const cluster = await readyCluster('message-port');
   const leader = await leaderAfter(cluster, null);
   await cluster.speed(0);

@@ -29,13 +29,14 @@ export function unpack(t: TestContext, fixture: DataFixture): string {
   return folder;
 }
 
-/** Compares the whole state of the leader at `port`. */
+/** Asserts that the whole state of the leader at `port` equals `expected`. */
 async function checkState(port: number, expected: StoredState): Promise<void> {
   assert.deepEqual(await readState(port, expected.probes), expected);
 }
 
 /**
- * Compares the state and then writes a key. It deletes that key first, so that it can be repeated.
+ * Checks the leader's state, and then checks that it accepts a write. The written key is deleted first, so that this
+ * function can run several times on the same data.
  */
 async function checkAndWrite(port: number, expected: StoredState): Promise<void> {
   await withConnection(port, async (ask) => {
@@ -64,7 +65,7 @@ async function withLeto(t: TestContext, flags: readonly string[], use: Use): Pro
   assert.equal(await node.end('SIGTERM'), 0, node.log);
 }
 
-/** Runs a cluster, and calls `use` for each of `leaders` while it leads. */
+/** Starts a cluster on `dataDir`, makes each node in `leaders` the leader in turn, and calls `use` with its port. */
 async function withCluster(dataDir: string, leaders: readonly string[], use: Use): Promise<void> {
   await using cluster = await startCluster({ ...steadyTiming, dataDir });
   for (const id of leaders) {
@@ -75,7 +76,8 @@ async function withCluster(dataDir: string, leaders: readonly string[], use: Use
 
 function testData(fixture: DataFixture): void {
   const { commit, name, program, state } = fixture;
-  // The other fixtures are named after a format version.
+  // The fixtures named `leto` and `cluster` hold the data of a release. Each of the others covers one storage format
+  // version, and is named after it.
   const isOfRelease = name === 'leto' || name === 'cluster';
 
   test(`data folder "${name}" written by commit ${commit} passes -verify, loads completely and accepts writes`, async (t) => {

@@ -26,7 +26,10 @@ import { fixtureText, newerError } from './format-fixtures.js';
 
 const name = 'default';
 
-/** Makes `home` the folder of clusters, and returns the path of the cluster's home.json. */
+/**
+ * Points LETO_CLUSTER_HOME, the folder in which clusters are registered, at `home`. Returns the path of the test
+ * cluster's home.json there.
+ */
 function setHome(home: string): string {
   process.env.LETO_CLUSTER_HOME = home;
   const folder = dirname(socketPath(name));
@@ -70,7 +73,7 @@ function dataWith(t: TestContext, record: string): string {
 
 const kill = { type: 'kill', target: 'n1' } as const;
 
-test('ControlClient works with a compatible cluster, whether or not it reports its protocol versions', async (t) => {
+test('ControlClient controls a cluster started by a compatible build, whether or not that cluster reports its protocol versions', async (t) => {
   for (const versions of [{}, { versions: [2, 99] }]) {
     setHome(temporaryFolder(t));
     await fakeCluster(t, { ...versions, status: statusOf('eeee35a'), dispatch: ['n1'] });

@@ -1,7 +1,7 @@
 /**
- * Recordings in each format version load completely. Both fixtures are a run with partitions,
- * kills, a crash, pauses, link and disk faults, snapshots, transfers, membership changes and steps
- * in stopped time.
+ * Tests that recordings of a cluster's run load completely in each format version. The fixtures of both versions record
+ * partitions, kills, a crash, pauses, link and disk faults, snapshots, leadership transfers, membership changes, and
+ * single steps while the clock is stopped.
  */
 
 import assert from 'node:assert/strict';
@@ -38,7 +38,7 @@ function writtenEvents(text: string): Record<string, unknown>[] {
   return linesOf(text).flatMap(({ view, telemetry }) => view?.events ?? telemetry?.event ?? []);
 }
 
-/** Returns the header and first view of the version 1 fixture, followed by `lines`. */
+/** Returns a recording in format version 1: the fixture's header and initial cluster state, followed by `lines`. */
 function version1With(...lines: readonly object[]): string {
   const all = [...linesOf(version1).slice(0, 2), ...lines];
   return all.map((line) => `${JSON.stringify(line)}\n`).join('');
@@ -55,7 +55,7 @@ function oldEventLine(event: object, later?: number) {
 }
 
 for (const [at, text] of [version1, version2].entries()) {
-  test(`a version ${at + 1} recording yields a valid status at sampled times, and renders as a report`, () => {
+  test(`a recording in format version ${at + 1} gives the recorded cluster state when seeking backwards, and renders as an HTML report`, () => {
     const recording = open(text);
     assert.equal(recording.head.version, at + 1);
     assert.equal(recording.durationMs, linesOf(text).at(-1).t);
@@ -100,7 +100,7 @@ test('the events of a version 1 recording keep the order in which that version d
   );
 });
 
-test('a version 1 recording shows disk faults for their duration, and messages held in stopped time', () => {
+test('a recording in format version 1 shows each disk fault while it lasts, and the messages pending while the clock was stopped', () => {
   const views = [...open(version1).moments()].map(({ view }) => view);
   const faults = views.map(({ faults }) => faults.disks.map(({ type }) => type).join());
   const changes = faults.filter((now, at) => now !== faults[at - 1]);
@@ -109,12 +109,12 @@ test('a version 1 recording shows disk faults for their duration, and messages h
   assert.ok(held.length > 0 && held.every(({ number }) => number > 0));
 });
 
-test('the history of a dropped entry in a version 1 recording has a note instead of details', () => {
+test('for a recording in format version 1, the history of a dropped log entry has a note that a node dropped an entry at that index', () => {
   const { note } = entryHistoryInView(open(version1).viewAt(Number.POSITIVE_INFINITY), 3);
   assert.match(note ?? '', /^n1 dropped an entry at this index/);
 });
 
-test('after a gap in a version 1 recording, no event is duplicated and a missed disk fault is shown', () => {
+test('when a version 1 recording missed some updates, reading it recovers the missed disk fault and duplicates no event', () => {
   const warning = oldEvent('warned', { reason: 'a stranger called' });
   const missedEvent = oldEvent('diskChanged', { fault: 'slow', delayMs: 5 });
   const recording = open(
@@ -135,7 +135,7 @@ test('after a gap in a version 1 recording, no event is duplicated and a missed 
   assert.deepEqual(disks, [{ node: 'n1', type: 'slow', delayMs: 5 }]);
 });
 
-test('a recording labelled version 1 that holds current-format events keeps them unchanged', () => {
+test("events in the current format are read unchanged even if the recording's header says version 1", () => {
   const relabelled = version2.replace('"version":2', '"version":1');
   assert.deepEqual(eventsOf(open(relabelled)), writtenEvents(version2));
 });

@@ -47,10 +47,10 @@ export async function checkOut(commit: string, folder: string): Promise<void> {
   await run('git', ['checkout-index', '--all', `--prefix=${folder}/`], options);
 }
 
-/** Later commits run from a bundle, earlier ones from the output of the compiler. */
+/** Builds a checkout. Commits that have tools/bundle.mjs are bundled with it, and older ones are only transpiled. */
 async function compile(folder: string): Promise<void> {
   if (existsSync(join(folder, 'tools/bundle.mjs'))) {
-    // Some commits used rollup, which is one of the test packages.
+    // Some commits bundle with rollup, which is now installed only in test/node_modules.
     await symlink(join(root, 'test/node_modules'), join(folder, 'tools/node_modules'), 'junction');
     await run(process.execPath, ['tools/bundle.mjs'], { cwd: folder });
     return;

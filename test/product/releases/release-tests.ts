@@ -42,7 +42,10 @@ const wantedFolder =
   /(^|\/)(library|cli|e2e|transfer|export|cluster|sentinel|remote|grader)\/[^/]+\.test\.ts$/;
 const usesPublicEntry =
   /\b(Program|LetoNodes|startCluster)\b|bin\/leto|dist\/app|'\.\/(engine|servers|program)\.js'/;
-/** A test that starts a cluster or copies data through these would run the code of its own release. */
+/**
+ * Matches tests that start a cluster or copy data through internal modules. Such a test would run its own release's
+ * code instead of the current build.
+ */
 const usesInternals = /\bLocalCluster\b|src\/(transfer|programs\/export)\//;
 
 /** Test files that are not run, by reason. */
@@ -53,7 +56,10 @@ const leftOut: Readonly<Record<string, RegExp>> = {
   'library-*.test.ts are copies of these tests of 7d4de23': /^cluster\/(?!stop-snapshot)/,
   'they take many minutes': /\/(lesson|stress)\./,
 };
-/** Replaces the check for tmux, so that terminal UI tests in other files are skipped. */
+/**
+ * The reason given for skipping tests that read the terminal UI's screen. It replaces the release's check for whether
+ * tmux is installed.
+ */
 const screenSkip = 'it reads the screen';
 
 /** Declares one test for each test file of the release. */

@@ -1,8 +1,8 @@
 /**
- * A log must replay to the same state in every later version. These logs were applied by earlier
- * releases, and each entry must still have the same reply and cost. If one differs, do not
- * regenerate the fixture: keep the old behaviour for the old rule set, and add a new rule set in
- * src/core/kv/rule-sets.ts.
+ * A Raft log must replay to the same state in every later version. These logs were applied by earlier releases, and
+ * each entry must still have the same reply and cost. If one differs, do not regenerate the fixture. The rules for
+ * executing commands are versioned in src/core/kv/rule-sets.ts: keep the old behaviour in the old version, and add a
+ * new version for the change.
  */
 
 import assert from 'node:assert/strict';
@@ -27,7 +27,7 @@ export const logsByCommit = new Map(
 export function testReplay(commit: string): void {
   const logs = logsByCommit.get(commit);
   assert.ok(logs, `${commit} has no applied logs`);
-  test(`logs applied by commit ${commit} replay to the same replies, costs, state and digest`, () => {
+  test(`Raft logs saved by commit ${commit} replay in this build with the saved reply and cost of each entry, and the saved final state`, () => {
     for (const { name, entries, snapshot, digest } of logs) {
       const machine = new StateMachine();
       for (const [data, reply, steps] of entries) {
@@ -37,8 +37,8 @@ export function testReplay(commit: string): void {
         assert.deepEqual(today, { entry, reply, steps });
       }
       if (digest !== undefined) assert.equal(machine.digest(), digest, `the digest after ${name}`);
-      // Compare restored copies of both, because a stream's internal chunks depend on how it was
-      // built.
+      // Restore both states from snapshots before comparing them, because the way a stream is split into chunks in
+      // memory depends on how it was built.
       const replayed = restore(slicesOf(machine.beginSnapshot(), 65_536));
       assert.deepEqual(stateOf(replayed), stateOf(restore([snapshot])), name);
     }

@@ -1,6 +1,6 @@
 /**
- * Released rule sets must not change. replay-logs.ts says what to do when a log replays
- * differently.
+ * The rules for executing commands are versioned ("rule sets"), and a released version must never change.
+ * replay-logs.ts says what to do when a saved log replays differently.
  */
 
 import assert from 'node:assert/strict';
@@ -16,8 +16,9 @@ import { logsByCommit, testReplay } from './replay-logs.js';
 
 testReplay(latestRelease);
 
-test("every released version of the state machine's rules has a log fixture to replay", () => {
-  // Until this version is released, its rule set may still change.
+test('every released version of the command execution rules has a saved Raft log that the tests replay', () => {
+  // Until the current package version is released, the newest version of the command rules may still change, so it
+  // needs no fixture yet.
   const isReleased = existsSync(join(root, 'test/product/releases/surface', version));
   const released = isReleased ? allRuleSets : allRuleSets.slice(0, -1);
   const snapshots = [...logsByCommit.values()].map(([log]) => log?.snapshot ?? '');
@@ -31,7 +32,7 @@ test("every released version of the state machine's rules has a log fixture to r
   });
 });
 
-test('the 128 MiB limits of released rule sets, which no log fixture reaches, are unchanged', () => {
+test('the 128 MiB limits on how much a script may store or publish are unchanged in released versions of the command rules', () => {
   assert.deepEqual(
     allRuleSets.slice(0, 2).map((rules) => [rules.grownBytesMax, rules.publishedBytesMax]),
     [

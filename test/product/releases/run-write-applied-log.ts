@@ -1,6 +1,7 @@
 /**
- * Writes the applied logs of a commit: `node dist/test/product/releases/run-write-applied-log.js <commit>`. The state machine of
- * that commit encodes and applies the entries, under its latest rule set. Commands that it lacks are left out.
+ * Writes the fixtures that replay-logs.ts replays, for one commit: `node
+ * dist/test/product/releases/run-write-applied-log.js <commit>`. The state machine of that commit encodes and applies
+ * the entries, under its latest version of the command rules. Commands that it lacks are left out.
  */
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -23,7 +24,7 @@ if (!commit) throw new Error('name the commit whose state machine writes the log
 const folder = await releaseBuild(commit);
 const outfile = join(folder, 'dist', 'kv.mjs');
 await build({
-  // Releases up to 0.2.0 have the second path.
+  // The state machine is in src/kv in releases up to 0.2.0, and in src/core/kv in later ones.
   entryPoints: ['src/core/kv', 'src/kv']
     .map((kv) => join(folder, kv, 'index.ts'))
     .filter(existsSync),
@@ -36,8 +37,8 @@ const kv: OldKv = await import(pathToFileURL(outfile).href);
 const inScript = ['eval', 'return redis.pcall(unpack(ARGV))', '0'];
 
 /**
- * Wraps some commands in a script or a transaction, which is how reads reach the log. Writes also
- * appear unwrapped.
+ * Returns a command as it is written to the log. A read reaches the log only inside a script or a transaction, so it is
+ * wrapped in one. Some writes are wrapped too, and the others are logged as they are.
  */
 function loggedForm(words: readonly string[], at: number): readonly string[] {
   const spec = kv.findCommand(words[0] ?? '');

@@ -30,11 +30,14 @@ import { versionsIn } from './stored-versions.js';
 interface Recipe {
   readonly features: readonly FeatureName[];
   /**
-   * `leto` and `cluster` (three nodes) also change their membership. The default is a one-node
-   * cluster.
+   * What writes the fixture: `leto` processes, or a three-node `leto-cluster`. Both also change their membership. By
+   * default, it is a one-node `leto-cluster`.
    */
   readonly nodes?: 'leto' | 'cluster';
-  /** When to take the snapshot: between two parts of a large command, or never. By default, between the phases. */
+  /**
+   * When to take the snapshot: between two log entries of one large command, or never. By default, it is taken between
+   * the two rounds of writes in data-contents.ts.
+   */
   readonly snapshot?: 'inCommand' | 'never';
   readonly hasBackup?: boolean;
   /**
@@ -45,7 +48,7 @@ interface Recipe {
 
 const basics: FeatureName[] = ['strings', 'lifetimes', 'sessions'];
 const typed: FeatureName[] = [...basics, 'types'];
-/** The features of the builds since 78518a3. */
+/** The features that commit 78518a3 and all later builds support, up to and including ACL users. */
 const untilUsers: FeatureName[] = [...typed, 'scripts', 'databases', 'functions', 'users'];
 
 function release(features: readonly FeatureName[], hasBackup: boolean): Record<string, Recipe> {
@@ -55,7 +58,10 @@ function release(features: readonly FeatureName[], hasBackup: boolean): Record<s
   };
 }
 
-/** A build writes the lowest snapshot version that can represent its state. */
+/**
+ * The fixtures to write, by commit and name. A build writes the lowest snapshot format version that can represent its
+ * data, so the choice of features decides which version a fixture has.
+ */
 const recipes: Record<string, Record<string, Recipe>> = {
   '7d4de23': release([...basics, 'large'], false),
   d13269b: { 'snapshot-2': { features: basics, snapshot: 'inCommand' } },
@@ -140,7 +146,7 @@ async function snapshotWithinCommand(build: EarlierBuild, port: number): Promise
     const applied = async () => (await raftStatus(ask)).lastApplied as number;
     const before = await applied();
     const written = withConnection(port, (other) => other('set', 'parts', largeValue(3072)));
-    // An entry that only advances the log time may be applied first.
+    // Wait for two entries, because the first may be one that only advances the cluster's replicated clock.
     await until(async () => (await applied()) > before + 1);
     await Promise.all([ask('snapshot'), written]);
   });

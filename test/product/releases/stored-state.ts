@@ -22,7 +22,7 @@ type Key = readonly [type: string, hoursLeft: number | null, value: unknown];
 export interface StoredState {
   readonly voters: readonly string[];
   readonly probes: Record<string, Probe>;
-  /** The non-empty databases. Keys that begin with `manyPrefix` are merged into one item. */
+  /** The non-empty databases. The thousands of filler keys that begin with `manyPrefix` are merged into one item. */
   readonly databases: Record<string, { readonly size: number; readonly keys: Record<string, Key> }>;
 }
 
@@ -65,9 +65,9 @@ function toStrings(reply: unknown): unknown {
 }
 
 /**
- * Reads the state from the leader. The probes run first, so that a retried write that was applied
- * again shows in the keys. `candidates` is for builds without KEYS, which have only strings in one
- * database. It must include all their keys.
+ * Reads the whole state from the leader. The `probes` commands run first: one may retry a write, and if that write is
+ * wrongly applied again, the keys show it. `candidates` must list every key for early builds, which lack the KEYS
+ * command and have only strings in one database.
  */
 export async function readState(
   port: number,

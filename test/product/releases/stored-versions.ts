@@ -19,7 +19,10 @@ export function nodeFolders(folder: string): string[] {
     .map((path) => join(folder, dirname(path)));
 }
 
-/** Returns names such as `snapshot 4`. Only the log entries that are applied at startup count. */
+/**
+ * Returns the storage formats and versions found in `folder`, as in `snapshot 4`. Of the log entries, only those that a
+ * node applies at startup are inspected.
+ */
 export async function versionsIn(folder: string): Promise<Set<string>> {
   const found = new Set<string>();
   const backup = join(folder, backupName);
@@ -49,8 +52,8 @@ function versionInLine(text: string): number {
 }
 
 /**
- * Returns the names of all versions. The state machine's are found by probing, so none can be
- * missed.
+ * Returns every storage format version that this build reads, as in `snapshot 4`. The latest versions of entries and
+ * snapshots are found by trying each number, so that a new one cannot be forgotten here.
  */
 export function knownVersions(): string[] {
   const header = encodeHeader({ index: beforeLog, term: noTerm, takenAt: '', writtenBy: '' });
@@ -70,8 +73,8 @@ export function knownVersions(): string[] {
 }
 
 /**
- * Returns the latest version that `read` accepts. Its input is only a version, so errors other than
- * "newer version" are ignored.
+ * Returns the latest format version that `read` accepts. `read` gets a version number with no data after it, so all
+ * errors except the one for a newer version are expected and ignored.
  */
 function latestReadBy(read: (version: number) => unknown): number {
   for (let version = 1; version <= 0xff; version += 1) {

@@ -1,6 +1,6 @@
 /**
- * The part of the surface report that lists the fields of JSON outputs. They are read from the
- * types of the printed values, so a field is listed even if it is rarely present.
+ * Generates the part of the public API report that lists the fields of JSON outputs. They are read from the types of
+ * the printed values, so a field is listed even if it is rarely present.
  */
 
 import { basename } from 'node:path';

@@ -18,7 +18,7 @@ interface Loss {
   /** The path from a type to the lost member, as in `.status().term`. */
   readonly path: string;
   readonly what: string;
-  /** Identifies the loss. It is the same for all paths that lead to it. */
+  /** Identifies the breaking change itself, so that it is reported once even if several paths lead to it. */
   readonly cause: string;
   /** For a new required property, the type that has it. */
   readonly demandedOf?: ts.Type;
@@ -42,8 +42,8 @@ export function lossesOf(released: string, today: string): string[] {
     });
   const values = exported.filter((symbol) => !isTypeOnly(symbol));
   const ofValues = compare(values, (symbol) => checker.getTypeOfSymbol(symbol));
-  // A type that users get from the package and pass back to it, such as a view, may gain
-  // properties.
+  // A type that users get from the package and pass back to it may gain required properties, because users never
+  // construct it themselves.
   const handedOut = new Set(comparison.outputs);
   const ofTypes = compare(exported, (symbol) => checker.getDeclaredTypeOfSymbol(symbol));
   return shortest([...ofTypes, ...ofValues])
@@ -56,7 +56,7 @@ function below(step: string, losses: readonly Loss[]): Loss[] {
   return losses.map((loss) => ({ ...loss, path: step + loss.path }));
 }
 
-/** Keeps the shortest path to each loss. */
+/** Reports each breaking change once, under the shortest of the paths that lead to it. */
 function shortest(losses: readonly Loss[]): Loss[] {
   const longestFirst = losses.toSorted((a, b) => b.path.length - a.path.length);
   return [...new Map(longestFirst.map((loss) => [loss.cause, loss])).values()];
@@ -66,15 +66,15 @@ function fewest(candidates: readonly Loss[][]): Loss[] | undefined {
   return candidates.toSorted((a, b) => a.length - b.length)[0];
 }
 
-/** These types guarantee nothing, so they cannot lose anything. */
+/** `void`, `any` and `never` promise callers nothing, so replacing one of them is never a breaking change. */
 const typesWithoutGuarantees = ts.TypeFlags.Void | ts.TypeFlags.Any | ts.TypeFlags.Never;
 
 /**
- * In the methods, `before` is the released type, and `isInput` is true for values that the user
- * supplies.
+ * Compares released types with current ones. In the methods, `before` is the released type, and `isInput` is true for
+ * values that the user passes to the package.
  */
 class Comparison {
-  /** The released types that have appeared as results. */
+  /** The released types that the comparison has seen the package return to the user. */
   readonly outputs = new Set<ts.Type>();
   readonly #program: ts.Program;
   readonly #checker: ts.TypeChecker;
@@ -147,7 +147,8 @@ class Comparison {
 
   #ofObject(before: ts.Type, now: ts.Type, isInput: boolean): Loss[] {
     if (!isInput) this.outputs.add(before);
-    // A class instance always comes from the package, so it is only compared where it is a result.
+    // Users never construct a class instance by hand, so a class is compared only where the package returns it, not
+    // where it is an argument.
     else if (before.isClass()) return [];
     const [held, heldNow] = [this.#heldBy(before), this.#heldBy(now)];
     if (held) {
@@ -187,7 +188,7 @@ class Comparison {
       checker.getTypeOfSymbol(now),
       isInput,
     );
-    // Attribute the loss to this property, so that the same type change in two properties counts
+    // Attribute the breaking change to this property, so that the same change of type in two properties is reported
     // twice.
     const own = (loss: Loss) => this.#lossOf(before.valueDeclaration ?? before, '', loss.what);
     return below(

@@ -1,6 +1,6 @@
 /**
- * The parts of the surface report about the two programs: their help, errors, variables and
- * lessons.
+ * Generates the parts of the public API report about `leto` and `leto-cluster`: their help texts, error codes,
+ * environment variables and lessons.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';

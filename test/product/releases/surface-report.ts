@@ -1,7 +1,4 @@
-/**
- * Generates the report of the public surface from the code. surface.slow.test.ts explains its
- * purpose.
- */
+/** Generates the report of the public API from the code. surface.slow.test.ts explains its purpose. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +14,10 @@ import { declarationsOf, entryPoints, exportLines } from './surface-types.js';
 interface SurfaceReport {
   /** The text of each file, by its name. */
   readonly files: Readonly<Record<string, string>> & { readonly 'types.txt': string };
-  /** Everything but the declarations, as one line for each thing that a program may rely on. */
+  /**
+   * One line for each thing that a user's program may rely on, such as a flag or a JSON field. Type declarations are
+   * not included.
+   */
   readonly names: readonly string[];
 }
 
@@ -46,7 +46,10 @@ export async function makeReport(): Promise<SurfaceReport> {
   };
 }
 
-/** Uses one voter, which stays leader even on a busy machine, and a learner as its peer. */
+/**
+ * Starts a cluster and returns the report's lines about its RESP and HTTP ports. It has a single voter, which stays
+ * leader even on a busy machine, and a learner, so that the leader has a peer to report on.
+ */
 async function serverLines(): Promise<{ resp: string[]; http: string[] }> {
   await using cluster = await startCluster({ nodes: 1, httpPort: 0, follower: 'moved' });
   await cluster.add({ learner: true });

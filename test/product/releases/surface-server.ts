@@ -1,6 +1,6 @@
 /**
- * The part of the surface report about a node's ports: what a running leader with one peer exposes
- * to clients.
+ * Generates the part of the public API report that lists what a running leader with one peer exposes to clients on its
+ * RESP and HTTP ports.
  */
 
 import type { Redis } from 'ioredis';
@@ -9,7 +9,10 @@ import { allCommands } from '../../../src/core/kv/index.js';
 /** INFO sections whose field names depend on past activity. */
 const changingSections = /^(Commandstats|Errorstats|Latencystats|Keyspace)\b/;
 
-/** COMMAND does not list these, but nodes of earlier releases forward them, so the node must still answer them. */
+/**
+ * Internal commands, which COMMAND does not list. Nodes of earlier releases forward them to the leader, so the leader
+ * must still answer them.
+ */
 const internalCommands = [...allCommands()]
   .filter((spec) => spec.internalTo)
   .map(({ name }) => name);
@@ -18,7 +21,8 @@ const internalCommands = [...allCommands()]
 export async function respLines(client: Redis): Promise<string[]> {
   const commands = (await client.call('command')) as [name: string, ...unknown[]][];
   const subcommands = await Promise.all(commands.map(([name]) => subcommandsOf(client, name)));
-  // HELP omits the subcommands that are refused, but their errors are part of the surface.
+  // Read the subcommands from COMMAND LIST too. HELP omits those that always return an error, but clients may rely on
+  // that error.
   const described = ((await client.call('command', 'list')) as string[])
     .filter((name) => name.includes('|'))
     .map((name) => `command ${name.replace('|', ' ').toUpperCase()}`);

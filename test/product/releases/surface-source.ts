@@ -1,6 +1,6 @@
 /**
- * Loads the source with the TypeScript compiler. The report reads types from here, because those in
- * dist may be stale.
+ * Loads the source with the TypeScript compiler. The public API report reads its types from the source, because the
+ * declarations in dist may be stale.
  */
 
 import { dirname, join } from 'node:path';
@@ -21,7 +21,7 @@ const options: ts.CompilerOptions = {
   noCheck: true,
 };
 
-/** The files of the standard library, which all programs share. */
+/** A cache of the parsed files of TypeScript's standard library, shared by every `ts.Program` created here. */
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
 /**

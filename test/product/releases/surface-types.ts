@@ -1,4 +1,4 @@
-/** The part of the surface report that lists the package's exports and their declarations. */
+/** Generates the part of the public API report that lists the package's exports and their declarations. */
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -74,7 +74,10 @@ function emitFrom(program: ts.Program, input: string, inputCode: string): Plugin
   };
 }
 
-/** Sorts declarations and exports, so that moving code changes nothing. Only `values` exist at run time. */
+/**
+ * Sorts declarations and exports, so that moving code does not change the report. Exports that are not in `values` do
+ * not exist at run time, and are marked with `type`.
+ */
 function inOrder(code: string, values: readonly string[]): string {
   const file = ts.createSourceFile('all.d.ts', code, ts.ScriptTarget.ES2022, true);
   const exported = file.statements.filter(ts.isExportDeclaration).flatMap(({ exportClause }) => {

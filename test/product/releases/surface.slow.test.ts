@@ -19,7 +19,10 @@ import { makeReport, toText } from './surface-report.js';
 const folder = join(root, 'test/product/releases/surface');
 const update = 'UPDATE_SURFACE=1 npm test -- releases/surface';
 
-/** Parts of a release's surface that eeee35a broke. CHANGELOG.md lists each under "Breaking". */
+/**
+ * For each release, the parts of its public API that the later release eeee35a broke, and that are therefore not
+ * checked. CHANGELOG.md lists each under "Breaking".
+ */
 const contradicted: Readonly<Record<string, RegExp>> = {
   '7d4de23': /\.reason is (no longer )?string$|\.event is "(clientCame|clientLeft|peerMet)"$/,
 };

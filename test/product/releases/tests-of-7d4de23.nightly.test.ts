@@ -1,4 +1,4 @@
-/** The tests of the first 0.1.0 against the current build. */
+/** Runs the tests of commit 7d4de23, the first of two releases numbered 0.1.0, against the current build. */
 
 import { testRelease } from './release-tests.js';
 

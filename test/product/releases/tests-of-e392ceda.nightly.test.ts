@@ -1,4 +1,4 @@
-/** The tests of 0.2.0 against the current build. */
+/** Runs the tests of release 0.2.0 against the current build. */
 
 import { testRelease } from './release-tests.js';
 

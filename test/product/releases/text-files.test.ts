@@ -1,6 +1,6 @@
 /**
- * Lessons, settings, benchmark results and histories: files from releases are read, and newer
- * versions are rejected.
+ * Tests that lesson, settings, benchmark and history files from earlier releases can still be read, and that files with
+ * a newer format version are rejected.
  */
 
 import assert from 'node:assert/strict';
@@ -47,7 +47,7 @@ test('lesson files from release eeee35a still parse, including one that uses all
   assert.deepEqual(conditionsOf(figure8), [2, 2, 2, 2, 2, 3, 3, 2]);
 });
 
-test('a lesson parses the same with tabs, no-break spaces and upper-case item names', () => {
+test('a lesson file parses to the same lesson if its spaces become tabs or no-break spaces and its keywords are in upper case', () => {
   const typed = everyForm.replace(/^- (\w+):/gm, (item) => item.toUpperCase());
   const shown = (text: string) => JSON.stringify(lessonOf(text));
   for (const space of ['\t', '\u00a0'])

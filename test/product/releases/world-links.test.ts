@@ -1,7 +1,7 @@
 /**
- * A world link contains a seed and actions, which the current code replays. If a test here fails, a
- * change has altered the state that every shared link leads to. Do not change the fixture, and see
- * src/engines/world/recipe.ts.
+ * A link to a run of the browser simulator contains a random seed and the user's actions, which the current code
+ * replays. If a test here fails, a change has altered the state that every shared link leads to. Do not change the
+ * fixture, and see src/engines/world/recipe.ts.
  */
 
 import assert from 'node:assert/strict';
@@ -50,7 +50,7 @@ for (const [name, { link, moment }] of Object.entries(links)) {
   });
 }
 
-test('an old simulator link replays to the same cluster state after it is shared again', async () => {
+test('a simulator link from an earlier release, opened and shared as a new link, still replays to its original cluster state', async () => {
   const [first] = Object.values(links);
   assert.ok(first);
   const { recipe } = await open(first.link);
@@ -58,7 +58,7 @@ test('an old simulator link replays to the same cluster state after it is shared
 });
 
 for (const commit of ['ba1587c', '23b6450', '34d4d37'])
-  test(`a lesson link from commit ${commit} still decodes to the same step and quiz answers`, () => {
+  test(`a lesson link made by commit ${commit} still decodes to the lesson step and quiz answers that were saved in it`, () => {
     const lesson = parseLesson(fixtureText(commit, 'lesson-quiz.md'), 'quiz', 'quiz');
     const bookmarks = Object.entries(JSON.parse(fixtureText(commit, 'lesson-links.json')));
     assert.ok(bookmarks.length > 0);
@@ -67,7 +67,7 @@ for (const commit of ['ba1587c', '23b6450', '34d4d37'])
     }
   });
 
-test('a new simulator link carries a version, both in its URL and in its encoded run', async () => {
+test('a new simulator link has a format version both in its URL prefix and in its encoded data', async () => {
   const link = await linkToShare(createWorld().recipe);
   assert.match(link, /^#world=2\./);
   assert.equal(typeof (await fromWorldLink(link))?.recipe.version, 'number');

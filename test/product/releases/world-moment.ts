@@ -1,8 +1,11 @@
-/** The state that the author of a world link saw, which anyone who opens the link must see too. */
+/**
+ * Captures the state of the simulated cluster that the author of a simulator link saw, which anyone who opens the link
+ * must see too.
+ */
 
 import type { World } from '../../../src/engines/world/index.js';
 
-/** Returns the terms, leaders, logs and keys of a world, and when each election was won. */
+/** Returns the terms, leaders, logs and keys of a simulated cluster, and when each election was won. */
 export function momentOf(world: World): unknown {
   const { nodes, events } = world.view;
   const won = events.filter(({ event }) => event === 'becameLeader');

@@ -105,7 +105,10 @@ export const groups = {
   },
 };
 
-/** The order of the subfolders of the two largest pure folders. */
+/**
+ * For the two largest folders of I/O-free code, the subfolders in import order: each may import only those listed
+ * before it.
+ */
 export const subfolders = {
   kv: [
     'encoding',
@@ -160,7 +163,10 @@ function inOrder(parent, parts) {
 
 const pure = [...Object.keys(groups.core), 'world', 'harness'];
 
-/** Packages without I/O, clock or randomness. A pure folder may use them, if `homes` lists it. */
+/**
+ * The npm packages that use no I/O, clock or randomness. Only these may be used in the deterministic folders, and only
+ * where `homes` allows it.
+ */
 const purePackages = ['valibot'];
 
 export const homes = {
@@ -242,7 +248,8 @@ const forbidden = [
     from: { path: within(layer) },
     to: { path: '^src/', pathNot: within(layer, ...allowed) },
   })),
-  // The browser code of `web` has a second index file, in page/.
+  // Other folders must import a folder through its index.ts. The folder `web` has a second index file in page/, for its
+  // browser code.
   ...Object.keys(layers).map((layer) => ({
     name: `index-of-${layer}`,
     comment: `Import ${pathOf(layer)}/index.ts: export there what you need.`,
@@ -266,7 +273,7 @@ export default {
     skipAnalysisNotInRules: true,
     tsConfig: { fileName: 'tsconfig.json' },
     doNotFollow: { path: 'node_modules' },
-    // These files are copied elsewhere before they run.
+    // Exclude files that are copied elsewhere before they run, because their imports are meant to resolve there.
     exclude: { path: '^test/product/(releases/fixtures/|windows/user-checks)' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],

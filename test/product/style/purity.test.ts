@@ -16,7 +16,8 @@ const banned: readonly { readonly word: RegExp; readonly instead: string }[] = [
 
 test('the deterministic core and simulators use no clock, Math.random, timers or promises', () => {
   for (const file of pureFolders.flatMap((folder) => sourceFiles(`src/${folder}`))) {
-    // This file only declares the interface that the engines implement.
+    // This file is exempt, because it only declares the interface through which a cluster is controlled, and has no
+    // behaviour of its own.
     if (file === 'src/core/control/view/cluster-handle.ts') continue;
     const lines = readFileSync(join(root, file), 'utf8').split('\n');
     for (const [at, line] of lines.entries()) {

@@ -12,8 +12,8 @@ import ts from 'typescript';
 import { root, sourceFiles } from './source-files.js';
 
 /**
- * The functions that open a resource, by the end of their module's name. Methods are written
- * `Class.method`.
+ * The functions that open a socket, process or cluster. Each row starts with the last part of the path of the module
+ * that exports them. Methods are written `Class.method`.
  */
 const openers: readonly (readonly [module: string, ...names: string[]])[] = [
   ['node:net', 'createServer', 'connect', 'createConnection'],
@@ -50,7 +50,10 @@ function openersIn(file: ts.SourceFile): Set<string> {
   return found;
 }
 
-/** Returns the local names of those `names` that this import binds, allowing for `as`. */
+/**
+ * Returns how a file spells those functions in `names` that this import brings in, taking a rename with `as` into
+ * account.
+ */
 function callsOf({ name, propertyName }: ts.ImportSpecifier, names: readonly string[]): string[] {
   return names.flatMap((opener) => {
     const [imported = '', ...method] = opener.split('.');

@@ -1,7 +1,7 @@
 /**
- * Measures the cost of a write in counts, which do not depend on the machine's speed. A change that
- * exceeds a bound has made every write more expensive: lower the cost, or explain in the commit why
- * it is worth it.
+ * Measures the cost of a write by counting disk syncs, bytes, messages and allocations, which do not depend on the
+ * machine's speed. A change that exceeds a bound has made every write more expensive: lower the cost, or explain in the
+ * commit why it is worth it.
  */
 
 import assert from 'node:assert/strict';
@@ -16,7 +16,7 @@ import { fileScope } from '../../helpers/resources.js';
 const alone = {
   syncsMax: 1.1,
   writtenBytesMax: 160,
-  /** One message to each peer that the node talks to, and one to its disk thread. */
+  /** For each write, a node sends one message to each peer that it talks to, and one to its disk thread. */
   messagesOfLeaderMax: 3.2,
   messagesOfFollowerMax: 2.2,
   messagesOfDiskMax: 1.1,
@@ -35,8 +35,8 @@ const piped = {
 const crowded = { pipeline: 500, allocatedBytesOfLeaderMax: 4000 };
 
 /**
- * The messages and event loop turns per millisecond that a node needs for heartbeats and reports.
- * The slower the machine, the more of them fall between two writes.
+ * An allowance, per millisecond, for the messages and event loop iterations that an idle node spends on heartbeats and
+ * status reports. It is subtracted from the counts, because a slower machine has more of them between two writes.
  */
 const idleHopsPerMsMax = 0.1;
 
@@ -72,7 +72,8 @@ async function measure<M extends Measurement>(measurement: M, writes: number, at
 }
 
 /**
- * Returns the hops per write: messages to other threads, and turns of the thread's own event loop.
+ * Returns how many messages a thread sent to other threads, and how many event loop iterations it ran, per write and
+ * excluding its idle activity.
  */
 function hopsOf({ messages, immediates, elapsedMs }: ThreadCounts, writes: number) {
   const idleHops = elapsedMs * idleHopsPerMsMax;
@@ -95,7 +96,7 @@ function disksIn(results: ThreadResults<'counts'>): ThreadCounts[] {
   return ['n1', 'n2', 'n3'].map((id) => countsOf(results, `${id}-disk`));
 }
 
-test('a sequential write is fsynced by a majority, within its budget of syncs, bytes and messages', async () => {
+test('a write that is not pipelined is fsynced by a majority, and stays within fixed limits on syncs, bytes and messages', async () => {
   const writes = 200;
   const results = await measure('counts', writes, 1);
   const disks = disksIn(results);
@@ -123,7 +124,7 @@ test("INFO raft counts a node's disk syncs and its sent and received messages", 
   const after = await readInfo();
   const grown = (field: string) => Number(after.get(field)) - Number(before.get(field));
   assert.ok(grown('raft_synced_writes') > 0);
-  // A majority of three is the leader and at least one of the others, or both others.
+  // Each write needs a majority, so this node must have sent and received at least one message per write.
   assert.ok(grown('raft_messages_sent') >= writes);
   assert.ok(grown('raft_messages_received') >= writes);
 });

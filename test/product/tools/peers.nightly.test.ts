@@ -13,14 +13,17 @@ import { RedisPeer } from '../redis/peers.js';
 
 const script = fileURLToPath(new URL('../../../tools/peers/run-peers.js', import.meta.url));
 const tinySize = ['--rounds', '1', '--seconds', '0.01', '--keys', '100'];
-/** Speed does not matter here, so two concurrent runs share the work. */
+/**
+ * The benchmark's sections, split between two runs that execute concurrently. That distorts the figures, but this test
+ * does not check their values.
+ */
 const halves = [
   ['start', 'test', 'failover'],
   ['first', 'throughput', 'bullmq', 'restart', 'value'],
 ];
 const skip = missing('redis-server') || missing('etcd');
 
-test("bench:peers prints our figure and a competitor's in every row, and leaves no files behind", {
+test('the bench:peers benchmark prints a figure for leto-cluster and for a competing server in every row, and leaves no files behind', {
   skip,
 }, async (t) => {
   const folder = temporaryFolder(t);
@@ -39,7 +42,8 @@ test("bench:peers prints our figure and a competitor's in every row, and leaves 
     const [label = '', ...cells] = row.slice(2, -2).split(' | ');
     const figures = cells.map((cell) => Number(cell.replaceAll(',', '')));
     assert.ok(figures.length >= 3, row);
-    // "Still held" is a difference, which may be zero and then has no ratio.
+    // The "Still held" row is the growth in memory use that remains after a DEL. It may be zero, and then the row has
+    // no ratio.
     if (label.startsWith('Still held')) assert.ok(figures.slice(0, 2).every(Number.isFinite), row);
     // For so few jobs, redis-server may use less CPU time than Linux can measure.
     else if (label.startsWith('CPU time of the server')) assert.ok(Number(figures[0]) > 0, row);
@@ -48,7 +52,7 @@ test("bench:peers prints our figure and a competitor's in every row, and leaves 
   assert.deepEqual(readdirSync(folder), []);
 });
 
-test('bench:peers --against shows a dash for a server that cannot run BullMQ, and cleans up its jobs on one that can', {
+test('bench:peers --against prints a dash for a server that cannot run BullMQ jobs, and deletes its jobs from a server that can', {
   skip: missing('redis-server'),
 }, async (t) => {
   const able = await RedisPeer.start(t);
@@ -62,7 +66,8 @@ test('bench:peers --against shows a dash for a server that cannot run BullMQ, an
   const run = await promisify(execFile)(process.execPath, [script, ...flags], options);
   assert.match(run.stdout, /^\| Jobs per second( \| [\d,.]+){3} \| - \|/m);
   assert.match(run.stderr, /unable did not complete the jobs of BullMQ/);
-  // Only the key bench:probe is left.
+  // The jobs must have been deleted. The one remaining key is bench:probe, which the benchmark writes to find a node
+  // that accepts writes.
   assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':1' }]);
 });
 

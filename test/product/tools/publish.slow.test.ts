@@ -67,7 +67,7 @@ function createRelease(t: CleanupScope) {
   return { clone, remote, git, publish };
 }
 
-test('publish records the repository, pushes the tag, turns on the site and publishes to npm', (t) => {
+test('the publish tool writes the repository URL to package.json, pushes the tag, enables GitHub Pages and publishes to npm', (t) => {
   const { remote, git, publish } = createRelease(t);
   const { status, stdout, stderr, calls } = publish();
   assert.equal(status, 0, stderr);

@@ -28,8 +28,8 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abor
 
 try {
   const isNative = isWindows || process.argv.includes('--native');
-  // A socket path has at most 103 bytes. The control sockets add 82 to the parent, and a Mac's
-  // TMPDIR has 48.
+  // Use /tmp, because a Unix socket path has at most 103 bytes. The path of a control socket is 82 bytes longer than
+  // this parent folder, and the TMPDIR of macOS alone is 48 bytes long.
   const parent = isNative && !isWindows ? '/tmp' : tmpdir();
   const folder = temporaryFolder(cleanups, 'windows', parent);
   const machine = isNative

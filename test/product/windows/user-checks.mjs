@@ -200,7 +200,8 @@ test('lab check grades a node started by a wrapper script, saves its failure, an
 
   const hangs = `import fs from 'node:fs'; fs.writeFileSync('pid', String(process.pid)); console.log('hello'); for (;;);`;
   writeFileSync(inHome('raft.mjs'), hangs);
-  // Wine 8's taskkill cannot kill a process tree, so under Wine the node runs without the script.
+  // Under Wine, start the lab's node directly instead of through its wrapper script, because Wine 8's taskkill cannot
+  // kill a process tree.
   const direct = ['lab', 'check', '--', process.execPath, 'raft.mjs'];
   const stuck = await user.run('leto-cluster', ...(process.env.WINEPREFIX ? direct : words));
   assert.match(stuck.output, /print to stderr/);

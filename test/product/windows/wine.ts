@@ -8,7 +8,7 @@ import { missing } from '../../helpers/tools.js';
 import { execute } from '../package/packed.js';
 
 export interface Machine {
-  /** A folder on the machine's own disk. */
+  /** The folder that is drive C of the Windows installation. */
   readonly drive: string;
   /** The command that starts Node. */
   readonly node: readonly [string, ...string[]];
@@ -31,7 +31,7 @@ export async function startWine(owner: CleanupScope, folder: string): Promise<Ma
     LANG: 'C.UTF-8',
     WINEPREFIX: prefix,
     WINEDEBUG: '-all',
-    // No .NET, browser, desktop menus or crash dialog.
+    // Disable Wine's .NET runtime, browser engine, desktop menu entries and crash dialog, which the checks do not need.
     WINEDLLOVERRIDES: 'mscoree=;mshtml=;winemenubuilder.exe=d;winedbg.exe=d',
   };
   // Ignore the output, because Wine's server would keep a pipe open.
@@ -42,7 +42,8 @@ export async function startWine(owner: CleanupScope, folder: string): Promise<Ma
     await run('wineserver', '-k');
     await run('wineserver', '-w');
   });
-  // Without the waits, Node finds an old version of Windows and refuses to run.
+  // Wait for Wine's server to exit after each setup step. Otherwise Node sees an old version of Windows and refuses to
+  // run.
   await run('wineboot', '-i');
   await run('wineserver', '-w');
   await run('wine', 'winecfg', '-v', 'win10');

@@ -12,14 +12,14 @@ import { FakeNode } from './fake-node.js';
 const { signal } = new AbortController();
 const cell: BenchCell = { op: 'set', clients: 3, pipeline: 4, valueBytes: 64 };
 
-/** Runs one cell against a server that replies by `react`. */
+/** Runs the benchmark with one load configuration against a fake server, whose replies come from `react`. */
 async function measure(change: Partial<BenchCell>, react: (args: string[]) => Reply) {
   await using node = await FakeNode.listen(react);
   const figures = await runCell(async () => node.address, { ...cell, ...change }, 0.1, signal);
   return { figures, commands: node.commands };
 }
 
-test('the benchmark has sixteen distinct load configurations', () => {
+test('the benchmark runs sixteen distinct combinations of command, client count, pipeline depth and value size', () => {
   assert.equal(benchCells.length, 16);
   assert.equal(new Set(benchCells.map((each) => JSON.stringify(each))).size, 16);
   assert.deepEqual(benchCells.at(-1), { op: 'get', clients: 200, pipeline: 64, valueBytes: 1024 });
@@ -59,7 +59,7 @@ test('a GET benchmark reads existing keys with values of the configured size', a
   assert.deepEqual([...sizes], [1024]);
 });
 
-test('rejected pipelines are counted but excluded from throughput and latency', async () => {
+test('a benchmark counts pipelines that get a "not leader" error, but excludes them from throughput and latency', async () => {
   const { figures } = await measure({}, () => errorReply('not leader'));
   assert.ok(figures.refused > 0);
   const { opsPerSecond, p50Ms, p99Ms } = figures;

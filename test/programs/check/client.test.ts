@@ -1,4 +1,4 @@
-/** Tests of how a client finds the leader and probes writes. */
+/** Tests how a client of the `check` subcommand finds the leader, and how it reads back its writes. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +13,8 @@ import { clusterView, nodeView } from '../../core/control/fixtures.js';
 import { FakeNode } from './fake-node.js';
 
 /**
- * Always returns the longest timeout, so that no client gives up before a reply on a busy machine.
+ * A random number generator that always picks the maximum. Clients draw their timeouts from it, so none gives up before
+ * a reply on a busy machine.
  */
 class PatientPrng extends Prng {
   override between(_min: number, max: number): number {
@@ -64,7 +65,7 @@ test('a client spreads its reads over all nodes', async () => {
   for (const node of [one, other]) assert.ok(node.commands.some(([name]) => name === 'GET'));
 });
 
-test('with probesWrites, each acknowledged write is immediately read back under a separate process id', async () => {
+test("with probesWrites, a client reads the key after each acknowledged write, and records that read as a separate client's", async () => {
   await using one = await FakeNode.listen(() => okReply);
   await using other = await FakeNode.listen(() => okReply);
   const { history } = await runUntil(60, [one, other], true);

@@ -8,7 +8,7 @@ import {
   type NodeLogSlice,
 } from '../../../src/programs/check/compare-logs.js';
 
-/** Entries of these terms from index `first`, each with its own command. */
+/** Returns one log entry for each of `terms`, starting at index `first`. Each has a different command. */
 function entries(first: number, terms: readonly number[]): LoggedEntry[] {
   return terms.map((term, at) => ({ index: first + at, term, command: `SET ${first + at}` }));
 }
@@ -64,7 +64,7 @@ test('compacted entries are skipped, and the reported range covers only the comp
   assert.deepEqual(logs.range, { from: 3, to: 3 });
 });
 
-test('an entry missing from a log despite its firstLogIndex is reported as a difference', () => {
+test("an entry that a node lacks is reported as a difference if its index is at or after the node's firstLogIndex", () => {
   const full = entries(1, [1, 1, 2]);
   const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 2)];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [

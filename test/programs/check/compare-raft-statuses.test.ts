@@ -1,4 +1,4 @@
-/** Tests of the comparison of the positions of nodes in the log. */
+/** Tests the comparison of the nodes' RAFT STATUS replies, which finds nodes that differ in term or log position. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -21,7 +21,7 @@ function raftStatus(node: string, change: Partial<RaftStatus> = {}): RaftStatus 
   };
 }
 
-test('nodes in the same state have no differences, even if firstLogIndex differs', () => {
+test('two nodes whose Raft statuses differ only in firstLogIndex and the order of voters are reported as equal', () => {
   const other = raftStatus('n2', { firstLogIndex: 5, voters: ['n2', 'n1'] });
   assert.deepEqual(compareRaftStatuses([raftStatus('n1'), other]), []);
 });

@@ -14,8 +14,8 @@ const msNs = 1e6;
 const always: readonly SpeedChange[] = [{ fromNs: 0, speed: 1 }];
 
 /**
- * Returns the expiry window of a lock written at 1 s. Other writes happen every 10 ms and take 1
- * ms, except during the pause.
+ * Returns the time window in which a key with a TTL, written at 1 s, may expire. Other writes happen every 10 ms and
+ * take 1 ms, except between `pauseFromMs` and `pauseToMs`.
  */
 function expiryOf(
   ttlMs: number,
@@ -36,11 +36,11 @@ test('the checker allows a key to expire from 0.5 s before its deadline until 1 
   assert.deepEqual(expiryOf(2000), { fromMs: 2500, toMs: 4001 });
 });
 
-test('a period without acknowledged writes extends the latest allowed expiry time', () => {
+test('the checker allows a key to expire later if the cluster acknowledged no writes for part of its TTL', () => {
   assert.deepEqual(expiryOf(2000, always, [2000, 5000]), { fromMs: 2500, toMs: 7011 });
 });
 
-test('a period of slowed cluster time extends the latest allowed expiry time but not the earliest', () => {
+test("the checker allows a key to expire later, but not earlier, if the cluster's clock was slowed for part of its TTL", () => {
   const speeds = [
     ...always,
     { fromNs: 1500 * msNs, speed: 0.1 },
@@ -51,7 +51,7 @@ test('a period of slowed cluster time extends the latest allowed expiry time but
   assert.ok(toMs >= 5000 && toMs <= 5030, `${toMs}`);
 });
 
-test('once cluster time is stopped, a key may expire at any moment, because stepping can advance time', () => {
+test("the checker allows a key to expire as soon as the cluster's clock is stopped, because single-stepping can advance that clock", () => {
   const stopped = { fromNs: 1500 * msNs, speed: 0 };
   assert.equal(expiryOf(2000, [...always, stopped]).fromMs, 1500);
   const before = { fromNs: 500 * msNs, speed: 0 };
@@ -59,7 +59,7 @@ test('once cluster time is stopped, a key may expire at any moment, because step
   assert.equal(expiryOf(2000, [...always, before, { fromNs: 600 * msNs, speed: 1 }]).fromMs, 2500);
 });
 
-test('a period in which faults are being changed extends the latest allowed expiry time', () => {
+test('the checker allows a key to expire later if faults were being injected or undone for part of its TTL', () => {
   const changes = [{ fromNs: 2000 * msNs, toNs: 5000 * msNs }];
   assert.deepEqual(expiryOf(2000, always, [0, 0], changes), { fromMs: 2500, toMs: 7011 });
 });

@@ -17,7 +17,7 @@ import { FakeNode } from './fake-node.js';
 export interface FalseReport {
   readonly term?: number;
   readonly firstLogIndex?: number;
-  /** A false command for the entry of that index. */
+  /** Makes the member report `command` for the log entry at `index`, instead of the real command. */
   readonly forged?: { readonly index: number; readonly command: string };
 }
 

@@ -30,8 +30,8 @@ const transitions: Readonly<Record<string, readonly [from: readonly NodeState[],
 const linkIntents: readonly string[] = ['cut', 'partition', 'isolate', 'heal', 'link'];
 
 /**
- * A fake cluster whose view changes immediately with each action, following the rules of a real
- * cluster.
+ * A fake cluster whose reported state changes immediately with each action. It allows the same changes of node state as
+ * a real cluster.
  */
 class FakeCluster implements ClusterUnderTest {
   view: ClusterView = clusterView();
@@ -74,7 +74,7 @@ class FakeCluster implements ClusterUnderTest {
     this.view = { ...this.view, links: faultyLinksAfter(this.view, intent) };
   }
 
-  /** Counts the faults that the view does not show. */
+  /** Keeps count of slow disks and of members, which this fake cluster's reported state does not include. */
   #count(intent: Intent): void {
     if (intent.type === 'disk') this.slowDisks += intent.fault.type === 'slow' ? 1 : -1;
     if (intent.type === 'add') this.members += 1;
@@ -143,7 +143,7 @@ test('the cluster returns to its initial state after all fault types run togethe
   assert.deepEqual(Object.keys(counts), faultNames);
 });
 
-test('a fault that the cluster refuses is not counted', async () => {
+test('a fault that the cluster refuses to inject is not counted as injected', async () => {
   const cluster = new FakeCluster();
   const refused = new Set<number>();
   cluster.dispatch = async (intent) => {
@@ -158,7 +158,7 @@ test('a fault that the cluster refuses is not counted', async () => {
   assert.equal(counts.pause, pauses - refused.size);
 });
 
-test('a fault that times out is counted, since it may still take effect', async () => {
+test('a fault whose injection times out is counted as injected, since it may still take effect', async () => {
   const cluster = new FakeCluster();
   cluster.dispatch = async (intent) => {
     cluster.intents.push(intent);

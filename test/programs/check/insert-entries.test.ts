@@ -1,4 +1,4 @@
-/** Tests of the inserts of a stress run, against fake nodes. */
+/** Tests how the `stress` subcommand writes its keys, against fake nodes. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -24,7 +24,7 @@ function assertComplete(member: FakeMember): void {
   }
 }
 
-test('all entries are inserted once, in batches, with progress for each batch', async () => {
+test('insertEntries writes each key once, in batches, and reports progress after each batch', async () => {
   const member = new FakeMember('n1');
   await using node = await member.listen();
   const done: number[] = [];
@@ -55,7 +55,7 @@ const failures: readonly (readonly [what: string, Reaction])[] = [
 ];
 
 for (const [what, reaction] of failures) {
-  test(`entries are sent again after ${what}`, async () => {
+  test(`insertEntries resends writes after ${what}, so that no key is missing`, async () => {
     const member = new FakeMember('n1');
     let count = 0;
     const react = (args: string[]): Reaction => {

@@ -1,4 +1,4 @@
-/** Tests the short names that stand for large values in a history. */
+/** Tests the short placeholders that stand for large values in a recorded history of operations. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +12,7 @@ const bytes = 300_001;
 const name = nameLargeValue('v17', bytes);
 const sent = toSentValue(name);
 
-test('a large value expands from its short name and is shortened back to the same name', () => {
+test('a placeholder in the history expands to a large value, and that value shortens back to the placeholder', () => {
   assert.equal(sent.length, bytes);
   assert.equal(toShortValue(sent), name);
 });
@@ -36,7 +36,7 @@ const damaged: readonly (readonly [name: string, value: string])[] = [
 ];
 
 for (const [what, value] of damaged) {
-  test(`a corrupted large value does not shorten to the name of a valid one: ${what}`, () => {
+  test(`a corrupted large value is not recorded in the history as the placeholder of an intact value: ${what}`, () => {
     const shown = toShortValue(value);
     assert.ok(shown.length < 100);
     assert.doesNotMatch(shown, /^v\d+(\*\d+)?$/);

@@ -1,4 +1,7 @@
-/** Tests of commands, replies and outcomes, against a fake node. */
+/**
+ * Tests which command the checker sends for each operation, and which outcome it records for each reply, against a fake
+ * node.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -50,7 +53,7 @@ const commands: readonly (readonly [
 ];
 
 for (const [op, value, reply, sent, result] of commands) {
-  test(`${op} is sent as ${sent.join(' ')} and answered with ${result}`, async () => {
+  test(`the operation ${op} is sent as ${sent.join(' ')}, and its result is recorded as ${result}`, async () => {
     const { operation, command } = await perform(reply, op, value);
     assert.deepEqual(command, sent);
     assert.equal(operation?.ok, true);
@@ -110,7 +113,7 @@ test('an INCR error for a non-numeric value is recorded as a completed operation
   assert.equal(operation.result, text);
 });
 
-test('after an unknown outcome, a requester reconnects and records later operations under a new process id', async () => {
+test('after a write with an unknown outcome, the client reconnects and records its later operations under a new client number', async () => {
   const reactions: Reaction[] = [okReply, 'hang up', okReply, errorReply('not leader'), okReply];
   await using node = await FakeNode.listen(() => reactions.shift() ?? 'garbage');
   const recorder = new HistoryRecorder();

@@ -58,13 +58,13 @@ async function checkNodes(
   }
 }
 
-test('a run against correct nodes stops on abort, reads every key at the end, and is linearizable', async () => {
+test('a check of correct nodes runs until it is aborted, then reads every key, and yields a linearizable history', async () => {
   const machine = new StateMachine();
   const react = (args: string[]) => run(machine, args);
   const { history, tally, gap, ...rest } = await checkNodes([react, react], 500);
   assert.deepEqual(rest, { faults: {}, crashes: [], unreadKeys: 0 });
   assert.deepEqual(judge(history, bounds), { type: 'linearizable' });
-  // On a busy machine a client may give up before the answer.
+  // Allow unknown outcomes, because on a busy machine a client may time out before the reply arrives.
   assert.equal(tally.ok + tally.unknown, history.length);
   assert.ok(gap.longestMsWithoutWrite > 0);
   assert.equal(gap.longestGapMsWithoutMajority, 0);
@@ -140,7 +140,7 @@ test('the longest gap between writes includes the time before the first write an
   assert.equal(longestGapMs([get('a', 12, 13)], 50), 50);
 });
 
-test('longestGapMsWithoutMajority counts only the time without a connected majority inside the longest write gap', () => {
+test('a check reports how much of the longest period without writes was spent without a connected majority', () => {
   const gaps = new WriteGaps();
   const observe = (atMs: number, second: NodeState, cut = false) => {
     const nodes = [

@@ -18,7 +18,7 @@ function filled(id: string, falseReport: FalseReport = {}): FakeMember {
   return member;
 }
 
-/** Verifies three members; the second is defined by the test. */
+/** Compares the data of three fake members. The first and third are correct, and the test supplies the second. */
 async function verifyWith(
   second: FakeMember,
   react: (args: string[]) => Reaction = (args) => second.answer(args),

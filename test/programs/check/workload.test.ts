@@ -1,4 +1,4 @@
-/** Tests of the operations and keys that a workload draws. */
+/** Tests the random operations and keys that the `check` subcommand generates. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +13,7 @@ function draw(count: number, keyCount: number, prefix = '') {
   return { workload, plans: Array.from({ length: count }, () => workload.draw(prng)) };
 }
 
-test('register, counter, append and lock keys each get their own set of operations', () => {
+test('the workload uses only the operations that suit each kind of key: register, counter, appended string or lock', () => {
   const { plans } = draw(9000, 4);
   const kinds = new Map<string, Set<string>>();
   for (const { op, key } of plans) {
@@ -44,7 +44,7 @@ test('a few generated values are large enough to be split across several log ent
   assert.ok(large.length > 0 && large.length < 0.01 * values.length, `${large.length}`);
 });
 
-test('the workload retires a key after 400 operations and lists every key that it used', () => {
+test('the workload stops using a key after 400 operations, and lists every key that it used', () => {
   const { workload, plans } = draw(5000, 3, 'run:');
   const counts = new Map<string, number>();
   for (const { key } of plans) counts.set(key, (counts.get(key) ?? 0) + 1);

@@ -127,7 +127,7 @@ function putFile(path: string): void {
   writeFileSync(path, '');
 }
 
-test('a path that an earlier release read literally, with its quotes or comment, is kept if it holds data', (t) => {
+test('a path in the settings file keeps its quotes or # comment, as in earlier releases, if data exists under that literal name', (t) => {
   workIn(t);
   const values = [
     'data # keys',
@@ -154,7 +154,7 @@ test('a path that an earlier release read literally, with its quotes or comment,
   assert.equal(read(t, 'password-file pw #1')['password-file'], resolve('pw #1'));
 });
 
-test('a raftdir line is rejected if both its literal and its parsed path hold data, and a full path resolves that', (t) => {
+test('the setting `raftdir data # keys` is rejected if both "data" and "data # keys" hold node data, unless a quoted full path is given', (t) => {
   workIn(t);
   putFile('data # keys/notes.txt');
   putFile('data/node.json');

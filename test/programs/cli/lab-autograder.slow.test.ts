@@ -1,4 +1,7 @@
-/** Runs the scripts of `lab init --autograder` as Gradescope and the workflow would, on this checkout's lab. */
+/**
+ * Runs the scripts that `lab init --autograder` writes, as Gradescope and the GitHub workflow would, using the grader
+ * of this checkout.
+ */
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -36,7 +39,10 @@ const skip =
 const seed = '804613927';
 const nobody = 65534;
 
-/** Stubs that replace the network: each download is empty, and the package is this checkout. */
+/**
+ * Stand-ins for curl and npm, so that the test needs no network. curl returns an empty archive, and npm links this
+ * checkout as the package.
+ */
 const stubs = new Map([
   ['curl', `#!/bin/sh\nmkdir -p top/bin top/lib && tar -cz top`],
   [
@@ -61,7 +67,8 @@ function installNode(): void {
   const libraries = spawnSync('ldd', [process.execPath], { encoding: 'utf8' }).stdout;
   for (const [path] of libraries.matchAll(/\S+\/bin\/\.\.\/lib\/\S+/g))
     copyFileSync(path, join(folder, 'lib', basename(path)));
-  // Such a Node also refuses to start if it cannot read its own openssl.cnf.
+  // A Node that is installed where only root can read it also refuses to start without access to its openssl.cnf, so
+  // give it an empty one.
   const grader = read('source/grade.mjs').replace(
     "execPath, 'raft.mjs'",
     "execPath, '--openssl-config=/dev/null', 'raft.mjs'",
@@ -119,7 +126,7 @@ function gradescope() {
   };
 }
 
-/** Runs the workflow's last step on the submission. */
+/** Grades the submission by running the last step of the GitHub workflow. */
 function github() {
   const step = /run: (.*) \.\n$/.exec(read('.github/workflows/lab.yml'))?.[1] ?? '';
   const command = `${step.replaceAll('autograder/', 'source/')} submission`;
@@ -157,7 +164,7 @@ describe('autograder scoring', { skip }, () => {
     assert.match(stdout, /== election\nPassed.*psuh.*\n1 of 6 stages passed/s);
   });
 
-  test("the configured stages run in the lab's order, and a stage that the node does not support scores 0", async (t) => {
+  test("the configured grading stages run in the lab's standard order, and a stage that the submission does not support scores 0", async (t) => {
     edit(t, 'grade.mjs', /points = \{.*?\}/s, 'points = { snapshots: 3, election: 2 }');
     const files = solution('js');
     const plumbing = files.get('plumbing.mjs')?.replace('hasSnapshots ? 3', 'hasSnapshots ? 2');
@@ -188,7 +195,7 @@ describe('autograder scoring', { skip }, () => {
 });
 
 describe('autograder sandbox', { skip }, () => {
-  test("a submission runs as user nobody, and sees neither the service's environment nor the seed", async () => {
+  test("a submission runs as user nobody, and sees neither the grading service's environment variables nor the random seed", async () => {
     const code = `import { readFileSync } from 'node:fs';
       const grader = readFileSync('/proc/' + process.ppid + '/cmdline', 'utf8');
       console.error(process.getuid(), process.getgroups().join(), process.env.SERVICE_TOKEN);
@@ -215,7 +222,7 @@ describe('autograder sandbox', { skip }, () => {
 });
 
 describe('autograder setup', { skip }, () => {
-  test("Gradescope's random trials are determined by the teacher's seed, and GitHub's are not", async (t) => {
+  test("on Gradescope the teacher's seed determines the random trials, while the GitHub workflow uses different trials", async (t) => {
     const code = `process.stdin.once('data', (line) => {
       console.error('drew', JSON.parse(line).random);
       process.exit(1);

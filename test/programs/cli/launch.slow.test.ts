@@ -14,7 +14,10 @@ import { Terminal } from '../../product/e2e/terminal.js';
 import { execute, executeLine } from '../../product/package/packed.js';
 import { root } from '../../product/style/source-files.js';
 
-/** What a user types without `--`, and the option that the error message then names. */
+/**
+ * Maps options that a user types after `npm start` without `--`, so that npm swallows them, to how the error message
+ * names them.
+ */
 const lostOptions = {
   '-n 5': 'an option',
   '-n5': '--nodes',
@@ -23,7 +26,10 @@ const lostOptions = {
   '--no-pre-vote': '--no-pre-vote',
 };
 
-/** `rest` always causes a usage error, so no cluster starts even if a check fails. */
+/**
+ * Runs `npm start <typed> -- <rest>`. `rest` is always invalid, so no cluster starts even if the program fails to
+ * notice a swallowed option.
+ */
 function npmStart(typed: string, rest = '--speed fast') {
   return executeLine(`npm start ${typed} -- ${rest}`, { cwd: root });
 }

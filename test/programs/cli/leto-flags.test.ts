@@ -24,7 +24,7 @@ const spellings = [
 ];
 
 for (const line of spellings) {
-  test(`"${line}" is parsed like Go's flag package does, and other settings get Leto's defaults`, () => {
+  test(`"${line}" is parsed by the rules of Go's flag package, and the flags that it omits get their defaults`, () => {
     assert.deepEqual(plan(line), {
       id: 'id1',
       folder: resolve('id1'),
@@ -115,7 +115,7 @@ const raftdLines: readonly [line: string, summary: string, folder: string][] = [
   ['-p 4001 -node N1 -cluster n1,:3031', 'n1 4001 0 3031 -', 'node-n1'],
 ];
 
-test('raftd-style command lines determine the node id, the HTTP, Redis and Raft ports, and the data folder', () => {
+test('a command line such as `-p 4001 node.1` determines the node id, the HTTP, Redis and Raft ports, and the data folder', () => {
   for (const [line, summary, folder] of raftdLines) {
     const made = plan(line);
     const ports = [made.http, made.listen, made.raftBind, made.join].map((at) => at?.port ?? '-');
@@ -127,7 +127,7 @@ test('raftd-style command lines determine the node id, the HTTP, Redis and Raft 
   }
 });
 
-test('with -insecure, listening on 0.0.0.0 gives a warning, and the host of -advertise is advertised', () => {
+test('with -insecure, a node may listen on 0.0.0.0 with a warning, and gives peers and clients the host from -advertise', () => {
   const { advertised, warnings } = plan(
     '-id id1 -insecure -listen 0.0.0.0:5379 -http 0.0.0.0:80 -raftbind 0.0.0.0:15379 -advertise 10.0.0.7:15379',
   );
@@ -188,7 +188,7 @@ test('-h prints a usage text that lists every flag and the defaults', () => {
   }
 });
 
-test('adding -p to a command line with -id keeps its data folder', () => {
+test("adding -p to a command line that has -id does not change the node's data folder", () => {
   assert.equal(plan('-id id1 -p 4001').folder, plan('-id id1').folder);
 });
 

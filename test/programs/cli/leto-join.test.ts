@@ -66,7 +66,7 @@ test('askForStatus requests the member list only after a linearizable read on th
 });
 
 test('askForCluster retries if the member has no cluster yet, disconnects or speaks an unknown protocol', async (t) => {
-  // The second disconnect answers the probe that checks whether this is a Raft port.
+  // There are two disconnects, because after the first the node connects again to find out whether this is a Raft port.
   const { address } = await member(t, noCluster, null, null, 'SSH-2.0\r\n', introduction);
   const reasons: string[] = [];
   const onRetry = (reason: string) => reasons.push(reason.split(';')[0] ?? '');
@@ -104,7 +104,7 @@ test('askForCluster gives up on an HTTP server that is not a leto node or requir
   }
 });
 
-test("askForAddresses returns all members' Raft addresses, with the current one for the member that it asks", async (t) => {
+test("askForAddresses returns all members' Raft addresses, and prefers the asked member's own address to the one in its member list", async (t) => {
   const fields = [
     bulks('id', 'id1', 'clusterId', 'c1', 'raftAddress', '127.0.0.1:9', 'addresses'),
     `*4\r\n${bulks('id1', '127.0.0.1:1', 'id2', 'b:2')}`,
@@ -202,7 +202,7 @@ test('askToJoin times out when the member never replies', async (t) => {
   await assert.rejects(asking, { code: 'LETO_TIMED_OUT' });
 });
 
-test("withdrawJoin removes this node's learner entry, but not a voter or the same id at another address", async (t) => {
+test('withdrawJoin sends LEAVE if this node is a learner, but not if it is a voter or its id is registered at another address', async (t) => {
   for (const [role, raft, isRemoved] of [
     ['learners', '127.0.0.1:15380', true],
     ['learners', '127.0.0.1:15381', false],

@@ -32,7 +32,7 @@ function encode(value: unknown): string {
 
 const host = '127.0.0.1';
 
-/** Returns a Raft address for id1. A node answers there only if `isRunning`. */
+/** Returns a Raft address for the node id1. A fake node answers the peer handshake there only if `isRunning` is true. */
 async function raftAddress(t: TestContext, isRunning: boolean): Promise<string> {
   const refusal = encodeFrame(encodeHelloAnswer({ type: 'refusal', reason: 'version' }));
   const server = createServer((socket) => {
@@ -44,7 +44,10 @@ async function raftAddress(t: TestContext, isRunning: boolean): Promise<string> 
 
 const usual = { clusterId: 'c1', voters: ['id2'], term: 1, lastLogIndex: 5, commitIndex: 5 };
 
-/** Starts a fake member. Each RAFT STATUS reply is `usual` with the next of `changes` applied. */
+/**
+ * Starts a fake cluster member. Each RAFT STATUS reply has the fields of `usual`, overridden by the next object in
+ * `changes`.
+ */
 async function member(t: TestContext, ...changes: object[]) {
   const asked: string[] = [];
   const server = createServer((socket) => {
@@ -132,7 +135,7 @@ test('a member that accepts connections but never replies counts as running, so 
   await assert.rejects(initCluster(plan, undefined), /second cluster: .* is silent/);
 });
 
-test('a node that cannot use its ports or data folder fails before it removes its old membership', async (t) => {
+test('a node that lost its data sends no LEAVE for its old membership if its ports or data folder turn out to be unusable', async (t) => {
   const raft = await raftAddress(t, false);
   const statuses = Array(4).fill({ voters: ['id1'], addresses: ['id1', raft] });
   const { asked, port, folder, untilNoMember } = await member(t, ...statuses);

@@ -1,6 +1,6 @@
 /**
- * Static clusters of `leto`: the settings derived from goraft's flags, and the digest of the member
- * list.
+ * Tests `leto` with a fixed member list (--cluster and --node, as in the goraft project): the settings derived from
+ * those flags, and the cluster id derived from the list.
  */
 
 import assert from 'node:assert/strict';

@@ -1,4 +1,4 @@
-/** `leto-cluster` as a process: verbs, exit codes, and one line per error. */
+/** Runs `leto-cluster` as a process, and tests its subcommands, its exit codes and its one-line error messages. */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The files of -secret-file and -password-file. */
+/** Tests how the files given to -secret-file and -password-file are read and validated. */
 
 import assert from 'node:assert/strict';
 import { chmod, writeFile } from 'node:fs/promises';
@@ -96,7 +96,7 @@ test('an anonymous pipe counts as private regardless of its permission bits', ()
   assert.ok(!isOpenToOthers({ mode: 0o010660, uid: 501, nlink: 0 }, 501));
 });
 
-test('in any encoding, a secret file is accepted both as raw UTF-8 and as its decoded text', async (t) => {
+test('a secret or password file in any encoding yields two accepted values: its bytes read as UTF-8, and its properly decoded text', async (t) => {
   for (const [form, bytes] of textEncodings(`${secret}\n`)) {
     const file = await fileWith(t, bytes);
     const literal = bytes.toString('utf8');
@@ -143,7 +143,7 @@ test('a password file in RTF, or with only a byte order mark, is rejected', asyn
   }
 });
 
-test('a UTF-16 secret that decodes to under 16 characters is accepted only in its raw form, with a warning', async (t) => {
+test('a UTF-16 secret file with under 16 characters gives a warning, and only its undecoded bytes are accepted as the secret', async (t) => {
   const bytes = Buffer.from('\ufeffonly nine', 'utf16le');
   const { warnings, ...read } = readSecret(await fileWith(t, bytes), '-secret-file');
   assert.deepEqual(read, { value: bytes.toString('utf8'), alias: null });

@@ -1,4 +1,4 @@
-/** The text of `stress`: equal nodes, differing nodes and failures. */
+/** Tests the report that `stress` prints when the nodes agree, when they differ, and when the run fails. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

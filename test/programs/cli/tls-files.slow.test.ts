@@ -1,4 +1,4 @@
-/** The files of -tls-cert, -tls-key and -tls-ca. */
+/** Tests how the files given to -tls-cert, -tls-key and -tls-ca are read and validated. */
 
 import assert from 'node:assert/strict';
 import { chmod, writeFile } from 'node:fs/promises';

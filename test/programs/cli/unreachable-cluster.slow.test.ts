@@ -14,7 +14,7 @@ test('commands fail without touching a cluster whose control socket is unreachab
   const dataDir = join(program.home, 'data');
   await program.run(...up, '--data-dir', dataDir);
   await program.run(...up, '--name', 'other');
-  // Use a symlink to itself, because permissions would not stop root.
+  // Make the socket unreachable with a symlink to itself, because permissions would not stop a test that runs as root.
   const socket = join(program.home, 'home/default/control.sock');
   renameSync(socket, `${socket}.real`);
   atEnd(t, () => renameSync(`${socket}.real`, socket));

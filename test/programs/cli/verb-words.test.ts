@@ -1,7 +1,4 @@
-/**
- * A command must parse to the same intent, or the same error, in a shell and at the UI's `:`
- * prompt.
- */
+/** A command must parse to the same cluster action, or the same error, in a shell and at the terminal UI's `:` prompt. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,7 +23,7 @@ import {
 import { addGlobalOptions } from '../../../src/programs/cli/cluster/verbs/verb.js';
 import { fc } from '../../helpers/fast-check.js';
 
-/** An intent, or the message of a usage error. */
+/** The result of parsing a command: the cluster action that it requests, or the message of a usage error. */
 type Outcome = Intent | string;
 
 function outcomeOf(parse: () => Intent | undefined): Outcome | undefined {
@@ -40,7 +37,8 @@ function outcomeOf(parse: () => Intent | undefined): Outcome | undefined {
 }
 
 /**
- * All cases share one parser, because building it takes longer than parsing. No verb is executed.
+ * All cases reuse this argument array and one parser, because building the parser takes longer than parsing. No
+ * subcommand is executed.
  */
 const argv = ['node', 'leto-cluster'];
 let dispatched: Intent | undefined;
@@ -53,7 +51,7 @@ for (const [at, { type }] of verbs.entries()) {
 }
 for (const nested of program.commands.flatMap(({ commands }) => commands)) nested.action(() => {});
 
-/** Returns undefined for a valid line of a verb that has no intent. */
+/** Parses the words as a shell command line. Returns undefined if they are valid but request no cluster action. */
 function inShell(words: readonly string[]): Outcome | undefined {
   argv.splice(2, argv.length, ...words);
   dispatched = undefined;
@@ -138,7 +136,7 @@ const lines: readonly (readonly [line: string, expected: Intent | RegExp])[] = [
   ['record "C:\\new\\run.jsonl"', record('C:\\new\\run.jsonl')],
   ["record monday's.jsonl", record("monday's.jsonl")],
   ['  kill\t n1 ', { type: 'kill', target: 'n1' }],
-  // Misspelt verbs and values
+  // Misspelt subcommands and values
   ['kil leader', /^unknown command 'kil' \(Did you mean kill\?\)$/],
   ['KILL leader', /^unknown command 'KILL' \(Did you mean kill\?\)$/],
   ['lnik n1 n2 --drop 0.3', /^unknown command 'lnik' \(Did you mean link\?\)$/],
@@ -196,7 +194,8 @@ test("the terminal UI's : prompt rejects shell-only commands with a hint, and an
 });
 
 /**
- * Returns the result when commander itself parses the verb's fields, as it did in earlier releases.
+ * Parses a subcommand's arguments and options with commander alone, as earlier releases did, so that our parser can be
+ * compared with it.
  */
 function byCommander(verb: IntentVerb, words: readonly string[]): Outcome | undefined {
   const root = addGlobalOptions(new Command()).exitOverride();
@@ -229,8 +228,8 @@ const oddWords = [
 ];
 
 /**
- * Generates an example of a verb with random words inserted, including its own options, and
- * sometimes one removed.
+ * Generates a command line by taking an example of a subcommand, inserting random words (including its own options),
+ * and sometimes removing a word.
  */
 const randomWords = fc.constantFrom(...intentVerbs).chain((verb) => {
   const options = Object.values(verb.fields).filter(isOption);

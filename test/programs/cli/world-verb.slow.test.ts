@@ -1,4 +1,7 @@
-/** `world` writes a page with a teacher's own lessons, or reports an error and writes nothing. */
+/**
+ * Tests that the `world` subcommand writes the simulator's web page with a teacher's own lessons, or reports an error
+ * and writes nothing.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * Tests the parts of export and import that need no server: the argument, unusual sources, and the
- * key count.
+ * Tests the parts of export and import that need no server: parsing the URL or file argument, reading unusual keys, and
+ * counting the keys that must exist after a copy.
  */
 
 import assert from 'node:assert/strict';

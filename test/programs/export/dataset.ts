@@ -1,6 +1,6 @@
 /**
- * A seeded dataset with every data type and its edge cases, and a description of it obtained from a
- * real Redis.
+ * A reproducible random dataset with every data type and its edge cases, and a function that describes a real Redis
+ * server's data so that two servers can be compared.
  */
 
 import type { Redis } from 'ioredis';

@@ -37,7 +37,10 @@ function denying(pattern: RegExp): Rewrite {
 }
 
 interface Case {
-  /** Commands to run on the source and the target before the copy, and on the source during it. */
+  /**
+   * `source` and `target` are commands to run on those servers before the copy. `meanwhile` runs on the source during
+   * the copy.
+   */
   readonly source?: string;
   readonly target?: string;
   readonly meanwhile?: string;
@@ -140,7 +143,7 @@ const cases: Record<string, Case> = {
 };
 
 for (const [name, { source, target, meanwhile, proxy, says }] of Object.entries(cases)) {
-  test(`a copy ${name}`, { skip }, async (t) => {
+  test(`copying data between Redis servers ${name}`, { skip }, async (t) => {
     const [from, to] = [await startRedis(t, '--enable-debug-command', 'yes'), await startRedis(t)];
     const run = async ({ client }: typeof from, lines = 'PING') => {
       for (const [command = '', ...words] of lines.split('; ').map((line) => line.split(' ')))

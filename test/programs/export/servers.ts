@@ -34,7 +34,7 @@ function serverAt(t: CleanupScope, port: number): TestServer {
   return { port, url: `redis://127.0.0.1:${port}`, client };
 }
 
-/** `flags` come first, so they may begin with a configuration file. */
+/** Starts a redis-server. `flags` are its first arguments, so the first of them may be a configuration file. */
 export async function startRedis(t: CleanupScope, ...flags: string[]): Promise<TestServer> {
   const port = await reservePorts(1);
   const own = ['--port', `${port}`, '--bind', '127.0.0.1', '--save', ''];

@@ -1,4 +1,7 @@
-/** The commands of `cluster.client()` take effect in order, through seeded faults, on ioredis 5 and 6. */
+/**
+ * Tests that the commands of `cluster.client()` take effect in order while faults are injected in a reproducible random
+ * order, on ioredis 5 and 6.
+ */
 
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
@@ -26,8 +29,8 @@ const valuesOf = (replies: [Error | null, unknown][] | null) =>
 const script = "redis.call('rpush', KEYS[1], ARGV[1]) return redis.call('lindex', KEYS[1], -1)";
 
 /**
- * Each form appends a number to the list `log`, and then reads the last item. The read is the last
- * value in its result.
+ * The ways to send commands, such as a pipeline or a transaction. Each appends a number to the list `log` and then
+ * reads the list's last item, which is the last value in its result.
  */
 const forms = {
   commands: (client, n) => Promise.all([client.rpush('log', n), client.lindex('log', -1)]),
@@ -113,7 +116,7 @@ async function sendDuring(
 
 for (const [at, { order, sends }] of plans.entries()) {
   const [follower = 'error', version] = [followerModes[at >> 1], 5 + (at % 2)];
-  test(`cluster.client() keeps commands in order through faults (ioredis ${version}, follower mode ${follower})`, async (t) => {
+  test(`cluster.client() keeps commands in order while faults are injected (ioredis ${version}, follower mode ${follower})`, async (t) => {
     if (version === 5) useIoredis5(t);
     const cluster = await endWithTest(t, startCluster({ follower }));
     const client = cluster.client();

@@ -92,7 +92,8 @@ for (const follower of ['error', 'readonly', 'moved'] as const) {
     const other = await endWithTest(t, startCluster({ ...steadyTiming, follower }));
     const copy = endWithTest(t, new Redis({ ...other.client().options } as object));
     copy.on('error', () => {});
-    // Add a listener to keep the process alive, because the copied client does not.
+    // Add an event listener to keep the process alive, because a plain ioredis client built from `client.options` does
+    // not.
     other.onEvent(() => {});
     let isWriting = true;
     const writer = async () => {
@@ -132,7 +133,7 @@ test('a write rejected by a former leader is applied only once, even if reconnec
   assert.equal(await client.get('count'), `${count}`);
 });
 
-test('reconnectOnError resends a command exactly once after an error unrelated to leadership', async () => {
+test('if reconnectOnError asks for a resend after an error unrelated to leadership, the command is resent exactly once', async () => {
   await cluster.client().set('busy', 'yes');
   const script = `if redis.call('DEL', 'busy') == 1 then return redis.error_reply('TRYAGAIN') end
     return redis.call('INCR', 'tries')`;

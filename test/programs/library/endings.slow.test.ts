@@ -62,7 +62,7 @@ test('an error thrown by a listener becomes an uncaught exception, and the clust
   assert.deepEqual({ code, stdout }, { code: 0, stdout: 'as planned' });
 });
 
-test('a cluster does not change how signals terminate a program, and the next start deletes leftover data', async (t) => {
+test('signals terminate a program with an open cluster as usual, and the next program to start a cluster deletes the leftover data', async (t) => {
   const signals = ['SIGINT', 'SIGTERM', 'SIGKILL'] as const;
   const ends = signals.map(async (signal) => {
     const child = start(t, 'waits');

@@ -1,4 +1,4 @@
-/** The examples that use the pure core run unchanged, and import the package by name. */
+/** Tests that the examples built on the I/O-free Raft core run as they are, importing the package by its name. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -13,7 +13,7 @@ async function outputOf(example: string): Promise<string[]> {
   return stdout.trimEnd().split('\n');
 }
 
-test('the own-driver example serves a client before and after its leader dies', async () => {
+test("the example examples/own-driver answers a client's commands before and after its leader dies", async () => {
   assert.deepEqual(await outputOf('own-driver'), [
     "{ type: 'simple', text: 'OK' }",
     'the leader is dead',
@@ -21,7 +21,7 @@ test('the own-driver example serves a client before and after its leader dies', 
   ]);
 });
 
-test('the own-machine example reaches the same state on all nodes with a custom state machine', async () => {
+test('the example examples/own-machine, which replicates a custom state machine, reaches the same state on all nodes', async () => {
   assert.deepEqual(await outputOf('own-machine'), [
     '60 from Ann to Bob: done',
     '60 from Ann to Bob: refused',

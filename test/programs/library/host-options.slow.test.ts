@@ -1,4 +1,4 @@
-/** The library works regardless of the options that the host's Node was started with. */
+/** Tests that the library works whichever Node flags the user's program was started with. */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -11,7 +11,10 @@ import { root } from '../../product/style/source-files.js';
 const folder = temporaryFolder(fileScope());
 const library = JSON.stringify(join(root, 'dist/app/library/index.cjs'));
 
-/** The script throws if a worker thread runs it, instead of starting clusters endlessly. */
+/**
+ * Returns a script that starts and closes a cluster. It throws if a worker thread runs it, because each thread would
+ * otherwise start yet another cluster.
+ */
 const job = (require: string) => `
 if (!${require}('node:worker_threads').isMainThread) throw new Error('a thread ran the set-up');
 ${require}(${library}).startCluster({ nodes: 1 }).then(async (cluster) => {

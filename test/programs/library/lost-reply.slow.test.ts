@@ -1,4 +1,7 @@
-/** `loseNextReply()` behaves the same through `client()` and `primaryUrl`, on both engines. */
+/**
+ * Tests that `loseNextReply()` behaves the same through `client()` and `primaryUrl`, on both our Raft cluster and real
+ * Redis with Sentinel.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -24,8 +27,8 @@ type Open = (options?: RedisOptions) => Redis;
 const clusters = new Map<object, Promise<Cluster>>();
 
 /**
- * Runs a test once for each engine and kind of connection. Tests of the same combination share a
- * cluster.
+ * Runs a test once for each engine (Raft or Redis Sentinel) and each way to connect (`client()` or `primaryUrl`). Tests
+ * of the same combination share a cluster.
  */
 function check(title: string, run: (open: Open, cluster: Cluster) => Promise<void>): void {
   for (const each of ways) {
@@ -182,7 +185,7 @@ test('loseNextReply() drops only one reply when client() and primaryUrl send con
   }
 });
 
-test('awaiting loseNextReply() before sending the command does not hang, as in 0.3.0', async (t) => {
+test('awaiting loseNextReply() before any command is sent resolves instead of hanging, and the next reply is still lost', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   const client = cluster.client();
   assert.deepEqual(await cluster.loseNextReply(), []);

@@ -1,4 +1,7 @@
-/** Named clusters: `connectCluster`, the command line, and `reset()` between tests. */
+/**
+ * Tests sharing a named cluster: reaching it with `connectCluster` or the command line, and cleaning it up between
+ * tests with `reset()`.
+ */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -107,7 +110,7 @@ test('a second cluster with the same name starts with a warning, and the name st
   assert.equal((await connect(t)).url, first.url);
 });
 
-test('the deprecated ControlServer.take still works for the name of a running library cluster', async (t) => {
+test('the deprecated ControlServer.take accepts the name of a cluster that startCluster is already running', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   const server = await ControlServer.take(name, () => {});
   await server.serve(cluster);
@@ -146,7 +149,7 @@ test('reset() ends a CLIENT PAUSE', async (t) => {
   assert.equal(await client.incr('count'), 1);
 });
 
-test('loseNextReply() resolves after a blocked event loop, and a stopped cluster of the same name stays listed', async () => {
+test('loseNextReply() reports a command sent while the event loop was blocked, and `ps` keeps listing a stopped cluster with the same name', async () => {
   const flags = ['--name', 'kept', '--port', '0', '--nodes', '1'];
   await program.run('up', '-d', ...flags, '--data-dir', join(program.home, 'kept'));
   await program.run('down', '--name', 'kept');

@@ -1,4 +1,7 @@
-/** What is guaranteed when a wait or a cluster method resolves, on both engines. */
+/**
+ * Tests what is guaranteed when a wait or a cluster method resolves, on both our Raft cluster and real Redis with
+ * Sentinel.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -77,7 +80,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
     assert.ok(cluster.status().nodes.filter(({ leader }) => leader === other.id).length >= 2);
   });
 
-  test(`${engine} engine: waitForLeader ignores a stale isolated leader after its successor is killed`, {
+  test(`${engine} engine: waitForLeader does not return an isolated node that still thinks it leads, even after the new leader is killed`, {
     skip,
   }, async (t) => {
     const cluster = await start(t, { engine, ...(engine === 'raft' && { checkQuorum: false }) });

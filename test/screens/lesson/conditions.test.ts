@@ -1,6 +1,6 @@
 /**
- * Tests lesson conditions. Each form must hold in one scene, fail in another, and explain both
- * results.
+ * Tests the conditions that a lesson step can wait for. Each kind of condition must be true in one cluster state, be
+ * false in another, and explain both results.
  */
 
 import assert from 'node:assert/strict';
@@ -88,8 +88,8 @@ const voted = sceneOf({
 });
 
 /**
- * One row per form: the condition, a scene where it holds with the expected explanation, and a
- * scene where it fails with the expected explanation.
+ * One row for each kind of condition. A row holds the condition, a cluster state in which it is true, the expected
+ * explanation, a state in which it is false, and the expected explanation of that.
  */
 const cases: readonly (readonly [string, LessonScene, string, LessonScene, string])[] = [
   [
@@ -327,14 +327,14 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
 ];
 
 for (const [sentence, good, evidence, bad, obstacle] of cases) {
-  test(`the condition "${sentence}" holds in a matching cluster state, fails in another, and explains both`, () => {
+  test(`the condition "${sentence}" is true in a cluster state that matches it and false in one that does not, with a reason each time`, () => {
     const condition = parseCondition(sentence, () => {});
     assert.deepEqual(condition(good), { holds: true, text: evidence, wanted: sentence });
     assert.deepEqual(condition(bad), { holds: false, text: obstacle, wanted: sentence });
   });
 }
 
-test('the test cases in this file cover every form of condition', () => {
+test('every sentence pattern that a lesson can use as a condition has a test case in this file', () => {
   const formsOf = (sentence: string) =>
     conditionForms.filter((form) => patternOf(form).test(sentence));
   const tested = cases.flatMap(([sentence]) => formsOf(sentence)[0] ?? []);

@@ -103,7 +103,7 @@ export class FakeLessonUi implements LessonUi {
     this.#request = request;
   }
 
-  /** Resolves once the given step, or its evidence, has been shown `times` times. */
+  /** Resolves once step `number` (for 'step') or its result (for 'evidence') has been shown `times` times. */
   async shows(type: 'step' | 'evidence', number: number, times = 1): Promise<void> {
     const matches = (event: LessonEvent) => event.type === type && event.number === number;
     while (this.events.filter(matches).length < times) await shortPause();

@@ -53,7 +53,7 @@ test('conflicting applied entries are not a violation once a disk has lied about
   assert.equal(checker.heldGuarantees().length, 2);
 });
 
-test('heldGuarantees describes each guarantee that was checked and held', () => {
+test('heldGuarantees returns one sentence for each Raft guarantee that was checked and not violated', () => {
   const checker = new GuaranteeChecker();
   const leads = { at: '', node: 'n1', event: 'becameLeader', term: 2 } as never;
   checker.findViolation(

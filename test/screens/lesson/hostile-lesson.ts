@@ -7,8 +7,8 @@ import { parseLesson } from '../../../src/screens/lesson/index.js';
 import { hostile } from '../../helpers/hostile-text.js';
 
 /**
- * Changing commands or replies would change how the lesson runs, so a separate step puts the
- * hostile text into them.
+ * An extra step that puts the escape sequences and HTML into commands and replies. Appending them to the existing
+ * steps' commands would change how the lesson runs.
  */
 const valueStep = `
 ## A value

@@ -46,7 +46,7 @@ test('a lesson action with too many commands, too many bytes or an invalid argum
   parseLesson(`${head + step}- do: record --stop\n- do: run n1`, 'l.md', 'l');
 });
 
-test('file names in a record action are sanitized so they cannot name a network share or a shell startup file', () => {
+test('the file name in a lesson\'s "record" action is sanitized so that it cannot name a network share or a shell startup file', () => {
   const files = {
     '../out/run.jsonl': '../out/run.jsonl',
     'run.log': 'run.log',
@@ -98,7 +98,7 @@ test('toMarkdown escapes text so that it cannot become HTML, a link or another b
   assertInertMarkdown(toMarkdown(blocks));
 });
 
-test('toMarkdown keeps code spans and emphasis in prose, and escapes Markdown syntax in plain values', () => {
+test('toMarkdown keeps code spans and emphasis in text marked as prose, and escapes Markdown syntax in any other string', () => {
   const paragraph = (part: string | { prose: string }) =>
     toMarkdown([{ type: 'paragraph', parts: [part] }]).trimEnd();
   const prose = 'Type `kill <node>`, *now*: n1 > n2 & so on.';

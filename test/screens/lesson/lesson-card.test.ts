@@ -60,7 +60,7 @@ test("a step's card shows the instructions, the question, and the commands as ty
   assert.equal(lessonCard(begin.slice(0, 1), clusterView(), 'Enter'), null);
 });
 
-test('when a step is not complete yet, the card shows the latest reason and the updated commands', () => {
+test('the card of an unfinished step shows only the latest reason why the step is not complete', () => {
   const news = texts(
     { type: 'commands', commands: ['leto-cluster restart all'] },
     { type: 'hint', text: 'Restart it.' },
@@ -76,7 +76,7 @@ test('when a step is not complete yet, the card shows the latest reason and the 
   ]);
 });
 
-test("the card of a completed step shows the answer, the evidence and the next step's title", () => {
+test("the card of a completed step shows the answer, the cluster state that completed the step, and the next step's title", () => {
   const place = { number: 1, by: 'student', next: 'Kill' } as const;
   const done: LessonEvent = {
     type: 'evidence',
@@ -96,7 +96,7 @@ test("the card of a completed step shows the answer, the evidence and the next s
   assert.equal(end?.at(-1), 'one leader');
 });
 
-test('LessonGuide maps its keys to lesson requests, and leaves other keys to the panels', () => {
+test('LessonGuide turns Enter, N, H, B and O into requests to continue, get a hint, go back or repeat, and ignores other keys', () => {
   const guide = new LessonGuide(clusterView, null);
   assert.equal(guide.takeRequest(), null);
   assert.equal(guide.press('x'), false);

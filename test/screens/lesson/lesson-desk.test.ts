@@ -56,7 +56,7 @@ test('a student can advance from a step to its answer, to the end of the lesson,
   assert.equal((await desk.close())?.type, 'stopped');
 });
 
-test('beginning a second lesson cancels the first, and the cluster is set up only once', async () => {
+test('starting a second lesson while the first is still starting cancels the first, and only one cluster is set up', async () => {
   const { cluster, desk, goKeyDoes } = open();
   desk.take({ type: 'begin', name: 'first' });
   desk.take({ type: 'begin', name: 'second' });

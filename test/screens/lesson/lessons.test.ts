@@ -15,7 +15,7 @@ import {
 import { fromLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
-test('every built-in lesson has a one-sentence summary, a section number, and drawing cues for each step', () => {
+test('every built-in lesson has a one-sentence summary, names a section of the Raft dissertation, and says what each step shows', () => {
   for (const { name, teaches, section, steps } of readLessons()) {
     assert.match(teaches, /^[^.]+\.$/, name);
     assert.match(section, /^\d+(\.\d+)*$/, name);
@@ -26,7 +26,7 @@ test('every built-in lesson has a one-sentence summary, a section number, and dr
   }
 });
 
-test("each step's texts are short enough to leave room for its picture", () => {
+test('the texts of each built-in lesson step are short enough to leave room for the picture of the cluster', () => {
   const over = (lengthMax: number, ...texts: readonly string[]) =>
     texts.filter(({ length }) => length > lengthMax);
   const tooLong = readLessons()
@@ -41,7 +41,7 @@ test("each step's texts are short enough to leave room for its picture", () => {
   assert.deepEqual(tooLong, []);
 });
 
-test('the core lessons are listed first, run without PreVote, and have a right answer for every question', () => {
+test('the lessons of the "core" track are listed first, run without PreVote, and have a right answer for every question', () => {
   const lessons = readLessons();
   const core = lessons.filter(({ track }) => track === 'core');
   assert.deepEqual(lessons.slice(0, core.length), core);
@@ -81,12 +81,15 @@ const clues: Record<string, Clue> = {
   'the answer No': (choice) => /^No(?:[,:]|$)/.test(choice),
 };
 
-/** The number of standard deviations by which such a strategy may beat random guessing. */
+/**
+ * The number of standard deviations by which guessing from a superficial feature of the choices may beat random
+ * guessing.
+ */
 const deviationsMax = 2;
 
 /**
- * Scores a student who always picks one of the best-rated choices. Questions whose choices all have
- * the same rating are skipped.
+ * Scores a student who always picks one of the choices that `clue` rates best. Questions whose choices all have the
+ * same rating are skipped.
  */
 function scoreOf(asked: typeof questions, clue: Clue, best: typeof Math.max) {
   const total = { score: 0, chance: 0, variance: 0 };
@@ -118,9 +121,9 @@ for (const tracks of [['core'], ['advanced'], ['core', 'advanced']]) {
 }
 
 /**
- * The steps of each lesson in release 0.2.0, whose links contain step numbers and the positions of
- * choices. `2/3` means that the second of three choices is right, and `-` means that the step has
- * no choices.
+ * The position of the right answer in each step of each lesson, as of release 0.2.0. Links from that release refer to
+ * steps and choices by position, and must keep working. `2/3` means that the second of three choices is right, and `-`
+ * means that the step has no choices.
  */
 const releasedSteps = {
   basics: '- - - - - - - - 2/3 - - - - 1/3',
@@ -143,7 +146,10 @@ const releasedSteps = {
   'why-raft': '3/3 3/3 1/3 1/3 2/3 2/2 3/3',
 };
 
-/** The steps of each lesson in release 0.3.0, whose links have version 2. */
+/**
+ * The position of the right answer in each lesson step as of release 0.3.0, in the notation of `releasedSteps`. Links
+ * from that release contain `v=2`.
+ */
 const laterSteps = {
   basics: '- - - - - - - - - - - - - - - 2/3 - - - - 1/3',
   'first-write': '2/3 - 1/3 - 2/2 1/3 2/3',
@@ -167,7 +173,7 @@ const laterSteps = {
 
 for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
   const version = at + 1;
-  test(`each old lesson link of version ${version} opens a distinct step whose right answer has not moved`, () => {
+  test(`step links in the old URL format v=${version} each open a different step, whose right answer is still at the same position in the choices`, () => {
     const lessons = readLessons();
     const reached = new Set();
     for (const [name, released] of Object.entries(steps)) {
@@ -186,7 +192,7 @@ for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
   });
 }
 
-test('an old link to a step that moved out of the membership lesson opens the lesson that now contains it', () => {
+test('an old link to a step that has since moved from the membership lesson to another lesson opens that other lesson', () => {
   const link = '#lesson=membership&step=7&predictions=6c&v=2';
   assert.deepEqual(fromLessonLink(link, readLessons()), {
     bookmark: { name: 'one-at-a-time', step: 4, predictions: { 3: 2 } },
@@ -201,7 +207,7 @@ test("every lesson's title is a question shown on its first slide, and parsing i
   }
 });
 
-test('a step that asks a question injects its fault before the question, not after it', () => {
+test('built-in lesson steps with a question inject no fault after asking it, except for one step of the fsync lesson', () => {
   const isFault = /^- do: (kill|isolate|partition|cut|pause|disk) .*/m;
   const late = Object.entries(readLessonTexts()).flatMap(([name, text]) =>
     text
@@ -209,8 +215,8 @@ test('a step that asks a question injects its fault before the question, not aft
       .filter((step) => /^- question:/m.test(step) && isFault.test(step))
       .map((step) => `${name}: ${step.split('\n')[0]}`),
   );
-  // This step is the exception. It asks about the lying disks, and drawing the power failure first
-  // would give the answer away.
+  // One step may inject its fault after its question. It asks what happens to disks that lie about syncing, so showing
+  // the power failure first would give the answer away.
   assert.deepEqual(late, ['fsync: Cut the power again']);
 });
 

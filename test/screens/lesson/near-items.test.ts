@@ -16,7 +16,7 @@ function parse(body: string, version = 4) {
   );
 }
 
-test('"- reveal:roles" without a space after the colon still takes effect, with a warning', () => {
+test('the lesson file line "- reveal:roles" takes effect despite the missing space after the colon, and causes a warning', () => {
   const { steps, warnings } = parse('- reveal:roles');
   assert.deepEqual([steps[0]?.cues?.before.layers, steps[0]?.instructions], [['roles'], 'Look.']);
   assert.deepEqual(warnings, ['my.md:11: put a space after "reveal:"']);
@@ -41,7 +41,7 @@ test('a line that resembles a "- key: value" item but is malformed is kept as te
   }
 });
 
-test('an indented item causes a warning, because it is read as a continuation of the previous item', () => {
+test('an indented "- key: value" line in a lesson file causes a warning, because it is read as part of the previous item', () => {
   const { warnings } = parse('- answer: So.\n  - until: there is a leader');
   assert.match(warnings.join(), /^my\.md:12: .* begin it with "- until: "$/);
 });
@@ -62,18 +62,18 @@ test('ordinary prose with colons, lists or URLs causes no warning', () => {
     assert.deepEqual(parse(line).warnings, [], line);
 });
 
-test('in a version 2 lesson, "- reveal:roles" is kept as plain text, with a warning', () => {
+test('in a lesson file of format version 2, the line "- reveal:roles" is kept as plain text and causes a warning', () => {
   const { steps, warnings } = parse('- reveal:roles', 2);
   assert.equal(steps[0]?.instructions, 'Look.\n\n- reveal:roles');
   assert.equal(warnings.length, 1);
 });
 
-test('the items "first" and "suppose" are rejected unless the lesson declares version 4', () => {
+test('a lesson file with a "- first:" or "- suppose:" line is rejected unless it declares format version 4', () => {
   for (const item of ['first: kill n1', 'suppose: that it rains'])
     assert.throws(() => parse(`- ${item}`, 3), { message: /^my\.md:11: .* - version: 4$/ });
 });
 
-test('"point: majority of n1, n2" is rejected unless the step also has a "suppose" item', () => {
+test('the lesson file line "- point: majority of n1, n2" is rejected unless its step also has a "- suppose:" line', () => {
   const point = '- point: majority of n1, n2';
   assert.throws(() => parse(point), { message: /^my\.md:11: .* needs an item suppose/ });
   assert.equal(parse(`${point}\n- suppose: so`).steps[0]?.cues?.after.supposition, 'so');

@@ -181,7 +181,7 @@ test('all errors in a file are reported together, in line order', () => {
   });
 });
 
-test('an invalid "reveal" or "point" item is rejected with a hint on the correct form', () => {
+test('an invalid "- reveal:" or "- point:" line in a lesson file is rejected with a message that says how to correct it', () => {
   const head = '# Title\n\nTeaches.\n\n- version: 3\n\n## Step\n\nLook.\n\n';
   for (const [item, message] of [
     ['reveal: roles, tabs', /:11: there is no "tabs" to reveal or hide; use roles, terms/],
@@ -194,7 +194,7 @@ test('an invalid "reveal" or "point" item is rejected with a hint on the correct
   }
 });
 
-test('in a lesson of an older version, a list line that starts with a newer keyword is kept as text', () => {
+test('in a lesson file of an older format version, a bullet that starts with a keyword of a newer version is kept as text', () => {
   const list = '- point at the leader\n- time the election';
   const [step] = parseLesson(`# Title\n\nTeaches.\n\n## Step\n\n${list}`, 'x.md', 'x').steps;
   assert.deepEqual([step?.instructions, step?.cues], [list, null]);

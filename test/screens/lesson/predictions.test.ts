@@ -1,6 +1,6 @@
 /**
- * Tests students' predictions and class votes, from the page's requests through to the card, the
- * events and the report.
+ * Tests how students predict a step's answer and how a class votes on it: the web page's requests, the displayed step,
+ * the lesson's events and its report.
  */
 
 import assert from 'node:assert/strict';
@@ -50,7 +50,7 @@ function open(t: TestContext) {
 const marks = (card: LessonCard | null) =>
   card?.choices.map(({ isChosen, isRight }) => [isChosen, isRight]);
 
-test('a prediction can be changed until the step runs, and repeating the step does not change the score', async (t) => {
+test('a student can change a predicted answer until the step runs, and repeating the step does not change the score', async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
@@ -92,7 +92,7 @@ test('resuming a lesson keeps saved predictions and drops those for steps or cho
   assert.equal((await go(2, 'ended')).verdict, '1 of 1 prediction right');
 });
 
-test('a viewer sees neither the answer nor the vote counts until the step is done', async (t) => {
+test("an audience member sees neither a question's answer nor the class's vote counts until the step is done", async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
@@ -151,7 +151,7 @@ test('a vote from a new voter is rejected beyond the voter limit, but existing v
   assert.deepEqual(votes.tally, [votersMax - 1, 0, 0, 1]);
 });
 
-test('the terminal accepts digit keys only while a question is open, and repeated Enter does not skip the answer', () => {
+test('in the terminal, a digit key picks a choice only while a question is open, and extra Enter presses do not skip the answer', () => {
   const guide = new LessonGuide(clusterView, null);
   const lines = () => {
     const text = guide.current();
@@ -176,7 +176,7 @@ test('the terminal accepts digit keys only while a question is open, and repeate
   assert.equal(lines()[0], '= n2 leads');
 });
 
-test('in slide mode, the answer repeats the question and explains only the wrong choice that was picked', () => {
+test('when a lesson is shown as slides, the answer screen repeats the question and explains only the wrong choice that was picked', () => {
   const guide = new LessonGuide(clusterView, null, true);
   guide.emit(step);
   guide.press('3');

@@ -1,6 +1,6 @@
 /**
- * Tests presenting a lesson with only a Next button: accidental presses, steps blocked by a fault,
- * and the workshop sequence.
+ * Tests presenting a lesson with only a Next button, as on a presentation remote: accidental presses, steps blocked by
+ * a fault, and the workshop, which is a fixed series of lessons.
  */
 
 import assert from 'node:assert/strict';
@@ -70,7 +70,7 @@ function open(t: TestContext, ...steps: readonly (readonly string[])[]) {
   return { desk, lessons, press, offers, act };
 }
 
-test('Next finishes the running step, but holding the key down does not skip a step, question or answer', async (t) => {
+test('holding down the Next key counts as one press, so it skips no lesson step, question or answer', async (t) => {
   const { desk, press, offers } = open(t, frame, question);
   assert.equal(desk.state().card?.phase, 'starting');
   assert.equal((await offers('finish the step')).phase, 'playing');
@@ -85,7 +85,7 @@ test('Next finishes the running step, but holding the key down does not skip a s
   }
 });
 
-test('after a prediction Next works without delay, and the report explains a wrong prediction', async (t) => {
+test('the guard against accidental presses of Next does not delay a press that follows the choice of an answer', async (t) => {
   const { desk, press, offers } = open(t, write);
   const { actions } = await offers('see what happens');
   assert.ok(actions.every(({ request }) => request !== 'hint'));
@@ -104,7 +104,7 @@ for (const [fault, words, repair] of [
   ['cut n1 n2', 'cut the link between n1 and n2', 'heal'],
   ['disk n2 full', 'broke the disk of n2', 'disk n2 ok'],
 ] as const) {
-  test(`"${fault}" blocks a step that needs the node, and the question reopens once the fault is repaired`, async (t) => {
+  test(`after "${fault}", a lesson step that needs that node or link is blocked, and its question reopens once the fault is repaired`, async (t) => {
     const { press, offers, act } = open(t, write);
     await offers('see what happens');
     act(fault);
@@ -119,7 +119,7 @@ for (const [fault, words, repair] of [
   });
 }
 
-test('a step that cannot finish reports the killed node, even if its condition does not mention that node', async (t) => {
+test("a lesson step that cannot finish after the user kills a node names that node, even if the step's condition does not", async (t) => {
   const until = 'until: `SET a 1` is in the log of 3 nodes';
   const { press, offers, act } = open(t, ['do: n1> set a 1', until, ...question]);
   await offers('see what happens');
@@ -130,7 +130,7 @@ test('a step that cannot finish reports the killed node, even if its condition d
   assert.equal(news[0]?.text, 'You killed n3, and this step did not finish.');
 });
 
-test('Next offers to repeat a step if its leader was killed while the previous answer was on screen', async (t) => {
+test('if the user kills the leader that the next lesson step relies on, the Next button offers to repeat that step', async (t) => {
   const { press, offers, act } = open(t, question, frame);
   await offers('see what happens');
   press();
@@ -148,7 +148,7 @@ for (const [verb, step] of [
   ['kill n1', ['do: kill leader', 'until: there is a new leader', ...question]],
   ['pause n1', ['do: kill n1', 'until: there is a new leader', ...question]],
 ] as const) {
-  test(`"${verb}" does not block a step that begins with "${step[0]}"`, async (t) => {
+  test(`the user's "${verb}" does not block a lesson step whose first action is "${step[0]}"`, async (t) => {
     const { desk, press, offers, act } = open(t, step);
     await offers('see what happens');
     act(verb);
@@ -160,7 +160,7 @@ for (const [verb, step] of [
   });
 }
 
-test('the workshop runs its lessons in order up to a closing card, and links preserve workshop mode', async (t) => {
+test('the workshop, a fixed series of lessons, runs them in order and ends with its closing text', async (t) => {
   const { lessons, press, offers } = open(t, []);
   for (const name of workshop.lessons.slice(1)) {
     await offers('next');
@@ -176,7 +176,7 @@ test('the workshop runs its lessons in order up to a closing card, and links pre
     assert.deepEqual(fromLessonLink(link, lessons)?.bookmark, bookmark);
 });
 
-test("a fault that blocks a step is reported even while the step's write is waiting for a reply", async (t) => {
+test('when the user isolates a node that a lesson step needs, the step says so even while its write is waiting for a reply', async (t) => {
   const { desk, press, offers, act } = open(t, frame);
   await offers('finish the step');
   act('isolate n1');
@@ -187,7 +187,7 @@ test("a fault that blocks a step is reported even while the step's write is wait
   await offers('next');
 });
 
-test("killing an unneeded node during the previous step leaves the next step's question open", async (t) => {
+test('a lesson step still asks its question if the user killed a node that it does not need during the previous step', async (t) => {
   const { press, offers, act } = open(t, [], write);
   await offers('next');
   act('kill n3');

@@ -77,7 +77,7 @@ Done by the program at 2000-01-01T12:00:07.000Z.
 Two nodes.
 `;
 
-test('a report shows each step, its commands and replies, and the evidence, with times', () => {
+test("a lesson's report shows each step with its commands, their replies, the observed result and the times", () => {
   const outcome = {
     type: 'done',
     promises: ['each term had at most one leader', 'no node went back'],

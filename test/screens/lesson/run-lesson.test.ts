@@ -77,7 +77,7 @@ function settingCluster(): FakeCluster {
   return cluster;
 }
 
-test('with --auto the runner performs every step, and shows its commands and the evidence of success', async () => {
+test("with --auto, the lesson runner performs every step itself and shows each step's commands, replies and observed result", async () => {
   const ui = new FakeLessonUi(true);
   const lesson = lessonOf(setStep('a', '1'), setStep('b', '2'));
   const outcome = await runLesson(lesson, settingCluster(), ui, auto);
@@ -324,7 +324,7 @@ test('a step with its own cluster settings starts a new cluster, also when it is
   assert.deepEqual(cluster.sent, ['set a 1', 'set b 2']);
 });
 
-test('after an unrelated student action the runner shows the unmet condition, and the right reply completes the step', async () => {
+test("if a student's action does not complete the step, the runner shows the unmet condition and waits for an action that does", async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const until = [
     ({ replies }: { replies: readonly string[] }) => ({
@@ -378,7 +378,7 @@ test('with pausesAfterSteps, the next step is not shown until the student asks f
   assert.equal((await run).type, 'done');
 });
 
-test("a step's commands are shown again with the new port when the leader changes", async () => {
+test("when the leader changes, the commands displayed for a step are updated with the new leader's port", async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, manual);
   await ui.shows('step', 1);
@@ -389,7 +389,7 @@ test("a step's commands are shown again with the new port when the leader change
   assert.equal((await run).type, 'done');
 });
 
-test('a message that arrives while the runner reads the cluster state is checked before it is delivered', async () => {
+test('a step that waits for a pending message does not miss one that appears while the lesson runner is reading the cluster state', async () => {
   const cluster = new FakeCluster();
   const node = nodeView('n3').id;
   const { term } = assertPresent(nodeView('n3').report, 'a running node reports');

@@ -26,7 +26,10 @@ import { requestAll } from '../../../src/screens/web/page/sources/world-client.j
 import { clusterView, nodeView, report } from '../../core/control/fixtures.js';
 import { sceneOf } from './scenes.js';
 
-/** A cluster with a node for most of the keywords that lessons use to refer to nodes. */
+/**
+ * Lessons refer to nodes by keywords such as "candidate" or "learner". This cluster has a matching node for most of
+ * them.
+ */
 const real: ClusterView = {
   ...clusterView(),
   cluster: 'lesson',
@@ -66,8 +69,8 @@ function typedInTerminal(shown: string, view: ClusterView) {
 }
 
 /**
- * The leading colon is kept, because it also ends up in the page's input field if the user clicks
- * the field first.
+ * Parses a displayed command as the web page would. The command's leading colon is not stripped first, because a user
+ * who clicks the input field before typing enters the colon too.
  */
 function typedOnPage(shown: string, view: ClusterView) {
   const verb = typedVerb(shown);

@@ -40,8 +40,8 @@ const sendTo = (cluster: ClusterHandle, node: string, line: string) =>
   sendCommandToNode(cluster, readClientLine(line, node, cluster.view()), {});
 
 /**
- * Starts a writer, and keeps an independent record of each acknowledged write. Replies are delayed
- * until `held` resolves.
+ * Starts a background writer, and keeps an independent record of each acknowledged write. A test can delay the replies
+ * to the writer by setting `state.held` to a pending promise.
  */
 function write(t: TestContext, cluster: ClusterHandle) {
   const state = {
@@ -75,7 +75,7 @@ function write(t: TestContext, cluster: ClusterHandle) {
 
 for (const engine of ['raft', 'sentinel', 'lab'] as const) {
   const isRedis = engine === 'sentinel';
-  test(`on the ${engine} engine, the count of lost writes matches the writes really lost by an isolated leader`, {
+  test(`on a ${engine} cluster whose leader is isolated, the reported number of lost writes equals the acknowledged writes that are missing`, {
     skip: isRedis && skip,
   }, async (t) => {
     const cluster = await start(t, engine);

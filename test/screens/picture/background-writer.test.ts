@@ -85,7 +85,7 @@ for (const type of ['isolate', 'pause'] as const) {
 }
 
 for (const isOn of [true, false]) {
-  test(`FLUSHALL while writing is ${isOn ? 'on' : 'off'} resets the write counts and is not reported as data loss`, async (t) => {
+  test(`FLUSHALL while background writes are ${isOn ? 'on' : 'off'} resets the write counts and is not reported as data loss`, async (t) => {
     const { cluster, tallies, run } = start(t);
     await run(4000);
     await run(500, isOn);
@@ -97,7 +97,7 @@ for (const isOn of [true, false]) {
   });
 }
 
-test('tallyText fits in 54 characters, and shows lost writes instead of the read-back status', () => {
+test('the summary of background writes fits in 54 characters, and reports lost writes in place of "all read back"', () => {
   assert.equal(tallyText(noWrites), '');
   assert.equal(
     tallyText({ ...noWrites, acknowledged: 42, lost: 7 }),
@@ -108,7 +108,7 @@ test('tallyText fits in 54 characters, and shows lost writes instead of the read
   );
 });
 
-test('a background write is labelled with just its number in the log, even when there is room for more', () => {
+test('the log cell of a background write shows only its serial number, such as w#41, even when there is room for the command', () => {
   const world = createWorld({ nodes: 1, seed: 1 });
   world.advance(2000);
   const grid = logGrid(world.view, { narrow: 9, wide: 9 }, null);

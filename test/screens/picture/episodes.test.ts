@@ -67,7 +67,7 @@ for (const [verbs, pattern] of Object.entries(expected)) {
   });
 }
 
-test('a failover is summarized in four short lines for 3, 5 and 9 nodes, and without "You" for a watcher', () => {
+test('the summary of a failover takes four lines of at most 64 characters in clusters of 3, 5 and 9 nodes', () => {
   for (const nodes of [3, 5, 9]) {
     const { view } = after('kill n1', { nodes });
     const fits = episodesOf(view, true)
@@ -78,7 +78,7 @@ test('a failover is summarized in four short lines for 3, 5 and 9 nodes, and wit
   }
 });
 
-test('an UNCERTAIN write is summarized with the partition, and the dropped entry with the heal', () => {
+test('the summary of isolating a leader mentions its UNCERTAIN reply, and the summary of healing mentions the entry it dropped', () => {
   const world = after('');
   act(world, 'isolate n1', 0);
   act(world, 'write');
@@ -87,7 +87,7 @@ test('an UNCERTAIN write is summarized with the partition, and the dropped entry
   assert.match(latest(world.view), /^You healed 2 links\. .*n1 dropped entry/);
 });
 
-test('earlier summaries do not change with repeated elections, evicted commit events or membership changes', () => {
+test('the summary of an earlier fault is not rewritten by later elections, writes or membership changes', () => {
   for (const preVote of [true, false]) {
     const world = after('isolate n2', { preVote });
     const before = texts(world.view);
@@ -115,7 +115,7 @@ test('an election is not attributed to an unrelated user action', () => {
   assert.match(latest({ ...world.view, events }), /^n\d heard no leader.* Writes succeed again\.$/);
 });
 
-test('if the engine gives no guarantees or reasons, the summary claims nothing about writes or votes', () => {
+test("for a cluster implementation that reports no guarantees or event reasons, a failover summary omits writes and the election's cause", () => {
   const { view } = after('kill n1');
   const events = view.events.map(({ reason, ...event }) => event);
   const text = latest({ ...view, events, supports: ['raft', 'messages'] });
@@ -123,7 +123,7 @@ test('if the engine gives no guarantees or reasons, the summary claims nothing a
   assert.doesNotMatch(text, /Writes|heard no leader/);
 });
 
-test('the same observation from several Sentinels is summarized once', () => {
+test('when several Redis Sentinels report that the master is down, the event summary says so only once', () => {
   const { view } = after('kill n1');
   const kills = view.events.filter(({ event }) => event === 'killed');
   const seen = ['n2', 'n3'].map((id, order) => {
@@ -136,7 +136,7 @@ test('the same observation from several Sentinels is summarized once', () => {
   ]);
 });
 
-test('partitionOf returns groups only if all links between them are cut in both directions', () => {
+test('partitionOf returns the sides of a network partition only if all links between them are cut in both directions', () => {
   assert.deepEqual(partitionOf(after('isolate n2').view), [['n1', 'n3'], ['n2']]);
   for (const verbs of ['', 'cut n1 n2', 'cut n1 n2; cut n1 n3 --one-way']) {
     assert.equal(partitionOf(after(verbs).view), null);

@@ -4,7 +4,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { HistoryReader } from '../../../src/screens/picture/history-reader.js';
 import { FakeCluster, healthy } from '../tui/fixtures.js';
 
-test('HistoryReader polls only the selected log entry, once a second, and stops when it is deselected', async (t) => {
+test('HistoryReader fetches the history of the selected log entry once a second, and stops when no entry is selected', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const { ask, questions } = new FakeCluster(healthy());
   const read = new Set<number>();

@@ -58,7 +58,7 @@ for (const type of ['kill', 'pause', 'isolate'] as const) {
   });
 }
 
-test('a short leaderless gap stays visible as the time span grows, and a no-op does not count as a write', () => {
+test('a short gap between two leaders stays visible when the timeline grows to cover two minutes', () => {
   const { world, run } = start();
   assert.equal(run(2000, false).spanMs, 10_000);
   world.act({ type: 'transfer', target: leaderOf(world.view)?.id === 'n1' ? 'n2' : 'n1' });
@@ -67,7 +67,7 @@ test('a short leaderless gap stays visible as the time span grows, and a no-op d
   assert.ok(timeline.rates.every((rate) => !rate));
 });
 
-test('a constant write rate is drawn as constant live, after attaching late, after seeking, and without old events', () => {
+test('a constant write rate is drawn at a constant height, even if drawing starts late, jumps in time or lacks older events', () => {
   const { world, sampler, run } = start();
   run(8000);
   const { view, nowMs } = world;
@@ -82,7 +82,7 @@ test('a constant write rate is drawn as constant live, after attaching late, aft
   assert.equal(run(2000, false).perSecond, 0);
 });
 
-test('without any events, the timeline derives leaders and write rates from successive views', () => {
+test('if the cluster reports no events, the timeline derives leaders and write rates by comparing successive cluster states', () => {
   const { world, run } = start((view) => ({ ...view, events: [] }));
   run(3000);
   world.act({ type: 'isolate', target: 'leader' });

@@ -30,11 +30,11 @@ for (const [theme, panel, contrastMin, distanceMin] of [
     }
   });
 
-  test(`in the ${theme} theme, consecutive term colours and the alert red differ by at least ${distanceMin} in CIELAB for colour-blind users`, () => {
+  test(`in the ${theme} theme, consecutive terms' colours and the alert red are at least ${distanceMin} CIELAB units apart, even with colour blindness`, () => {
     assertDistinct(terms.map(rgbOf), rgbOf(alert), distanceMin);
   });
 
-  test(`the ${theme} theme's outlines have a contrast of at least 3, and colour-blind users can tell terms apart by outline and by fill`, () => {
+  test(`in the ${theme} theme, the outline and fill colours of consecutive Raft terms are distinguishable with colour blindness`, () => {
     for (const edge of edges) assert.ok(contrast(rgbOf(edge), panel) >= 3, edge);
     for (const colours of [edges, termFills])
       assertDistinct(colours.map(rgbOf), rgbOf(alert), distanceMin);

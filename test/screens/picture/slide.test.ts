@@ -9,8 +9,8 @@ import { runLessonAsClass } from '../../engines/world/simulated-class.js';
 const head = '# T\n\nT.\n\n- version: 3\n- cluster: --no-pre-vote --no-check-quorum\n';
 
 /**
- * Runs a lesson whose steps are given as lists of items. Returns its still slides: one for a step
- * that plays automatically (a frame), and two, before and after, for any other step.
+ * Runs a lesson whose steps are given as lists of `key: value` lines. Returns the slides shown between animations: one
+ * for a step that plays automatically, and two (before and after it runs) for any other step.
  */
 async function run(signal: AbortSignal, ...steps: string[][]) {
   const texts = steps.map((items) => `\n## S\n\nS.\n\n- ${items.join('\n- ')}\n`);
@@ -41,13 +41,16 @@ const verdicts = ({ comparisons }: Slide) =>
 
 const quiet = 'until: no message is on its way';
 const loneWrite = ['do: isolate n1', 'do: n1> set a 1', 'late reply: UNCERTAIN'];
-/** Steps that leave n1 isolated with log terms 1 1, and the other nodes with log terms 1 2. */
+/**
+ * Lesson steps that make the logs diverge. n1 ends up isolated with two entries of term 1, while the other nodes have
+ * one entry of term 1 and one of term 2.
+ */
 const diverge = [
   ['play: hidden', ...loneWrite, 'until: the log of n1 has the terms `1 1`'],
   ['play: hidden', 'do: timeout n2', 'until: the commit index of n3 is 2', quiet],
 ];
 
-test("a lesson's first slide shows no details, and a revealed detail stays visible until a step hides it", async ({
+test("a lesson's slides hide roles, terms and logs until a step reveals them, and then show them until a step hides them", async ({
   signal,
 }) => {
   const { slides } = await run(
@@ -69,7 +72,7 @@ test("a lesson's first slide shows no details, and a revealed detail stays visib
   ]);
 });
 
-test('a "point" item highlights its target and dims the rest, and disappears when the student acts', async ({
+test('a "- point:" line in a lesson highlights the log entries that it names, and the highlight ends when the student kills a node', async ({
   signal,
 }) => {
   const { slide, world, direction } = await run(signal, [
@@ -184,7 +187,7 @@ test('with --no-first-leader, all nodes start as followers in term 0', async ({ 
   assert.deepEqual(nodes, Array(3).fill('follower 0'));
 });
 
-test("a log cell carries its own node's commit state even before the lesson reveals commits", async ({
+test('a slide marks each log entry as committed or not according to its own node, even in a lesson that has not used "reveal: commits"', async ({
   signal,
 }) => {
   const { slide } = await run(signal, ...diverge, ['look: logs']);

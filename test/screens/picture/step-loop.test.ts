@@ -44,7 +44,7 @@ function play(acts: readonly ((world: World) => unknown)[], loops = true) {
 const step = (world: World) => world.act({ type: 'step', count: 1 });
 const kill = (world: World) => world.act({ type: 'kill', target: 'leader' });
 
-test("a step's animation loops from the view before its first action, and its frames are marked as a replay", () => {
+test("a lesson step's looping animation restarts from the cluster state before the step's first action, and is marked as a replay", () => {
   const { shown, frames } = play([kill, step]);
   assert.deepEqual(shown.slice(0, 7), [2, 0, 1, 2, 0, 1, 2]);
   assert.ok(frames.every(({ isReplay, direction }) => isReplay === (direction.moment === null)));
@@ -69,7 +69,7 @@ test('the looping animation of a step stops as soon as the student acts on the c
   for (let ms = 3e4; ms < 4e4; ms += 500) assert.equal(loop.at(view, played, ms).view, view);
 });
 
-test('a step with a question is not animated until it has been played', () => {
+test('a looping lesson step is not animated while it is still asking its question', () => {
   const { view } = createWorld({ seed: 1, speed: 0 });
   const [loop, start] = [new StepLoop(), stepStartOf(view)];
   const asking: Direction = {

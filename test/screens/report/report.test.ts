@@ -169,14 +169,14 @@ test('the report of a long run lists a limited number of events and counts the r
   assert.equal(page.split('<tr><td>').length - 1, 2001);
 });
 
-test('the report says how many changes the recording missed because the disk was too slow', (context) => {
+test('the report says how many cluster state changes are missing from a recording because the disk was too slow', (context) => {
   const missed = { messages: 5, changes: 7 };
   const lines: RecordingLine[] = [...run, { t: 3000, missed }, { t: 3000, view: firstView() }];
   const page = reportPage(summarize(recordingOf(context, lines)));
   assert.match(page, /7 changes are missing because the disk was too slow/);
 });
 
-test('the report shows the history of each dropped entry, with times since the start', (context) => {
+test('the report shows the history of each truncated log entry, with times relative to the start of the recording', (context) => {
   const dropped = (t: number, index: number, command: string): RecordingLine => {
     const biography = droppedHistory(index, command, startedAt);
     return { t, telemetry: { type: 'dropped', biography } };

@@ -37,7 +37,7 @@ for (const [keys, seen] of [
   ['jjk', '▸n2'],
   [`${down}${down}${up}`, '▸n2'],
 ] as const) {
-  test(`the keys ${JSON.stringify(keys)} move the selection to ${seen}`, async () => {
+  test(`the keys ${JSON.stringify(keys)} move the node selection marker so that the screen shows ${seen}`, async () => {
     const shown = await show(healthy(), { columns: columnsMin, rows: rowsMin });
     const screen = await after(shown, keys, seen);
     assert.deepEqual(screen.split('\n')[1]?.match(/▸n./g), [seen]);
@@ -86,7 +86,7 @@ test('pressing r on a running node explains that only a dead node can be restart
   shown.close();
 });
 
-test('an action is shown as running until it finishes', async () => {
+test('a dispatched kill command is shown as "running" until it finishes, and then as "last action"', async () => {
   const shown = await show(healthy(), usual);
   let finish = () => {};
   shown.cluster.answer = () =>
@@ -367,7 +367,7 @@ test('a panel zooms to the whole screen and back', async () => {
   shown.close();
 });
 
-test('an action from another terminal clears the greeting or error message, but a mere view change does not', async () => {
+test('the greeting or error message is cleared when another terminal acts on the cluster, but not by an ordinary cluster event', async () => {
   const shown = await show(healthy(), usual, paintPlain, { greeting: 'Welcome' });
   shown.cluster.become(withEvents(healthy(), makeEvent(30, 'n2', 'killed')));
   await shown.sees('killed n2');
@@ -381,7 +381,7 @@ test('an action from another terminal clears the greeting or error message, but 
   shown.close();
 });
 
-test('a read-only watcher sees no restart hint and no "You killed" message', async () => {
+test('a read-only UI shows a dead node without a hint to restart it and without saying "You killed"', async () => {
   const shown = await show(deadLeader(), usual, paintPlain, { isWatcher: true });
   assert.match(shown.screen(), /DEAD/);
   assert.doesNotMatch(shown.screen(), /restart|Next:|You /);

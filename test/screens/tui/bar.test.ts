@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { bar } from '../../../src/screens/tui/text/bar.js';
 
-test('a bar fills in proportion to the remaining amount, and is empty only at zero', () => {
+test('a countdown bar is filled in proportion to the remaining amount, and is empty only at zero', () => {
   assert.equal(paintPlain(bar(400, 400, 4)), '━━━━');
   assert.equal(paintPlain(bar(200, 400, 4)), '━━──');
   assert.equal(paintPlain(bar(150, 400, 4)), '━━──');

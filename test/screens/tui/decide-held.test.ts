@@ -38,7 +38,7 @@ for (const [keys, intent] of [
   });
 }
 
-test('the cursor stays on its pending event when others are removed, and moves to the first when its own is', () => {
+test('the selected pending message stays selected when others leave the list, and the first item is selected when it leaves', () => {
   const ui = { heldEvent: '8' };
   const next = press(['Enter'], { ...stopped, held: held.slice(1) }, ui);
   assert.deepEqual(next.type === 'dispatch' && next.intent, { type: 'run', event: '8' });
@@ -46,7 +46,7 @@ test('the cursor stays on its pending event when others are removed, and moves t
   assert.deepEqual(after.type === 'dispatch' && after.intent, { type: 'run', event: 'n1' });
 });
 
-test('Backspace cannot drop a timer, and keys for pending events do nothing when none is selected', () => {
+test('Backspace drops no pending timer, and the keys that drop or delay a message do nothing when no message is selected', () => {
   const lost = press(['Backspace'], { ...stopped, held: held.slice(2) });
   assert.match((lost.type === 'update' && lost.ui.note?.text) || '', /this is a timer/);
   assert.equal(press(['Backspace'], healthy()).type, 'update');

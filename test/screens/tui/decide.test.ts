@@ -19,7 +19,7 @@ const [n1, n2, n3] = ['n1', 'n2', 'n3'].map(nodeId) as [UiState['selected'], nev
 const empty = { ...healthy(), nodes: [] };
 const keyOf = (key: string) => (key === 'space' ? ' ' : key);
 
-/** Presses the keys in turn and returns the decision of the last one. */
+/** Presses the keys in turn, and returns what the UI decides to do for the last one. */
 function press(keys: readonly string[], ui: Partial<UiState> = {}, view = healthy()): UiDecision {
   let decision: UiDecision = { type: 'update', ui: { ...initialUi, ...ui } };
   for (const key of keys) {
@@ -127,7 +127,7 @@ test('pressing c on a link that is already cut heals it', () => {
   assert.equal(intentAfter(['c', '2'], {}, view).type, 'cut');
 });
 
-test('pressing C heals a one-way cut in the chosen direction, and cuts the other direction', () => {
+test('pressing C heals the chosen direction of a link if that direction is cut, and otherwise cuts it', () => {
   const [first] = cutBetween('n1', 'n3').links;
   const view = { ...healthy(), links: first ? [first] : [] };
   assert.equal(intentAfter(['C', '3'], {}, view).type, 'heal');
@@ -226,7 +226,7 @@ test('digits jump to panels, and Tab cycles through them', () => {
   assert.equal(uiAfter(['3', '1']).opened[0], 'links');
 });
 
-test('arrows select a node in the nodes panel and scroll in others, within bounds', () => {
+test('the up and down keys select a node in the nodes panel, and scroll the events panel no further than its ends', () => {
   assert.equal(uiAfter(['j']).selected, n2);
   const { length } = healthy().events.filter(({ event }) => event !== 'started');
   const scrollAfter = (...keys: readonly string[]) => uiAfter(['5', ...keys]).scroll.events;
@@ -278,7 +278,7 @@ for (const panel of panelNames.filter((name) => name !== 'log')) {
   });
 }
 
-test('+ and _ toggle the zoom, and each Esc resets one of zoom, scroll position and filter', () => {
+test("+ and _ toggle a panel's zoom, and repeated Esc presses reset the zoom, then the scroll position, then the filter", () => {
   assert.ok(uiAfter(['+']).isZoomed && uiAfter(['_']).isZoomed);
   assert.ok(!uiAfter(['+', '+']).isZoomed);
   const deep = { focus: 'events', isZoomed: true, filter: 'x', scroll: { events: 2 } } as const;

@@ -13,10 +13,13 @@ setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
 const frameCount = 200;
-/** If ink measured the text, its cache would grow by more than this with every frame. */
+/**
+ * The heap growth allowed per frame. ink caches every text that it measures, so if the UI let it measure the real text,
+ * each frame would leak more than this.
+ */
 const bytesPerFrameMax = 2000;
 
-test('the heap does not grow with the number of distinct frames', async () => {
+test('the terminal UI does not leak heap memory while it draws hundreds of frames with different text', async () => {
   const shown = await show(healthy(), { columns: 120, rows: 40 });
   shown.press('5+');
   let frame = 0;

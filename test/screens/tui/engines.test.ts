@@ -36,7 +36,7 @@ function screenTexts(view: ClusterView): string {
   ]);
 }
 
-test('for a Redis Sentinel cluster, the screen and status say master and epoch, and use no Raft terms', () => {
+test('for a Redis Sentinel cluster, the screen and status table say "master" and "epoch", and use no Raft vocabulary', () => {
   const ends = ['n2', 'n3'].flatMap((id) => [cutLink('n1', id), cutLink(id, 'n1')]);
   const view = { ...redis, links: ends };
   for (const text of [screenTexts(view), statusTable(toStatus(view, nowMs))]) {
@@ -47,7 +47,7 @@ test('for a Redis Sentinel cluster, the screen and status say master and epoch, 
   }
 });
 
-test('for a Redis Sentinel cluster, the status has the same fields, with null for those specific to Raft', () => {
+test("a Redis Sentinel node's status has the same fields as a Raft node's, with null in those that apply only to Raft", () => {
   const [own, other] = [healthy(), redis].map((view) => toStatus(view, nowMs).nodes[0]);
   const unknown = {
     votedFor: null,

@@ -80,7 +80,7 @@ test('scrolling reaches the oldest event, even if long ones follow it', () => {
   );
 });
 
-test('with a filter, repeats of a matching event are collapsed across the events that it hides', () => {
+test('repeated events that match the filter are collapsed into one line, even if a filtered-out event came between them', () => {
   const events = [asks(1, 'n1'), makeEvent(2, 'n1', 'paused'), asks(3, 'n1')];
   assert.equal(eventRuns(events, 'no LEADER')[0]?.count, 2);
 });
@@ -106,7 +106,7 @@ const typesIn = (events: readonly ClusterEvent[], filter = '') =>
 const start = [...healthy().events, makeEvent(3, null, 'ready')];
 const stop = makeEvent(1, null, 'speedChanged', { speed: 0 });
 
-test('the event list hides speed changes, and shows only the election winner for a normal startup', () => {
+test("the event list omits changes of the cluster's speed, and shows a normal first election as one line with its winner", () => {
   const events = [...start, stop, makeEvent(9, 'n4', 'started')];
   assert.deepEqual(typesIn(events), ['becameLeader', 'started']);
 });

@@ -172,10 +172,7 @@ export function withEvents(view: ClusterView, ...events: readonly ClusterEvent[]
   return { ...view, events: [...view.events, ...events] };
 }
 
-/**
- * A cluster whose view is set by the test. It records the actions, commands and questions it
- * receives.
- */
+/** A fake cluster whose state is set by the test. It records the actions, Redis commands and queries that it receives. */
 export class FakeCluster implements ClusterHandle {
   readonly intents: Intent[] = [];
   readonly #listeners = new Set<() => void>();

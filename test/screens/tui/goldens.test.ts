@@ -27,7 +27,7 @@ function stoppedElection(): ClusterView {
   return { ...healthy(), speed: 0, notes: [vote], held: [message, timerOf('n3', 120)] };
 }
 
-/** n1 has dropped entry 12, and other entries replaced it long ago. */
+/** A cluster in which log entry 12 was truncated from n1's log and replaced long ago. */
 function withDrop(): ClusterView {
   const dropped = [droppedHistory(12, 'SET k v', '2026-01-02T03:04:05.000Z')];
   return { ...partitioned(), dropped };
@@ -58,7 +58,10 @@ const scenarios: readonly Scenario[] = [
   { name: 'client', view: healthy(), keys: ':get a\r', seen: 'OK' },
 ];
 
-/** These scenarios skip the largest size, where they would only repeat the other golden files. */
+/**
+ * These scenarios are not drawn at the largest terminal size, where they would show nothing that the other golden files
+ * do not.
+ */
 const onlySmall = ['dead-leader', 'log-zoomed', 'log', 'events', 'client', 'messages'];
 
 async function screenOf(scenario: Scenario, size: Size, paint: Paint): Promise<string> {

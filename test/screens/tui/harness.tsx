@@ -32,7 +32,7 @@ export interface RenderedUi {
   readonly resize: (columns: number, rows: number) => void;
   /** Waits until the screen contains the text. */
   readonly sees: (text: string) => Promise<void>;
-  /** Waits until the inspector, if it is shown, has the answers of the selected node. */
+  /** Waits until the inspector panel, if it is shown, has loaded the selected node's data. */
   readonly settled: () => Promise<void>;
   readonly asked: { redraws: number; suspensions: number; quits: number };
   readonly close: () => void;

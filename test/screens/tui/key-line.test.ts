@@ -59,13 +59,13 @@ test('while time is stopped, the hints list the step and resume keys first', () 
   assert.match(hints, /^space resume/);
 });
 
-test('after a log entry is dropped, the hints suggest pressing Enter to see why', () => {
+test('after a log entry is truncated, the key hints suggest pressing Enter to see why', () => {
   assert.match(suggested(dropped), /press Enter to see why/);
   assert.match(bottomOf({ ...sceneOf(dropped), isReadOnly: true }).hints, /Enter why it vanished/);
   assert.doesNotMatch(bottomOf(sceneOf(healthy()), 200).hints, /Enter/);
 });
 
-test('the "Next:" suggestion moves from starting writes to a failover, a partition and typing a command', () => {
+test('the "Next:" line suggests, in this order, starting writes, killing the leader, isolating the leader and typing a command', () => {
   const ui = { isWriting: true };
   const killed = withEvents(healthy(), makeEvent(9, 'n2', 'killed'));
   assert.equal(suggested(healthy()), 'Next: press w to start writing.');
@@ -75,7 +75,7 @@ test('the "Next:" suggestion moves from starting writes to a failover, a partiti
   assert.match(suggested(withEvents(killed, makeEvent(9, null, 'linkChanged')), ui), /press : /);
 });
 
-test('the "Next:" suggestion repairs existing faults first, and is empty during an election', () => {
+test('the "Next:" line suggests repairing a fault if there is one, and suggests nothing during an election', () => {
   assert.equal(suggested(deadLeader()), 'Next: press r to restart n1.');
   assert.match(suggested(partitioned()), /restart n4, and watch it catch up/);
   assert.equal(suggested(paused), 'Next: select n2 and press p to resume n2.');
@@ -93,7 +93,7 @@ test('the hints omit keys for actions that the cluster does not support', () => 
   assert.doesNotMatch(suggestion + hints, /kill|restart|heal|writ|pause/);
 });
 
-test('watch mode and replay mode show no suggestion and no hints for keys that change the cluster', () => {
+test('when watching read-only or replaying a recording, there is no "Next:" line and no hint for keys that change the cluster', () => {
   for (const scene of scenes.filter(({ ui }) => !ui.isWriting)) {
     const watching = bottomOf({ ...scene, isReadOnly: true }, 200);
     const replaying = bottomOf({ ...scene, isReadOnly: true, playback: 'REPLAY' }, 200);
@@ -113,7 +113,7 @@ for (const name of ['messages', 'client'] as const) {
   });
 }
 
-test('the suggestion is to restart a dead node even while time is stopped, but to fix a full disk first', () => {
+test('the "Next:" line suggests restarting a dead node even while time is stopped, unless its full disk must be fixed first', () => {
   assert.match(suggested({ ...deadLeader(), speed: 0 }), /press r /);
   const crashed = change(healthy(), 'n1', { state: 'dead', error: 'no space' });
   const disks = [{ node: nodeId('n1'), type: 'full' as const }];

@@ -14,7 +14,7 @@ test('the minimum terminal size is exactly 60x15', () => {
   assert.equal(isTooSmall({ columns: 200, rows: rowsMin - 1 }), true);
 });
 
-test('allocateRows grants requests in order, and a later request can enlarge the same panel', () => {
+test('allocateRows gives panels their requested heights in request order, and a later request can enlarge a panel that already has rows', () => {
   const heightsIn = (rows: number) => [
     ...allocateRows(rows, [
       ['a', 2],
@@ -30,7 +30,7 @@ test('allocateRows grants requests in order, and a later request can enlarge the
   assert.deepEqual(heightsIn(20), [6, 5]);
 });
 
-test('allocateRows skips a request that does not fit and grants a later, smaller one', () => {
+test('allocateRows skips a panel whose requested height does not fit, and still gives rows to a later, smaller panel', () => {
   assert.deepEqual(
     [
       ...allocateRows(5, [
@@ -42,7 +42,7 @@ test('allocateRows skips a request that does not fit and grants a later, smaller
   );
 });
 
-test('a request with a minimum gets all remaining rows if there are at least that many', () => {
+test('allocateRows gives the remaining rows to a panel whose requested height does not fit, provided that they reach its minimum', () => {
   assert.equal(allocateRows(5, [['a', 9, 3]]).get('a'), 5);
   assert.equal(allocateRows(2, [['a', 9, 3]]).size, 0);
 });

@@ -50,7 +50,7 @@ async function showLesson(look: GuideLook | null, text = card) {
   return { ...shown, showNextStep };
 }
 
-test('at 80x24 a lesson shows the role, term and log of five nodes, and the client', async () => {
+test("at 80x24, a lesson shows the role, term and log of each of five nodes, and the client's pending request", async () => {
   const shown = await showLesson(null);
   assert.match(shown.screen(), /▸n1 ★ LEADER +2 .*\[2/);
   assert.match(shown.screen(), / n5 ● follower +2 .*\[2/);
@@ -84,7 +84,7 @@ test('each lesson step selects a panel, and the user can switch to another until
   shown.close();
 });
 
-test('a typed command leaves the logs in view, and shows its reply', async () => {
+test('typing a Redis command during a lesson shows its reply without hiding the log panel', async () => {
   const shown = await showLesson('logs');
   shown.press(':n2> ping\r');
   await shown.sees('n2> ping → OK');
@@ -92,7 +92,7 @@ test('a typed command leaves the logs in view, and shows its reply', async () =>
   shown.close();
 });
 
-test('during a lesson, every size has a panel that lists the nodes, and stopping time does not change the layout', () => {
+test('during a lesson, the nodes are listed at every terminal height, and stopping time does not change the panel layout', () => {
   for (const nodes of [1, 3, 5, 9]) {
     const running = healthy(nodes);
     const stopped = { ...running, speed: 0, held: [timerOf('n1', 5)] };

@@ -33,8 +33,8 @@ export interface Still {
 export async function stillsOf(lesson: Lesson, stills: Still[] = []): Promise<Still[]> {
   let world = createWorld({ seed: 1 });
   const commands = new Map<string, string>();
-  // Advance through LessonPace, because real key presses would be delayed by the guard against
-  // accidental presses.
+  // Advance the lesson by faking the end of its auto-advance delay. Real key presses would be slowed down by the guard
+  // against accidental presses.
   const pace = new LessonPace(0);
   const presses: true[] = [];
   pace.isOver = () => presses.splice(0).length > 0;
@@ -87,7 +87,7 @@ export async function stillsOf(lesson: Lesson, stills: Still[] = []): Promise<St
   return stills;
 }
 
-/** Returns the lines of a screen without panel borders, before they are truncated to its width. */
+/** Returns the lines of a lesson slide, which has no panel borders, before they are truncated to the terminal's width. */
 export function slideScreen({ scene, text }: Still, size: Size): Line[] {
   const { title, status, keys } = compose(scene, text, size);
   return [...title, ...status, keys];

@@ -50,19 +50,19 @@ test("each cell shows its entry's term, and is marked committed according to tha
   ]);
 });
 
-test('with few columns, middle entries are collapsed while the point of divergence and the newest entries stay visible', () => {
+test('with few columns, middle entries are collapsed, but the newest entries and the index where the logs diverge stay visible', () => {
   assert.equal(headOf(gridOf(partitioned(), 10)), '1-6 7 8-10 11 12 13 14 15 16 17');
   assert.equal(headOf(gridOf(partitioned(), 6)), '1-10 11 12 13-15 16 17');
 });
 
-test('the grid uses narrow cells only as far as needed to show a short log or a divergence', () => {
+test('the log grid narrows its cells only as much as needed to show all of a short log, or the index where the logs diverge', () => {
   const count = (view: ClusterView) => logGrid(view, { narrow: 30, wide: 4 }, null).columns.length;
   const upTo = (last: number) =>
     change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], last, last)) });
   assert.deepEqual([count(upTo(12)), count(upTo(500)), count(partitioned())], [13, 10, 11]);
 });
 
-test('scrolling to an index shows the entries around it, and keeps the divergence and the newest entries visible', () => {
+test('scrolling to an index shows the entries around it, along with the newest entries and the index where the logs diverge', () => {
   assert.equal(headOf(gridOf(partitioned(), 10, 4)), '1 2 3 4 5 6-11 12 13-15 16 17');
   assert.equal(headOf(gridOf(partitioned(), 10, 15)), headOf(gridOf(partitioned(), 10)));
 });
@@ -91,7 +91,7 @@ test('entries evicted from memory are shown as unknown, not as compacted, unless
   assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['____?????33c.']);
 });
 
-test('a node that has not reported yet has an empty row, and a cluster without nodes has no rows', () => {
+test('a node that has not reported its state yet has an empty row in the log grid, and a cluster without nodes has no rows', () => {
   const view = change(healthy(1), 'n1', { report: null });
   assert.deepEqual(rowsOf(view), ['.']);
   assert.deepEqual(rowsOf({ ...view, nodes: [] }), []);
@@ -115,7 +115,7 @@ function started(nodes: number): { readonly world: World; readonly leader: strin
   return { world, leader: leaderOf(world.view)?.id ?? '' };
 }
 
-test('the point of divergence stays visible during many writes, and so does the truncated index after healing', () => {
+test('the index where the logs diverge stays visible after 400 more writes, and also after healing truncates it', () => {
   const { world, leader } = started(3);
   world.act({ type: 'isolate', target: leader });
   world.request(leader, 'SET doomed 1');
@@ -163,7 +163,7 @@ async function textsOf(world: World, id: string, charsSpare: number): Promise<re
   return logLabels(grid, commandsIn(view, known), charsSpare).texts[row] ?? [];
 }
 
-test('cell labels are shortened or omitted as space runs out, and membership changes are kept longest', async () => {
+test('as space runs out, the commands shown in log cells are shortened and then omitted, with membership changes omitted last', async () => {
   const { world, leader } = started(3);
   world.act({ type: 'add', learner: false });
   world.advance(2000);
@@ -177,7 +177,7 @@ test('cell labels are shortened or omitted as space runs out, and membership cha
   assert.equal(await row(12), '|+n4|+n4|-n4||');
 });
 
-test('a newly joined node labels only real membership changes, not the initial members', () => {
+test('the log of a node that has just joined does not show the founding members as newly added', () => {
   const { world, leader } = started(3);
   world.act({ type: 'add', learner: false });
   world.advance(2000);
@@ -198,14 +198,14 @@ test('the command of an entry held only by a dead node is still fetched and show
   assert.deepEqual(await textsOf(world, leader, 100), ['no-op', 'SET x 1', '']);
 });
 
-test('a cell whose command is not fetched yet is as wide as its neighbour, if there is room for both', () => {
+test('a log cell whose command has not been fetched yet is as wide as the previous cell, if there is room for both', () => {
   const grid = gridOf(change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], 2, 1)) }));
   const commandOf = (index: number) => (index === 1 ? 'SET x 1' : null);
   assert.deepEqual(logLabels(grid, commandOf, 8).chars, [4, 4, 0]);
   assert.deepEqual(logLabels(grid, commandOf, 4).chars, [4, 0, 0]);
 });
 
-test("a late log response from a lesson's previous cluster is not shown for the new cluster", async (t) => {
+test('after a lesson replaces its cluster, log entries that arrive late from the old cluster are not shown', async (t) => {
   const [former, next] = ['1', '2'].map((at) => {
     const { world, leader } = started(3);
     world.request(leader, `SET x ${at}`);

@@ -36,7 +36,7 @@ test('log cells show the command of their entry when there is room', () => {
   );
 });
 
-test("truncated entries are marked beside the node's cells", () => {
+test("the indexes truncated from a node's log are marked beside that node's row", () => {
   const healed = withEvents(partitioned(), makeEvent(9, 'n3', 'truncated', { from: 12, to: 14 }));
   checkPanelGolden('log-dropped', logPanel, sceneOf(healed), rowsForAll);
 });

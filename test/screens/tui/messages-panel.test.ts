@@ -34,7 +34,7 @@ test('messages are shown one by one, the newest at the bottom', () => {
   checkPanelGolden('messages-few', messagesPanel, scene, 9);
 });
 
-test('under heavy traffic, repeated heartbeats are counted and other messages are listed individually', () => {
+test('under heavy traffic, repeated heartbeats are collapsed into a count, while other messages are listed individually', () => {
   const view = { ...healthy(), notes: [...rounds, ...notes], rates: [rateOf('n1', 'n2', 840)] };
   checkPanelGolden('messages-many', messagesPanel, sceneOf(view), 14);
 });
@@ -74,7 +74,7 @@ test('the next pending event is shown even when there is room for only one line'
   ]);
 });
 
-test('when time is stopped and no event is pending, the panel says that nothing is held', () => {
+test('when time is stopped with no pending message or timer, the messages panel says "nothing is held"', () => {
   const lines = textOf(linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0 }), 80, 9));
   assert.match(lines, /time is stopped: nothing is held/);
 });
@@ -111,7 +111,7 @@ test('repeated messages on a link are collapsed into one line, at the position o
   ]);
 });
 
-test('the order of collapsed messages does not depend on where in a heartbeat round the sample starts', () => {
+test('collapsed heartbeat lines keep the same order, whichever message of a heartbeat round is the oldest in the list', () => {
   const kept = [0, 1, 2, 3].map((at) => noteRuns(rounds.slice(at, at + 80)));
   for (const runs of kept) assert.deepEqual(runs, kept[0]);
 });

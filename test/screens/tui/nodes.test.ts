@@ -170,7 +170,7 @@ test("a node's card lists the faults of its own disk and its own links", () => {
   }
 });
 
-test('in a partition, the cut is shown in red except on a side that has a running majority', () => {
+test("in a partition, a node's cut links are shown in red unless its side has a majority of running nodes", () => {
   const links = ['n2', 'n3'].flatMap((id) => [cutLink('n1', id), cutLink(id, 'n1')]);
   const parted = { ...healthy(), links };
   const faultsOf = (view: ClusterView) => view.nodes.flatMap((node) => faultLine(view, node, 80));

@@ -29,7 +29,7 @@ test('term 0 has no colour', () => {
 
 const paint = paintFor(8, 'dark');
 
-test("bold text keeps its term's colour, while the alert and quiet tones override it", () => {
+test('bold text keeps the colour of its Raft term, but text styled as "alert" or "quiet" takes that style\'s colour instead', () => {
   assert.equal(
     paint([{ text: 'a', tone: 'strong', term: 1 }, { text: 'b' }]),
     '\x1b[1;38;5;75ma\x1b[22;39mb',
@@ -50,21 +50,21 @@ const cell: Line = [
   { text: ']', term: 1, fill: 'solid', standsForFill: true },
 ];
 
-test('a solid fill is drawn as a background colour, falling back to inverse video and then to brackets', () => {
+test('text with a "solid" background gets a background colour, or inverse video on limited terminals, or brackets in plain text', () => {
   assert.equal(paint(cell), '\x1b[48;5;75m \x1b[1;38;5;233m1\x1b[22mx \x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(cell), '\x1b[94;7m \x1b[1m1\x1b[22mx \x1b[39;27m');
   assert.equal(paintFor(24, 'mono')(cell), '\x1b[7m \x1b[1m1\x1b[22mx \x1b[27m');
   assert.equal(paintPlain(cell), '[1x]');
 });
 
-test('a solid fill with the quiet tone gets a dimmer background', () => {
+test('text with a "solid" background gets a dimmed background colour when it is also styled as "quiet"', () => {
   assert.equal(
     paint([{ text: 'a', term: 1, fill: 'solid', tone: 'quiet' }]),
     '\x1b[38;5;233;48;5;67ma\x1b[39;49m',
   );
 });
 
-test('a tinted span has a background only in the light theme, and never with the faint tone', () => {
+test('text with a "tint" background gets a background colour only in the light theme, and not when it is styled as "faint"', () => {
   const span = { text: 'a', term: 1, fill: 'tint' } as const;
   const light = paintFor(8, 'light');
   assert.equal(paint([span]), '\x1b[38;5;75ma\x1b[39m');
@@ -77,7 +77,7 @@ const badge: Line = [
   { text: 'a', fill: 'soft' },
 ];
 
-test('a soft fill is drawn as a background with 256 colours, and as its fallback character with 16', () => {
+test('a "soft" background is drawn as a background colour with 256 colours, and replaced by a fallback character with 16', () => {
   assert.equal(paint(badge), '\x1b[48;5;238m \x1b[38;5;254ma\x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(badge), '│a');
 });
@@ -95,7 +95,7 @@ function styledCharacters(painted: string): string[] {
   });
 }
 
-test('rendering through ink preserves every style at every colour depth, including a fill at the end of a line', () => {
+test('rendering through ink preserves text styles at every colour depth, including a background colour at the end of a line', () => {
   const line: Line = [...badge, { text: '─', tone: 'faint' }, ...cell, { text: ' ' }, ...cell];
   const lines = createElement(Lines, { lines: [line], columns: 40, rows: 1 });
   for (const depth of [4, 8, 24]) {

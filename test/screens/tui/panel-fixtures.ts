@@ -1,4 +1,4 @@
-/** Scenes and golden checks for single panels. */
+/** Cluster states and golden file checks for tests that draw a single panel. */
 
 import assert from 'node:assert/strict';
 import {
@@ -43,7 +43,7 @@ export function linesOf(panel: Panel, scene: Scene, columns: number, rows: numbe
   ];
 }
 
-/** Returns all the text of a frame: its labels on top, its content, and its labels below. */
+/** Returns all the text of a drawn panel: the labels on its top border, its content, and the labels on its bottom border. */
 export function frameText({
   title,
   topRight = [],
@@ -105,7 +105,7 @@ function peerOf(id: string, nextIndex: number, matchIndex: number, mode: PeerRep
   return { id: nodeId(id), nextIndex: index(nextIndex), matchIndex: index(matchIndex), mode };
 }
 
-/** The report of n2, which leads in term 3 of `partitioned`. */
+/** Returns the state that n2 reports as the leader of term 3 in the `partitioned()` cluster. */
 function secondLeader(log: Partial<NodeReport>): NodeReport {
   const peers = [
     peerOf('n1', 12, 0, 'probe'),

@@ -148,7 +148,8 @@ for (const name of panelNames.filter((one) => one !== 'nodes')) {
     fc.assert(
       fc.property(someScene, columns, fc.nat(50), (scene, width, rows) => {
         const { lines } = panels[name].draw(scene, width, rows);
-        // The log panel relies on its frame to truncate a very long matchIndex or nextIndex.
+        // The focused log panel may draw lines that are too wide, because a very long matchIndex or nextIndex is
+        // truncated later, at the panel's border.
         checkFits(
           lines,
           name === 'log' && scene.ui.focus === name ? Number.POSITIVE_INFINITY : width,
@@ -179,8 +180,8 @@ const focusedTitles = {
 };
 
 const someScreen = fc.record({
-  // Replace non-ASCII characters with a known wide one. widthOf overestimates rare characters, so
-  // the test could not otherwise locate the borders that ink draws.
+  // Replace every non-ASCII character with one that is known to be two cells wide. `widthOf` overestimates the width of
+  // rare characters, which would make the test look for panel borders in the wrong columns.
   view: someView.map(
     (view): ClusterView => JSON.parse(JSON.stringify(view).replace(/\P{ASCII}/gu, '猫')),
   ),
@@ -208,7 +209,8 @@ test('at any size from 60x15 up, the screen fills the terminal, has intact borde
       const shown = await show(view, size, paintPlain, { keys, ...(isGuided && { guide }) });
       try {
         checkScreen(shown.screen(), size);
-        // While the nodes panel has the focus, a lesson decides which panel is shown.
+        // Check that the focused panel is shown. The exception is the nodes panel during a lesson, because the lesson
+        // then chooses which panel to show.
         if (!isGuided || focus !== 'nodes') assert.match(shown.screen(), focusedTitles[focus]);
       } finally {
         shown.close();

@@ -63,7 +63,7 @@ test('a long cluster name is cut or left out, and the rest of the title stays', 
   assert.match(titleAt(58), /^leader n1 in term 2 +✓ accepts writes, 3 of 3 nodes *$/);
 });
 
-test('the title shows the primary port, and drops other details when the terminal is narrow', () => {
+test('the title bar keeps showing the port that relays to the leader when a narrow terminal forces it to drop other details', () => {
   const titleAt = (columns: number) =>
     textOf(titleLines(sceneOf({ ...healthy(), primaryPort: 6379 }), columns)).join('\n');
   assert.match(titleAt(140), /3 of 3 nodes +primary :6379$/);
@@ -156,14 +156,14 @@ for (const focus of panelNames) {
   });
 }
 
-test('the title stays on one line when it shows a paused replay or lost writes', () => {
+test('the title bar stays on one line when it shows a paused replay or lost writes', () => {
   const replay = { ...sceneOf(healthy()), isReadOnly: true, playback: 'REPLAY 0:05 / 0:06 paused' };
   assert.match(textOf(titleLines(replay, 78)).join('\n'), /^leader n1 .* paused$/);
   const lost = sceneOf(healthy(), { writes: { ...initialUi.writes, lost: 9 } });
   assert.match(textOf(titleLines(lost, 58)).join('\n'), /^leader n1 .*9 writes LOST/);
 });
 
-test('the title still shows "no quorum" while time is stopped', () => {
+test('the title bar shows "no quorum" for a cluster without a majority, even while time is stopped', () => {
   const view = change(change(healthy(), 'n2', { state: 'dead' }), 'n3', { state: 'dead' });
   assert.match(textOf(titleLines(sceneOf({ ...view, speed: 0 }), 78)).join(), /no quorum/);
 });

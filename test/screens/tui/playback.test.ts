@@ -50,7 +50,7 @@ for (const [key, does] of keys) {
   });
 }
 
-test('the key table in this file covers every replay key binding', () => {
+test('every key that is bound during the replay of a recording has a test case in this file', () => {
   const named = keyBindings('replay')
     .flatMap((one) => one.keys)
     .map((key) => key.replace('space', ' '));

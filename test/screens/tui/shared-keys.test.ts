@@ -23,7 +23,7 @@ test('no key is bound to two actions in the same mode, in the terminal or on the
   }
 });
 
-test('every cluster key binding has a help topic, and every help text fits in 25 columns', () => {
+test("every key that acts on the cluster belongs to a section of the help, and every key's description fits in 25 columns", () => {
   for (const { action, topic } of keyBindings('cluster')) assert.ok(topic, action);
   for (const { help } of modes.flatMap((mode) => keyBindings(mode))) {
     assert.ok(help.length <= 25, help);
@@ -77,7 +77,7 @@ function stoppedByVerb(): ClusterView {
   return { ...withEvents(healthy(), ...changes), speed: 0 };
 }
 
-test('each shared key has the same effect in the terminal and on the web page, in every cluster state', () => {
+test('each key that both the terminal UI and the web page bind has the same effect in both, in healthy and faulty clusters', () => {
   const slowest = { ...healthy(), speed: 0.01 };
   const keys = keyBindings('cluster').flatMap((binding) => (binding.only ? [] : binding.keys));
   const intents = new Set<string>();

@@ -87,7 +87,7 @@ function linesOf(still: Still, size = usual, paint = paintPlain): string[] {
     .map((line) => paint(line).trimEnd());
 }
 
-test('a slide with nothing revealed shows only node names, and is empty while the cluster is being prepared', async () => {
+test('a lesson slide shows only node names until a step reveals more, and is empty while the cluster is being prepared', async () => {
   const still = await stillOf('Bare', 'asking');
   const pictureOf = (one: Still) => linesOf(one).slice(0, 12).join('');
   assert.equal(pictureOf(still), '│n1││n2││n3││n4││n5│');
@@ -104,13 +104,13 @@ test('the slides of a pending write, a vote and a log repair match their golden 
     assert.match(linesOf(still, usual, inAscii(paintPlain)).join(''), /^[ -~]+$/);
 });
 
-/** Returns a copy of the captured screen with different pointers or layers. */
+/** Returns a copy of a captured lesson screen with changes to what it highlights (`pointers`) or reveals (`layers`). */
 function directed(still: Still, change: Partial<Direction>): Still {
   assert.ok(still.text.direction);
   return { ...still, text: { ...still.text, direction: { ...still.text.direction, ...change } } };
 }
 
-test('only committed entries are filled, and a highlighted uncommitted entry gets an outline instead', async () => {
+test('on a slide, only committed log entries have a filled background, and a highlighted uncommitted entry gets an outline', async () => {
   const still = await stillOf('Write');
   assert.match(linesOf(still).join('\n'), /\[1 no-op\]┃\(1 a=1\)┃.*\n.*┗━+┛/);
   for (const one of [still, directed(still, { pointers: [] })]) {
@@ -130,12 +130,12 @@ test('"reveal: commits" adds a legend to the slide without changing any log cell
   assert.deepEqual(rows, bareRows);
 });
 
-test('a deleted entry is struck out', async () => {
+test('a slide draws a truncated log entry with strikethrough', async () => {
   const screen = linesOf(await stillOf('Repair'), usual, paintFor(8, 'dark')).join('\n');
   assert.ok(screen.includes('\x1b[9m1\x1b[29m'));
 });
 
-test('a long answer fits below five nodes without moving them', async () => {
+test("on a slide with five nodes, showing a long answer to the step's question does not move the nodes' logs", async () => {
   const [asked, answered] = [await stillOf('Vote', 'asking'), await stillOf('Vote')];
   const placesOf = (still: Still) =>
     linesOf(still)

@@ -53,7 +53,7 @@ for (const [theme, ground, xtermGround] of [
 
     test(`the ${theme} theme's term fills are bright, and distinguishable with colour blindness, in ${depth}-bit colour`, () => {
       const fills = terms.map(({ solid }) => colourOf(solid?.[0]));
-      // Fills must be bright, because a dark amber looks brown or olive.
+      // The background colours of terms must be bright, because a dark amber looks brown or olive.
       for (const fill of fills) assert.ok(contrast(fill, [0, 0, 0]) >= 7, String(fill));
       assertDistinct(fills, colourOf(alert.text), 15);
     });

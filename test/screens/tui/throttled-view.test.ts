@@ -3,7 +3,7 @@ import { mock, type TestContext, test } from 'node:test';
 import { frameMs, restFrameMs, ThrottledView } from '../../../src/screens/tui/throttled-view.js';
 import { change, FakeCluster, healthy, makeEvent, makeReport, withEvents } from './fixtures.js';
 
-/** Replaces the global timers. At most one may run, and `elapse` fires it. */
+/** Replaces the global timers. At most one timer may be pending at a time, and `elapse` fires it. */
 class FakeTimer {
   #due: (() => void) | null = null;
   /** The delay of the last timer. */
@@ -42,7 +42,7 @@ function follow(context: TestContext) {
 
 const changed = withEvents(healthy(), makeEvent(20, 'n2', 'killed'));
 
-test('a thousand changes within one frame cause one notification, with the latest view', (context) => {
+test('a thousand cluster changes within one frame interval notify the listener once, with the latest cluster state', (context) => {
   const { timer, cluster, view, listener } = follow(context);
   for (let speed = 0; speed < 1000; speed += 1) cluster.become({ ...changed, speed });
   assert.equal(listener.mock.callCount(), 0);
@@ -62,7 +62,7 @@ test('a change in each of three successive frames causes one notification per fr
   }
 });
 
-test('while the cluster is idle, frames continue at the slow idle rate', (context) => {
+test('while the cluster is idle, the listener is still notified, at a reduced frame rate', (context) => {
   const { timer, view, listener } = follow(context);
   for (let frame = 1; frame <= 3; frame += 1) {
     const before = view.current();
@@ -73,7 +73,7 @@ test('while the cluster is idle, frames continue at the slow idle rate', (contex
   }
 });
 
-test('a change between construction and subscribe() is not missed', (context) => {
+test('a cluster change between the construction of a ThrottledView and its subscribe() call is not missed', (context) => {
   const timer = new FakeTimer(context);
   const cluster = new FakeCluster(healthy());
   const view = new ThrottledView(cluster);
@@ -110,14 +110,14 @@ test('the frame rate rises when an event occurs, and returns to the idle rate af
   assert.equal(timer.ms, restFrameMs);
 });
 
-test('an election timer that is running out switches to the fast frame rate', (context) => {
+test("the UI switches to its fast frame rate while a node's election timer is running out", (context) => {
   const { timer, cluster } = follow(context);
   const report = makeReport({ electionTimer: { leftMs: 100, timeoutMs: 400 } });
   cluster.become(change(healthy(), 'n2', { report }));
   assert.equal(timer.ms, frameMs);
 });
 
-test('a long election timer uses the fast frame rate once it starts to run down, but not while heartbeats reset it', (context) => {
+test('with a long election timeout, the UI uses its fast frame rate once the timer runs down, but not while heartbeats keep resetting it', (context) => {
   const withTimer = (leftMs: number, timeoutMs: number) =>
     change(cluster.view(), 'n2', { report: makeReport({ electionTimer: { leftMs, timeoutMs } }) });
   let nowMs = 0;

@@ -44,7 +44,7 @@ test("a leader's bar keeps its width regardless of its label, and a one-row time
   }
 });
 
-test('unread, uncertain and lost writes are counted separately, and only lost writes are shown as an alert', () => {
+test('the write summary counts uncertain, lost and not yet read-back writes separately, and shows an alert only for lost ones', () => {
   const lineOf = (writes: Partial<WriteTally>) =>
     tallyLine(sceneOf(healthy(), { writes: { ...noWrites, ...writes } }));
   assert.equal(paintPlain(lineOf({})), '');

@@ -68,6 +68,6 @@ test('fast typing and repeated keys that arrive in one read still work as keys',
   assert.deepEqual(outcomeOf([':', 'kill n', '2\r']).done, ['kill n2']);
 });
 
-test('after sending a command, j still selects the next node and x kills it', () => {
+test('after a command is typed and sent in one read, the keys j and x select the next node and kill it', () => {
   assert.deepEqual(outcomeOf([':set a 1\r', 'j', 'x']).done, ['kill n2', 'n1> set a 1']);
 });

@@ -27,7 +27,7 @@ function join(broadcast: Broadcast): FakeSocket {
   return socket;
 }
 
-test('a page with a full send buffer is sent no updates, and gets a full view once it catches up', async () => {
+test('a page with a full send buffer is sent no updates, and gets the complete cluster state once the buffer drains', async () => {
   const source = new FakeSource();
   const broadcast = new Broadcast(source);
   const [slow, fast] = [join(broadcast), join(broadcast)];

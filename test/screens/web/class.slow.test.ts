@@ -19,7 +19,7 @@ import { FakeSource } from './fake-source.js';
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
 test(
-  "a student's phone counts as one vote across a reload, and sees the vote counts only after the answer",
+  "a student's phone has one vote even after a reload, and shows the vote counts only once the answer is revealed",
   options,
   async (t) => {
     const cluster = Object.assign(new FakeCluster(), { untilChange: () => pause(20) });
@@ -33,7 +33,7 @@ test(
     const browser = await openBrowser(t);
     const [page, phone] = [await newPage(browser), await newPage(browser)];
     await page.goto(server.address.presenter);
-    // The token is removed from the address bar, and must survive a reload of the tab.
+    // The page removes the access token from the address bar, but must still have the token after the tab is reloaded.
     await page.waitForURL(({ hash }) => hash === '');
     await page.reload();
     await page.getByRole('button', { name: 'Invite' }).click();

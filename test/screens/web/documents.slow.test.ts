@@ -106,7 +106,7 @@ test(
 );
 
 test(
-  'the user can rewind the simulation and continue on a new branch, and a copied link opens the run in another tab',
+  'the user can rewind the simulation and continue differently from there, and a copied link opens that run in another tab',
   options,
   async () => {
     const page = await openDetails(pageDocument(), '#world');
@@ -236,7 +236,7 @@ test(
 );
 
 test(
-  'each click on "What next?" predicts and advances to the next significant event',
+  'clicking "What next?" announces the next significant event, such as an election win, and the next click makes it happen',
   options,
   async () => {
     const page = await openDetails(pageDocument(), '#world');
@@ -248,7 +248,8 @@ test(
     };
     assert.match(await next(), /^Nothing changes by itself/);
     await page.keyboard.press('L');
-    // Which node campaigns, and how often, depends on when the leader was killed.
+    // Keep clicking until a win is predicted, because which node campaigns, and how often, depends on when the leader
+    // was killed.
     let victory: RegExpExecArray | null = null;
     while (!victory) {
       const prediction = await next();
@@ -325,7 +326,8 @@ test(
 async function assertShownAsText(page: Page): Promise<void> {
   await page.getByText('\\x1b]0;MARK').filter({ visible: true }).first().waitFor();
   const html = await page.locator('#page').innerHTML();
-  // Ignore these attributes, because they only select styles.
+  // Remove the `class` and `data-*` attributes before looking for control characters, because they only select styles
+  // and are never displayed.
   assertNoControls(html.replace(/ (?:class|data-\w+)="[^"]*"/g, ''));
   assert.equal(await page.locator('img, a[href^="javascript"]').count(), 0);
 }

@@ -91,8 +91,8 @@ async function openWorld(t: TestContext, fragment: string): Promise<Page> {
 
 async function showOn(page: Page, { theme, ...size }: Screen): Promise<void> {
   await page.setViewportSize(size);
-  // Set the theme directly, because opening the details to reach the theme menu would change the
-  // layout.
+  // Set the theme directly, because opening the page's advanced details to reach the theme menu would change the layout
+  // under test.
   await page.evaluate(`document.documentElement.dataset.theme = '${theme}'`);
   await page.evaluate('document.activeElement.blur(); scrollTo(0, 0)');
   await untilFitted(page);
@@ -180,14 +180,15 @@ test(
 );
 
 test(
-  "a presentation clicker's keys step through a lesson, and a long answer fits on a projector",
+  'the keys of a presentation remote step through a lesson, and a long answer fits on a projector',
   options,
   async (t) => {
     const page = await openWorld(t, '#world');
     await button(page, 'Start the first lesson').click();
     const step = (title: string) => page.getByRole('heading', { name: title }).waitFor();
     await step('Kill the leader');
-    // The clicker's keys must keep working after a mouse click moves the focus.
+    // The keys that a presentation remote sends, such as PageDown, must keep working after a mouse click moves the
+    // focus.
     await page.locator('.lesson-card').click();
     const next = page.locator('.lesson .go:not([aria-disabled="true"])');
     await next.waitFor();
@@ -202,7 +203,8 @@ test(
       }
       await button(page, 'More').click();
     }
-    // An entry's history covers the lesson. The first key press only brings the lesson back.
+    // Clicking a log entry opens its history, which hides the lesson. The first key press after that shows the lesson
+    // again without advancing it.
     await page.locator('.logs td button').first().click();
     await page.locator('.lesson').waitFor({ state: 'hidden' });
     await page.keyboard.press('ArrowRight');
@@ -272,7 +274,7 @@ test(
 );
 
 test(
-  'the dashboard starts with at most eight controls, and More reveals the advanced details',
+  'the dashboard starts with at most eight controls, and the More button reveals the advanced details',
   options,
   async (t) => {
     const page = await openWorld(t, '#world');

@@ -52,7 +52,8 @@ async function faultsOnAllScreens(page: Page, place: string): Promise<string[]> 
 }
 
 /**
- * Skips any running animation, and returns the step and its phase once they differ from `before`.
+ * Skips any running animation until the lesson waits for the student at a new point. Returns that point as the step's
+ * title and phase. `before` is the result of the previous call.
  */
 async function nextRest(page: Page, before: string): Promise<string> {
   for (;;) {
@@ -142,7 +143,7 @@ test(
 );
 
 test(
-  'a challenge is legible on every screen size, and a phone shows the move buttons of all nodes',
+  'the page of a Raft challenge is legible on every screen size, and a phone shows the action buttons of all nodes',
   options,
   async (t) => {
     const page = await openDocument(t, '#challenge=vote-restriction', challengesDocument());

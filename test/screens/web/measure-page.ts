@@ -7,7 +7,10 @@ import assert from 'node:assert/strict';
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
-/** Minimum heights in pixels. A section is smaller only if something else has taken its space. */
+/**
+ * The minimum height of each section of the page, in pixels. A shorter section means that another element has taken its
+ * space.
+ */
 const heightsMin = { '.stage': 160, '.narration': 110, '.logs': 100 } as const;
 
 const parts = 'header, .welcome, .lesson, .story, .next-steps, .stage, .logs, aside, .timeline';

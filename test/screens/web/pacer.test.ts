@@ -127,7 +127,7 @@ test('during a stream of writes, the animation follows one write at a time from 
   assert.deepEqual(steps.slice(5, 15), [...round, ...round]);
 });
 
-test('stopping time skips to the current state, and a delivered message is shown arriving before its entry is appended', () => {
+test('while time is stopped, a message that the user delivers is shown arriving before its entry appears in the log', () => {
   const watched = new AnimatedCluster();
   watched.world.request('n1', 'SET x 8');
   watched.watch(5 * frameMs);
@@ -146,7 +146,7 @@ test('stopping time skips to the current state, and a delivered message is shown
   assert.equal(logsOf(watched.shown), '11(1) 11(1) 11');
 });
 
-test('of several simultaneous commands, the last write is animated first, and then a read that followed it', () => {
+test('when two writes and a read are sent at once, only the last write is animated, followed by the read', () => {
   const watched = new AnimatedCluster();
   for (const command of ['SET a 1', 'SET b 2', 'GET b']) watched.world.request('n1', command);
   watched.world.advance(200);
@@ -206,7 +206,7 @@ function attempt(work: () => unknown): void {
   try {
     work();
   } catch {
-    // A fault that targets the leader is rejected while there is no leader.
+    // Ignore the error. A random fault that targets the leader is rejected while there is no leader.
   }
 }
 

@@ -133,7 +133,7 @@ test('dragging a line between nodes partitions them', options, async () => {
   const { cluster, page } = await show();
   const box = await page.locator('.partition').boundingBox();
   assert.ok(box);
-  // n1 is at the top, and the two others are lower.
+  // n1 is drawn above the other two nodes, so a horizontal line just below it separates it from them.
   const top = await page.locator('[data-node=n1]').boundingBox();
   assert.ok(top);
   const below = top.y + top.height + 2;
@@ -170,8 +170,8 @@ test(
 );
 
 /**
- * Types a write to the leader. It must be the first Redis command on the page, because the first
- * reply is the one checked.
+ * Types a write command into the page, sends it to the leader and expects OK. It must be the first Redis command sent
+ * from the page, because only the first reply is checked.
  */
 async function write({ cluster, page }: OpenPage, line: string): Promise<void> {
   await cluster.waitForReady(clusterTimeoutMs);
@@ -190,7 +190,7 @@ test(
     await write(await show(), 'set colour blue');
     await page.getByRole('region', { name: 'Client' }).getByText('SET colour blue').waitFor();
     await page.locator('.key-values').getByText('blue').nth(2).waitFor();
-    // The command line has closed again, so this key goes to the page.
+    // The page's command line closes after a command, so "?" opens the help instead of being typed into it.
     await page.keyboard.press('?');
     await page.getByRole('dialog', { name: 'Help' }).waitFor();
     await page.keyboard.press('Escape');

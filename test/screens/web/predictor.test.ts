@@ -37,7 +37,7 @@ test('for a stable cluster, Predictor stops time without advancing it and predic
   assert.deepEqual([world.nowMs, world.view.speed], [2000, 0]);
 });
 
-test('a forecast is discarded after a user action, and does not apply to a fork of the simulation', () => {
+test('a predicted next event is discarded when the user acts on the cluster, and is not used for a copy of the simulation', () => {
   const [world, predictor] = [settledWorld(), new Predictor()];
   world.act({ type: 'kill', target: 'leader' });
   assert.equal(whatNext(predictor, world)?.length, 1);

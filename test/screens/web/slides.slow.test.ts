@@ -67,7 +67,7 @@ test(
 );
 
 test(
-  'if no choice was picked, the answer is the largest text and wrong choices are explained only on request',
+  'if the student picked no choice, a slide shows the answer in the largest font and explains wrong choices only on request',
   options,
   async (t) => {
     const page = await openLesson(t, 'short', { short });

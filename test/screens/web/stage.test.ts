@@ -90,8 +90,8 @@ test("each node's label has at least one line, and overlaps no link, node or oth
     const isSlide = slideSizes.includes(size);
     for (let count = 1; count <= 9; count += 1) {
       const ids = idsOf(count);
-      // Above five nodes, the labels need the client's space on a phone. No lesson has that many
-      // nodes.
+      // Leave out the client on slides with more than five nodes, because on a phone the node labels need its space. No
+      // lesson has that many nodes.
       const needs = isSlide ? { ...onSlide, hasClient: count <= 5 } : plain;
       const layout = layoutStage(ids, size, needs);
       const where = `${count} nodes in ${size.width}x${size.height}`;
@@ -136,7 +136,7 @@ test('nodes keep their positions when one is removed, and the next added node ta
   assert.deepEqual(seatsAfter(idsOf(5), idsOf(3)), idsOf(3));
 });
 
-test('for any partition of five nodes, the drawn wall crosses every cut link', () => {
+test('for any partition of five nodes, the line drawn between the sides crosses every cut link', () => {
   const ids = idsOf(5);
   const layout = layoutStage(ids, desk, plain);
   const world = createWorld({ nodes: 5 });
@@ -161,7 +161,7 @@ test('for any partition of five nodes, the drawn wall crosses every cut link', (
   assert.deepEqual(separatedPairs(world.view), []);
 });
 
-test('on a slide, the wall drawn around an isolated node does not cross the link between the other two', () => {
+test('on a three-node slide, the partition line around an isolated node does not cross the link between the other two nodes', () => {
   const world = createWorld({ nodes: 3 });
   world.act({ type: 'isolate', target: 'n1' });
   for (const size of [...slideSizes, { width: 370, height: 300 }]) {
@@ -181,7 +181,7 @@ test('reconnecting one isolated node leaves another isolated node cut off', () =
   assert.deepEqual(separatedPairs(world.view).map(String), ['n1,n2', 'n2,n3', 'n2,n4', 'n2,n5']);
 });
 
-test('an isolated leader shows its stale key ahead of its other keys, and a dead node shows no keys', () => {
+test('the drawing of an isolated leader lists its key with a stale value first, and a dead node lists no keys', () => {
   const { world, leader } = readyWorld({ checkQuorum: false });
   for (let at = 0; at < 12; at += 1) world.request(leader, `SET key${at} ${at}`);
   run(world, leader, 'SET x old');
@@ -201,7 +201,7 @@ test('an isolated leader shows its stale key ahead of its other keys, and a dead
   assert.equal(keysOf(leader), null);
 });
 
-test("the client's line shows waiting, the reply, or UNCERTAIN if the node dies, and rewinding hides later requests", () => {
+test('each client request is shown with "waiting", then with its reply, or with UNCERTAIN if its node dies first', () => {
   const { world, leader } = readyWorld();
   run(world, leader, 'SET x 1');
   const earlierMs = world.nowMs - 1;
@@ -263,7 +263,7 @@ test("a stream of writes to one key does not push another command's reply out of
   }
 });
 
-test('each message is shown with a short label and its fields from Figure 2', () => {
+test('each Raft message is shown with a short label and with the fields that Figure 2 of the Raft paper names', () => {
   const entries = entriesOf([2, 3, 3], 13);
   const messages = [
     appendEntries(n1, n2, 3, { prev: [12, 2], entries, commit: 11 }),
@@ -305,7 +305,7 @@ test('in a three-node cluster, pending AppendEntries messages are shown with una
   }
 });
 
-test("a pending message moves so that it does not overlap the client's arrow", () => {
+test('the marker of a pending message is moved aside so that it does not overlap the arrow from the client to a node', () => {
   const layout = layoutStage(idsOf(3), { width: 400, height: 500 }, plain);
   const message = toMessageNote(
     appendEntries(n2, nodeId('n3'), 2, { entries: entriesOf([2], 1) }),
@@ -320,7 +320,7 @@ test("a pending message moves so that it does not overlap the client's arrow", (
   assert.equal(sharesIn({ from, to }, after.get(1) ?? assert.fail()), null);
 });
 
-test('a slide shows the previous write next to a new read, but not next to a new write', () => {
+test("a lesson slide keeps showing the previous step's write beside a new read, but not beside a new write", () => {
   for (const [command, expected] of [
     ['GET x', ['SET x 1', 'GET x']],
     ['SET y 2', ['SET y 2']],
@@ -373,7 +373,7 @@ test("on a phone, five nodes drawn above the logs span more than half of the scr
   assert.equal(labelLines, 1);
 });
 
-test('the block of compacted entries is split at nextIndex if nextIndex points into it', () => {
+test("a log's compacted entries are drawn as one block, which is split in two if the leader's nextIndex points into it", () => {
   const cells = Array.from({ length: 6 }, () => ({ type: 'compacted' }) as const);
   assert.deepEqual(blocksOf({ cells, marks: [[], ['matchIndex'], ['nextIndex'], [], [], []] }), [
     { at: 0, span: 2, isNamed: false },

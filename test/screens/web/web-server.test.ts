@@ -174,7 +174,7 @@ test("a viewer receives the lesson without the presenter's notes, and cannot con
   ]);
 });
 
-test('200 viewers get one vote each, even after reconnecting, and cannot advance the lesson', async (t) => {
+test('200 audience members get one vote each, even after reconnecting, and cannot advance the lesson', async (t) => {
   const desk = endWithTest(
     t,
     new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),

@@ -46,8 +46,8 @@ export class AdminRequests {
   }
 
   /**
-   * Checks that a leader changes the voters only if the change is forced, or after a majority of
-   * the new voters has replied and completed a disk write since the request.
+   * Checks that a leader changes the set of voters only if the operator forced the change, or after a majority of the
+   * new voters has replied to it and completed a disk write since the request.
    */
   afterEffects(node: SimNode, raft: Readonly<RaftState>, lastIndexBefore: number): void {
     const { log, leadership } = raft;
@@ -108,7 +108,10 @@ export class AdminRequests {
     }
   }
 
-  /** Searches all committed configurations, because a later command may have undone the change. */
+  /**
+   * Returns whether any committed configuration reflects the membership change. The latest one is not enough, because a
+   * later command may have undone the change.
+   */
   #wasInEffect(command: Extract<AdminCommand, { id: NodeId }>): boolean {
     for (let index = this.#committed.lastIndex; index >= 0; index -= 1) {
       if (isInEffect(this.#committed.membersAt(index).configuration, command)) return true;

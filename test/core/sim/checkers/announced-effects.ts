@@ -1,6 +1,7 @@
 /**
- * Checks `Replica.hasEffects`. A real node skips `takeEffects` when it is false. The simulator
- * always calls `takeEffects`, so it can check that nothing would have been missed.
+ * Checks `Replica.hasEffects`, which says whether a replica has work for its node, such as messages to send or entries
+ * to write. A real node skips `takeEffects` when it is false. The simulator always calls `takeEffects`, so it can check
+ * that nothing would have been missed.
  */
 
 import type { Effects } from '../../../../src/core/replica/index.js';
@@ -8,8 +9,8 @@ import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 
 /**
- * Checks that there are no effects. `hasMore` is allowed, because a snapshot that has become due
- * can wait for the next heartbeat.
+ * Checks that a replica that reported no pending work really has none. The `hasMore` flag may be set, because a
+ * snapshot that has become due can wait for the next heartbeat.
  */
 export function checkNoEffects(node: SimNode, effects: Effects, appliedCount: number): void {
   const found = Object.entries(effects).find(([name, value]) =>

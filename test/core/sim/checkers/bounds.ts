@@ -60,8 +60,8 @@ export class Bounds {
     { nowMs, leadership, commitIndex, configuration }: Readonly<RaftState>,
   ): void {
     const { requestTimeoutMs } = this.#limits;
-    // Writes do not time out while committed writes wait to be applied. A leader that has removed
-    // itself steps down at the end of a turn, and answers its writes in the next turn.
+    // Writes do not time out while committed writes wait to be applied. That also holds for a leader that has just
+    // removed itself: it steps down at the end of one pass of its event loop, and answers its writes in the next.
     const hasLed = leadership !== null || !configuration.voters.includes(node.id);
     const wasApplying = hasLed && node.appliedBeforeTurn < commitIndex;
     const mayTimeOut = ({ command }: Operation) => !wasApplying || command.spec.kind === 'read';
@@ -78,14 +78,17 @@ export class Bounds {
   }
 
   /**
-   * Returns the extra time allowed for long turns. Each open request may be an expensive read, and
-   * may have to wait for an expensive entry first.
+   * Returns the extra time that a request may wait because the node is busy with slow commands. Each unanswered request
+   * may be a slow read, and may have to wait for a slow log entry first.
    */
   #longTurnsMs({ openOperations }: SimNode): number {
     return 2 * longTurnMsMaxOf(this.#limits) * openOperations.size;
   }
 
-  /** Returns whether this or an earlier request of the connection is large and not logged yet. */
+  /**
+   * Returns whether this request, or an earlier one on its connection, is too large for one log entry and has not been
+   * fully appended yet.
+   */
   #mayBeHeld({ connection, position }: Operation): boolean {
     const { commandBytesPerEntryMax } = this.#limits;
     return connection.operations

@@ -69,7 +69,7 @@ export class Checkers {
   /** Null when clocks may jump, because keys then do not expire on time. */
   readonly #lifetimes: Lifetimes | null;
 
-  /** `first` is the configuration at the start. */
+  /** `first` is the cluster's membership at the start of the simulation. */
   constructor(nodes: readonly SimNode[], first: Configuration, settings: Settings, clocks: Clocks) {
     const { replica: limits } = settings;
     this.elections = new Elections(nodes);
@@ -123,7 +123,7 @@ export class Checkers {
     this.#afterStep(node, replica, logged);
   }
 
-  /** Called after every input that is not a request. */
+  /** Called after a node has handled any input other than a client request, such as a message or a completed disk write. */
   afterInput(node: SimNode, replica: Replica): void {
     this.#afterStep(node, replica, []);
     this.#logTimes.afterInput(node, replica);
@@ -142,8 +142,8 @@ export class Checkers {
   }
 
   /**
-   * Called when effects have been taken and none has been carried out. `lastIndexBefore` is the end
-   * of the node's log before they were taken.
+   * Called after `takeEffects` has returned the node's pending work (disk writes, messages and replies), before any of
+   * it is carried out. `lastIndexBefore` is the node's last log index before that call.
    */
   afterEffects(node: SimNode, replica: Replica, effects: Effects, lastIndexBefore: number): void {
     const { raftState: raft } = replica;
@@ -161,7 +161,7 @@ export class Checkers {
     this.#logTimes.afterAppendEntries(node, replica, message);
   }
 
-  /** Called after a tick, when the answers that were due have been given. */
+  /** Called after a node has run its timers, and has sent the replies that were due. */
   afterTick(node: SimNode, replica: Replica): void {
     const { raftState: raft } = replica;
     this.#logTimes.afterTick(node, replica);
@@ -169,13 +169,16 @@ export class Checkers {
     this.adminRequests.afterTick(node, raft);
   }
 
-  /** `isDisturbed` is true if the node learned in this turn that the shared clock was disturbed. */
+  /**
+   * Called after one pass of a node's event loop. `isDisturbed` is true if the node learned in that pass that its
+   * timing cannot be trusted, for example because of a pause or a change of clock speed.
+   */
   afterTurn(node: SimNode, replica: Replica, isDisturbed: boolean): void {
     this.#leases?.afterTurn(node, replica.raftState, isDisturbed);
     this.#logTimes.afterTurn(node, replica);
   }
 
-  /** Called when a node has taken a turn. */
+  /** Runs the checks that compare all nodes. Called each time one node has finished a pass of its event loop. */
   afterStep(nodes: readonly SimNode[], nowMs: number): void {
     this.#leases?.afterStep(nodes, nowMs);
   }

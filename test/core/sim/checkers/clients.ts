@@ -59,7 +59,7 @@ export class Clients {
     return this.#observedIndex;
   }
 
-  /** The number of repeated answers to writes of sessions. */
+  /** How many times a write in a client session was answered again, because the client had retried it. */
   get repeated(): number {
     return this.#repeated;
   }
@@ -91,8 +91,8 @@ export class Clients {
   }
 
   /**
-   * Called when a node has taken effects. A leader may have appended parts of large writes, and
-   * requests that were held behind them. Returns the requests that are logged now.
+   * Called after a node's `takeEffects`, during which a leader may have appended parts of large writes, and the
+   * requests that were queued behind them. Returns the requests that are now completely in the log.
    */
   afterAppends(
     node: SimNode,
@@ -213,7 +213,10 @@ export class Clients {
     return this.#committed.machineAt(index)?.logTimeMs ?? 0;
   }
 
-  /** Checks reads that were sent after this write but answered before it. */
+  /**
+   * Checks that the reads that were sent after this write on the same connection, but answered before it, saw its
+   * effect.
+   */
   #checkEarlyReads({ connection, position, index }: Operation): void {
     for (const later of connection.operations) {
       const isRead = later.command.spec.kind === 'read';
@@ -264,7 +267,7 @@ function appendedCommands({ log }: Readonly<RaftState>, lastIndexBefore: number)
   return entries.filter(({ kind, data }) => kind === 'command' && decodeTime(data) === null);
 }
 
-/** Finds the open request that a new entry was logged for. */
+/** Returns the unanswered client request whose command a new log entry holds. */
 function loggedAt(
   open: readonly Operation[],
   { index }: Entry,

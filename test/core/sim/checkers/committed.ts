@@ -44,7 +44,7 @@ export class Committed {
   readonly #sessions: SessionModel;
   #configurations = 0;
 
-  /** `machine` is the empty state machine. */
+  /** `first` is the cluster's initial membership, and `machine` is the state machine before any entry has been applied. */
   constructor(nodes: readonly SimNode[], first: Configuration, machine = new StateMachine()) {
     this.#machines = [machine];
     this.#sessions = new SessionModel(machine.sessions.countMax);
@@ -159,7 +159,7 @@ export class Committed {
     const lastBefore = this.lastIndex;
     for (let index = before + 1; index <= commitIndex; index += 1) {
       const known = this.at(index);
-      // The node's snapshot covers it.
+      // The node has compacted this entry into its snapshot, so there is nothing to compare.
       if (known && index <= log.base.index) continue;
       const entry = log.entryAt(index as LogIndex);
       if (!entry) violate('committed-prefix', `${node.id} commits ${index}, which it lacks`);
@@ -186,8 +186,8 @@ export class Committed {
   }
 
   /**
-   * Called before a write completes. It may remove a copy of a committed entry that no leader
-   * counted, but a majority must keep its copies.
+   * Called before a disk write completes. The write may remove this node's copy of a committed entry, if no leader
+   * counted that copy, but every majority must still include a node that holds the entry.
    */
   beforeWritten(node: SimNode, persist: Persist): void {
     const { disk } = node;
@@ -201,7 +201,7 @@ export class Committed {
     }
   }
 
-  /** Checks that every quorum of the current voters holds the entry without this node's copy. */
+  /** Checks that every majority of the current voters includes a node other than this one that holds the entry on disk. */
   #checkQuorums({ id }: SimNode, index: number, term: number): void {
     const { voters } = this.configuration;
     const holders = this.#nodes.filter(
@@ -240,7 +240,10 @@ export class Committed {
     this.#entries.push({ entry, commitTerm: currentTerm, reply, members });
   }
 
-  /** Counts synced copies only. The leader's own need not be among them (10.2.1). */
+  /**
+   * Checks that a majority of the voters has synced a newly committed entry to disk. The leader need not be among them
+   * (10.2.1).
+   */
   #checkDurable({ id }: SimNode, { voters }: Configuration, { index, term }: Entry): void {
     let copies = 0;
     for (const { id: holder, disk } of this.#nodes) {
@@ -272,7 +275,10 @@ function isMember({ voters, learners }: Configuration, id: SimNode['id']): boole
   return voters.includes(id) || learners.includes(id);
 }
 
-/** Returns whether a node's log begins at or after an index. An empty node qualifies. */
+/**
+ * Returns whether a node has compacted its log at least up to `index`. Also true for a new node, which has no entries
+ * and knows no members.
+ */
 function beginsAtOrAfter({ replica, disk }: SimNode, index: number): boolean {
   const log = replica?.raftState.log ?? disk;
   if (disk.lastIndex === 0 && log.lastIndex === 0) return disk.members.configuration === noMembers;

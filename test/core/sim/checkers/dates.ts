@@ -14,12 +14,13 @@ import type { Replica } from '../../../../src/core/replica/index.js';
 import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 
-/** How far the date of an entry may be ahead of and behind its leader's wall clock. */
+/** How far an entry's wall-clock timestamp may be ahead of (early) or behind (late) its leader's wall clock. */
 const earlyMsMax = 1;
 const lateMsMax = 50;
 
 /**
- * The index up to which a leader's log has been checked, and the highest log time up to that index.
+ * The index up to which a leader's log has been checked, and the highest log time (the cluster's replicated clock) in
+ * those entries.
  */
 interface Checked {
   index: number;

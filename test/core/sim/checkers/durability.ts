@@ -82,7 +82,10 @@ export class Durability {
     }
   }
 
-  /** Checks that a transfer target has the whole log (3.10), unless a removed leader asks it. */
+  /**
+   * Checks that the target of a leadership transfer has the leader's whole log (3.10). A leader that is no longer a
+   * voter is exempt.
+   */
   #checkTarget({ id, replica }: SimNode, { to }: TimeoutNow): void {
     const target = this.#nodes.get(to);
     if (!target || !replica?.raftState.configuration.voters.includes(id)) return;
@@ -103,7 +106,7 @@ export class Durability {
     if (round === 0 || rejection !== null || matchIndex === 0) return;
     const leader = this.#nodes.get(to)?.replica?.raftState;
     if (!leader?.leadership || leader.currentTerm !== term) return;
-    // What a snapshot covers is committed, so it equals the leader's log.
+    // Entries that a snapshot covers are committed, so they match the leader's log and need no comparison.
     if (matchIndex <= disk.snapshot.index || matchIndex < leader.log.base.index) return;
     if (leader.log.termAt(matchIndex) !== disk.termAt(matchIndex)) {
       violate(

@@ -9,7 +9,7 @@ import { violate } from '../violation.js';
 /** What a node knew before it handled a PreVote. */
 interface LeaderContact {
   readonly hearsLeader: boolean;
-  /** The number of messages in its outbox. */
+  /** The number of messages that the node had queued for sending. */
   readonly sent: number;
 }
 
@@ -111,8 +111,8 @@ export class Elections {
 }
 
 /**
- * The key includes the disk's number, because a wiped server counts as a new one that has not
- * voted.
+ * Returns the key under which a node's vote in a term is recorded. It includes the disk's number, because a server with
+ * a wiped disk counts as a new server that has not voted.
  */
 function keyOf({ index, diskNumber: disks }: SimNode, term: number): number {
   return (term * 64 + disks) * nodesMax + index;

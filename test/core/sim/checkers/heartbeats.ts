@@ -9,11 +9,17 @@ import { type Settings, timerLateMsMax } from '../settings.js';
 import { sharesTime } from '../time-faults.js';
 import { violate } from '../violation.js';
 
-/** When a leader last sent a heartbeat to a peer, and how much silence it has announced since. */
+/**
+ * When a leader last sent a heartbeat to a peer, and for how long it has since warned the peer that slow commands will
+ * keep it silent.
+ */
 interface LastSent {
   /** When the leader last sent the peer an AppendEntries. */
   readonly sentAtMs: number;
-  /** The total length of the long turns that the leader has announced since then. */
+  /**
+   * The total duration of the pauses for slow commands that the leader has announced to the peer since that
+   * AppendEntries.
+   */
   readonly silentMs: number;
 }
 
@@ -27,8 +33,8 @@ export class Heartbeats {
   }
 
   /**
-   * Called with the messages that a node sends in a turn. Time spent in a pause or in an announced
-   * long turn does not count toward the gap between heartbeats.
+   * Checks the gaps between a leader's heartbeats, given the messages that it is about to send. A gap excludes the time
+   * in which the leader was paused, or ran a slow command that it had warned the peer of.
    */
   afterEffects(
     node: SimNode,
@@ -69,7 +75,8 @@ function heartbeatGapMsMax(settings: Settings): number {
   const { replica, driver, faults, nodeCount } = settings;
   // When a simulated user can slow down or stop time, the gap has no upper bound.
   if (sharesTime(faults.kinds)) return Number.POSITIVE_INFINITY;
-  // An outbox that is too small for the messages of one turn drops heartbeats.
+  // If the queue of outgoing messages is too small for one batch, the leader may drop heartbeats, so the gap has no
+  // upper bound.
   const isOutboxSmall = replica.outboxMessagesMax < replica.inflightMessagesMax * nodeCount;
   if (isOutboxSmall) return Number.POSITIVE_INFINITY;
   return replica.heartbeatIntervalMs / (1 - driver.clockDriftMax) + timerLateMsMax(settings);

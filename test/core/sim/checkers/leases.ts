@@ -12,9 +12,12 @@ import type { Committed } from './committed.js';
 /** The heartbeat rounds that the checker has seen from one leader. */
 interface SeenRounds {
   readonly leadership: Leadership;
-  /** The leader's latest round at the end of its last turn. */
+  /** The number of the latest heartbeat round that the leader had started when it was last checked. */
   latest: number;
-  /** The rounds up to this one began before time was disturbed. */
+  /**
+   * The heartbeat rounds up to this number cannot support a lease, because they began before the shared clock was
+   * changed or a node was paused.
+   */
   voidThrough: number;
 }
 
@@ -38,8 +41,8 @@ export class Leases {
     for (const node of nodes) {
       const raft = node.replica?.raftState;
       if (!raft?.leadership || raft.currentTerm >= term) continue;
-      // This node will learn that the clock was disturbed, and drop its lease, before it serves a
-      // read.
+      // A node that has yet to learn of a clock change or a pause is skipped, because it will drop its lease before it
+      // serves another read.
       if (node.clock.wasDisturbed) continue;
       if (!hasLease(raft, node.clock.at(nowMs))) continue;
       violate(
@@ -50,8 +53,9 @@ export class Leases {
   }
 
   /**
-   * Called after each turn. If the shared clock was disturbed since the previous turn, a leader
-   * must have no lease until a majority confirms a round that began after the disturbance.
+   * Called after a node has handled a batch of inputs. A clock change, a node pause or a forced election timeout
+   * (`isDisturbed`) invalidates a lease, so the leader must have none until a majority answers a heartbeat sent after
+   * that.
    */
   afterTurn({ id, index }: SimNode, raft: Readonly<RaftState>, isDisturbed: boolean): void {
     const { leadership } = raft;

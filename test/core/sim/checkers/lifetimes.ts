@@ -1,6 +1,6 @@
 /**
- * Checks that keys expire on time, measured by the simulator's time. The nodes themselves know only
- * log time, which log-times.ts checks.
+ * Checks that keys expire on time, measured by the simulator's time. The nodes know only their own replicated clock
+ * ("log time"), which log-times.ts checks.
  */
 
 import { assertPresent } from '../../../../src/core/base/index.js';
@@ -14,22 +14,22 @@ import type { Committed } from './committed.js';
 const lateMsMax = 1000;
 
 /**
- * How early a key may expire, in addition to clock drift. Log time is rounded to whole
- * milliseconds.
+ * How early a key may expire, in addition to clock drift. The allowance is needed because timestamps in the log are
+ * rounded to whole milliseconds.
  */
 const earlyMsMax = 2;
 
 /** The expiry of one key. All times except `deadlineMs` are in the simulator's time. */
 interface Lifetime {
-  /** The deadline, in log time. */
+  /** When the key expires, in log time (the cluster's replicated clock). */
   readonly deadlineMs: number;
   /**
-   * When the countdown had certainly started. A leader that cannot commit yet may hold log time
-   * still.
+   * The time by which the key's TTL had certainly started to count down. This may be after the write was appended,
+   * because the cluster's clock may stand still until a new leader can commit.
    */
   readonly runsFromMs: number;
   readonly lifetimeMs: number;
-  /** The total time without a leader before the countdown started. */
+  /** The cluster's total time without a leader at the moment when the key's TTL started to count down. */
   readonly leaderlessMs: number;
 }
 
@@ -53,7 +53,10 @@ export class Lifetimes {
   readonly #appends: { readonly firstIndex: number; readonly atMs: number[] }[] = [];
   readonly #lifetimes = new Map<string, Lifetime>();
   #checked = 0;
-  /** The entry whose log time was least ahead of the fastest possible node clock. */
+  /**
+   * The entry whose timestamp was least ahead of the fastest possible node clock. A key set by that entry is the most
+   * likely to expire early, so later entries are compared with it.
+   */
   #leastLead = { index: 0, leadMs: Number.POSITIVE_INFINITY };
   /**
    * The total time without a working leader. Each gap runs from one leader's last entry until the
@@ -86,8 +89,8 @@ export class Lifetimes {
   }
 
   /**
-   * Ends the time without a leader. A new leader serves no client, and does not know the log time,
-   * until it has applied the older entries.
+   * Records that a new leader has started to serve clients, which ends a period without a leader. It can serve them
+   * only after it has applied the entries of earlier terms, which tell it the cluster's time.
    */
   #beginService(term: number): void {
     if (term <= this.#latestServedTerm) return;
@@ -104,8 +107,8 @@ export class Lifetimes {
     if (kind === 'noop') this.#beginTerm();
     if (kind !== 'command') return;
     const atMs = this.#appendedAtMs(committed.entry);
-    // The last part of a large command runs at the log time of the previous part, so the check uses
-    // the timestamp in the entry instead.
+    // When a command is split across entries, its last entry does not advance the state machine's clock, so the check
+    // also uses the timestamp stored in the entry.
     this.#checkNotEarly(index, Math.max(machine.logTimeMs, decodeLogTime(data) ?? 0), atMs);
     if (decodePart(data) !== null) return;
     const isServed = committed.entry.term <= this.#latestServedTerm;
@@ -149,9 +152,9 @@ export class Lifetimes {
   }
 
   /**
-   * Checks that log time has not run faster than real time since any earlier entry, because a key
-   * or session that was created there would expire early. Real time counts from when the leader
-   * appended that entry, which is after the client sent its command.
+   * Checks that log time (the cluster's replicated clock) has not run faster than the simulator's time since any
+   * earlier entry, because a key or session created by that entry would expire early. The simulator's time counts from
+   * when the leader appended that entry, which is after the client sent its command.
    */
   #checkNotEarly(index: number, logTimeMs: number, atMs: number): void {
     const leadMs = logTimeMs - atMs * (1 + this.#clocks.driftMax);

@@ -23,15 +23,13 @@ interface LeaderTime {
 }
 
 export class LogTimes {
-  /**
-   * Each node's log time at the end of its latest turn, or when it last adopted its leader's time.
-   */
+  /** Each node's log time after its latest batch of inputs, or when it last adopted its leader's log time. */
   readonly #shownMs: number[] = [];
   readonly #machines: Replica['machine'][] = [];
   readonly #received: (LeaderTime | undefined)[] = [];
   /**
-   * For each idle leader that should have appended a time entry at its last tick, its last index at
-   * that tick.
+   * For each idle leader that was due to append a timestamp-only entry at its last timer tick, the last index of its
+   * log at that tick. If the index is unchanged at the next tick, the entry is overdue.
    */
   readonly #overdue: (number | undefined)[] = [];
 
@@ -86,8 +84,8 @@ export class LogTimes {
   }
 
   /**
-   * Checks that a follower's log time is neither ahead of its leader's nor behind the time in the
-   * message. It may stay behind only if the follower might have entries that the leader lacks.
+   * Checks that after an AppendEntries, a follower's log time is neither ahead of its leader's nor behind the time in
+   * the message. It may lag only while the follower might hold entries that the leader lacks.
    */
   afterAppendEntries(
     { id, index }: SimNode,
@@ -105,9 +103,8 @@ export class LogTimes {
   }
 
   /**
-   * Checks that an idle leader appends a time entry when a key is due to expire, or when its last
-   * entry is too old. A time entry that is due after one tick must be appended by the next tick,
-   * unless another entry was appended.
+   * Checks that an idle leader appends a timestamp-only entry when a key is due to expire, or when keys have TTLs and
+   * its last entry is too old. If such an entry is due at one timer tick, the log must have grown by the next tick.
    */
   afterTick({ id, index }: SimNode, { machine, logTimeMs, raftState }: Replica): void {
     const dueMs = isIdleLeader(raftState) ? machine.keyspace.nextDeadlineMs : null;

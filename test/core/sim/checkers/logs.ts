@@ -1,4 +1,4 @@
-/** Checks every log entry by entry. What is committed is checked in committed.ts. */
+/** Checks each node's log, entry by entry. The committed entries are checked in committed.ts. */
 
 import { decodePart, decodeTime } from '../../../../src/core/kv/index.js';
 import { isDiskBlockingCommits } from '../../../../src/core/raft/extensions/health.js';
@@ -43,7 +43,10 @@ export class Logs {
     this.#leadership = new Array(nodeCount).fill(null);
   }
 
-  /** `logged` are the requests that the node has logged since the last call. */
+  /**
+   * Checks the entries that a node has appended or removed since the last call. `logged` lists the client requests that
+   * it has appended in that time.
+   */
   afterInput(node: SimNode, raft: Readonly<RaftState>, logged: readonly Operation[]): void {
     const { log, leadership } = raft;
     const wasLeader = leadership !== null && this.#leadership[node.index] === leadership;
@@ -68,7 +71,7 @@ export class Logs {
     }
   }
 
-  /** Called when a snapshot covers more of the log than before. */
+  /** Updates the checker's copy of a node's log after a snapshot has moved the start of that log. */
   #rebase(node: SimNode, raft: Readonly<RaftState>): void {
     const { base } = raft.log;
     this.#bases[node.index] = base.index;
@@ -150,8 +153,8 @@ export class Logs {
   }
 
   /**
-   * Checks that a leader appends a time entry only when a key is due, when the last logged time is
-   * old, or when it needs a new entry to hand over because its disk hangs.
+   * Checks that a leader appends a timestamp-only entry only for a valid reason: a key is due to expire, the last
+   * logged timestamp is old, or its disk hangs and it needs a new entry in order to transfer leadership.
    */
   #checkTime({ id }: SimNode, raft: Readonly<RaftState>, entry: Entry): void {
     if (isDiskBlockingCommits(raft)) return;
@@ -172,7 +175,8 @@ interface ReferenceModels {
 }
 
 /**
- * Returns the last index up to which the log equals its copy. Their bases are known to be equal.
+ * Returns the last index up to which a node's log equals the checker's copy of it. The compacted entries are already
+ * known to be equal.
  */
 function commonEnd(log: RaftState['log'], copy: readonly Entry[]): number {
   let common: number = Math.min(copy.length, log.lastIndex);

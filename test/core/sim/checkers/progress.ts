@@ -45,12 +45,18 @@ export class ProgressChecker {
   }
 }
 
-/** A wipe counts too, because a stale leader may still track a server that was removed and wiped. */
+/**
+ * Returns how often a peer has lost entries. A wiped disk counts as a loss, because a stale leader may still track a
+ * server that was removed and wiped.
+ */
 function lossesOf(peer: SimNode | undefined): number {
   return peer ? peer.lostTails.count + peer.diskNumber : 0;
 }
 
-/** Returns whether the peer's disk holds the entry. A peer in a later term may have removed it. */
+/**
+ * Returns whether the peer's disk holds the leader's entry at `index`. Also true for a peer in a later term, because a
+ * newer leader may have made it truncate that entry.
+ */
 function isMatched(
   { disk, lostTails }: SimNode,
   { log, currentTerm }: Readonly<RaftState>,

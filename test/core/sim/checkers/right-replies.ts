@@ -9,8 +9,8 @@ import { startDateMs } from '../node-clock.js';
 import { isSameReply } from './replies.js';
 
 /**
- * How far a date may differ from the start date plus log time. The tolerance is large because a
- * clock jump of several hours moves the two by different amounts.
+ * How far the reply to EXPIRETIME or PEXPIRETIME may differ from the expected time. The tolerance is large because a
+ * simulated clock jump can move a node's wall clock and its monotonic clock hours apart.
  */
 const dateErrorMsMax = 365 * 24 * 60 * 60 * 1000;
 
@@ -31,7 +31,8 @@ export function isRightReply(machine: StateMachine, command: Command, reply: Rep
     return isSameReply(expected, reply);
   const [right, shown] = [Number(expected.value), Number(reply.value)];
   switch (name) {
-    // A TTL counts down between entries, so it may be lower than the state alone implies.
+    // A TTL keeps counting down after the last applied entry, so the reply may be lower than the TTL in the state
+    // machine.
     case 'ttl':
     case 'pttl':
       return shown >= 0 && shown <= right;

@@ -50,8 +50,8 @@ export class SessionModel {
     const { logTimeMs } = after;
     const { id, serial } = session;
     const alone = copyOf(before, logTimeMs);
-    // This entry may be the one that switches to a new rule set, so the model uses the rules after
-    // it.
+    // This entry may upgrade the version of the command rules, so the model runs the command under the version that is
+    // active after the entry.
     alone.keyspace.rules = after.keyspace.rules;
     if (dateMs !== undefined) alone.keyspace.dateAheadMs = dateMs - command.logTimeMs;
     const latest = this.#latest.get(id);

@@ -69,8 +69,8 @@ export class Snapshots {
       violate('snapshot-consistent', `${name} goes beyond its log`);
     }
     this.#checkBase(name, snapshot);
-    // The log's base may predate the node's first configuration. In that case only its index and
-    // term are checked.
+    // The log may start before the first configuration that the node has received. In that case only the index and term
+    // of its start are checked.
     const isFromOutside = isSameConfiguration(base.configuration, noMembers);
     this.#checkBase(name, isFromOutside ? { ...base, configuration: this.#membersAt(base) } : base);
   }

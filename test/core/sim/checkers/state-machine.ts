@@ -46,7 +46,8 @@ export class StateMachines {
     if (!isSameState(machine, expected)) {
       violate('state-machine-safety', `${node.id} differs at index ${raft.lastApplied}`);
     }
-    // A real node whose digest differs is stopped, even if its state is correct.
+    // The state digests must match too, because a real node is stopped when its digest differs from its peers', even if
+    // its state is correct.
     if (machine.digest() !== expected.digest()) {
       violate('state-digest', `${node.id} has another digest at index ${raft.lastApplied}`);
     }

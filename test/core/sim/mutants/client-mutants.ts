@@ -58,7 +58,7 @@ class KeepsItsLease extends HookedReplica {
   }
 }
 
-/** Forgets which writes a connection has sent. */
+/** Forgets a connection's earlier writes, so a read on that connection does not wait for them. */
 class ForgetsOwnWrites extends HookedReplica {
   protected override handleRequest(request: Request): void {
     if (request.command.spec.kind === 'read') request.client.lastWriteIndex = beforeLog;
@@ -204,7 +204,7 @@ class ForgetsRequests extends HookedReplica {
   }
 }
 
-/** Reports no effects after any AppendEntriesReply, even one that commits an entry. */
+/** Claims to have no work pending (`hasEffects` is false) after any AppendEntriesReply, even one that commits an entry. */
 class HidesEffects extends HookedReplica {
   #isAfterReply = false;
 

@@ -72,7 +72,10 @@ class RewritesCommitted extends HookedReplica {
   }
 }
 
-/** Records the wrong heartbeat round for its peers' acknowledgements. */
+/**
+ * A base class for mutants that misremember in which heartbeat round a peer acknowledged its entries. A leader needs
+ * that round to tell a delayed rejection from a real loss of entries.
+ */
 abstract class MisdatesMatches extends HookedReplica {
   protected abstract readonly matchRound: number;
 

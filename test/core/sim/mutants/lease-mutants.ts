@@ -1,4 +1,4 @@
-/** Planted bugs in leases, and in what protects a live leader (4.2.3, 6.4.1, 9.6). */
+/** Planted bugs in read leases, and in the rules that keep nodes from deposing a healthy leader (4.2.3, 6.4.1, 9.6). */
 
 import type { Message, NodeId, Progress, RaftState } from '../../../../src/core/raft/index.js';
 import type { Effects, Input } from '../../../../src/core/replica/index.js';
@@ -77,7 +77,10 @@ class KeepsOldProgress extends HookedReplica {
   }
 }
 
-/** Forgets at a restart that it may have heard from a leader, whose lease relies on it (6.4.1). */
+/**
+ * Is willing to vote immediately after a restart, although a leader's lease may rely on it waiting out the election
+ * timeout (6.4.1).
+ */
 class ForgetsItsLeader extends HookedReplica {
   #isNew = true;
 

@@ -1,4 +1,4 @@
-/** Planted bugs that appear under load, such as unbounded work per turn and delayed heartbeats. */
+/** Planted bugs that appear under load, such as doing unbounded work without yielding, and delaying heartbeats. */
 
 import type { Message } from '../../../../src/core/raft/index.js';
 import { isWindowFull } from '../../../../src/core/raft/progress.js';
@@ -49,7 +49,7 @@ export const loadMutants: readonly Mutant[] = [
     'heartbeats-in-time',
     'convergence',
   ),
-  // Once a reply is lost, the window stays full, so the peer never hears from its leader again.
+  // With this bug, one lost reply leaves entries in flight forever, so the peer never hears from its leader again.
   plant(
     'sends no heartbeat while entries are in flight',
     SkipsHeartbeatsWhenWindowIsFull,

@@ -1,4 +1,4 @@
-/** Planted bugs in changes of the membership, leadership transfer and answers to operators. */
+/** Planted bugs in membership changes, leadership transfers and the answers to admin commands. */
 
 import { encodeConfiguration, isVoter } from '../../../../src/core/raft/configuration.js';
 import {

@@ -14,7 +14,7 @@ import { type CreateReplica, createRealReplica } from '../cluster.js';
 import type { FaultKind } from '../settings.js';
 import type { Invariant } from '../violation.js';
 
-/** A planted bug. It wraps the real Replica, and alters its inputs, effects or state. */
+/** A planted bug. It wraps the real Replica, and alters its inputs, its outputs or its state. */
 export interface Mutant {
   /** What the node does wrong. It completes the phrase "a node that ...". */
   readonly name: string;
@@ -37,7 +37,10 @@ export class HookedReplica extends Replica {
     else super.handle(input);
   }
 
-  /** Always true, because a mutant may add effects inside `takeEffects`. */
+  /**
+   * Always true, because a mutant may add messages or writes inside `takeEffects` that the real Replica does not know
+   * of.
+   */
   override get hasEffects(): boolean {
     return true;
   }

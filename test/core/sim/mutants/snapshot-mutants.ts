@@ -20,7 +20,7 @@ function withoutSessions(machine: StateMachine): StateMachine {
   return new StateMachine(copyOf(machine).keyspace, new Sessions());
 }
 
-/** Keeps more sessions than the other nodes, as another version might. */
+/** Returns the state machine with a higher limit on sessions than the other nodes have, as a different release might. */
 function withMoreSessions(machine: StateMachine): StateMachine {
   const sessions = new Sessions(machine.sessions.countMax + 1);
   for (const session of machine.sessions.values()) sessions.recordUse(session);
@@ -255,7 +255,8 @@ export const snapshotMutants: readonly Mutant[] = [
     ),
   ),
   plant('labels a snapshot with an older index', MisnamesSnapshots, 'snapshot-consistent'),
-  // With seed 1, an assertion in the core stops the node before the checker sees the snapshot.
+  // The search starts at seed 2, because with seed 1 an assertion in src/core stops the node before the checker sees
+  // the bad snapshot.
   startingAt(
     2,
     plant(

@@ -1,6 +1,4 @@
-/**
- * Planted bugs that make a node's state or digest depend on something that only this node has done.
- */
+/** Planted bugs that make a node's state, or the hash of that state, depend on something that only this node has done. */
 
 import type { Request } from '../../../../src/core/replica/index.js';
 import { HookedReplica, type Mutant, plant, plantAtStart, startingAt } from './mutant.js';
@@ -21,8 +19,8 @@ class UnpacksWrongly extends HookedReplica {
 }
 
 export const stateMutants: readonly Mutant[] = [
-  // Snapshots include the count of script runs, so a snapshot may be the first place where the
-  // wrong count shows.
+  // This bug miscounts script runs. Snapshots include that count, so the snapshot check may catch the bug before the
+  // state check does.
   plant(
     'lets a read-only script change its replicated state',
     RemembersReadOnlyScripts,

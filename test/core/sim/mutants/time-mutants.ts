@@ -1,17 +1,20 @@
-/** Planted bugs in how a node handles time: disturbed clocks, log time and key expiry. */
+/**
+ * Planted bugs in how a node handles time: clock changes and pauses, log time (the cluster's replicated clock) and key
+ * expiry.
+ */
 
 import type { Message, RaftState } from '../../../../src/core/raft/index.js';
 import type { Input } from '../../../../src/core/replica/index.js';
 import { HookedReplica, type Mutant, plant, under } from './mutant.js';
 
-/** Keeps its lease when time was disturbed (6.4.1). */
+/** Keeps its read lease after it is told that its clock was unreliable, for example because of a pause (6.4.1). */
 class KeepsLeases extends HookedReplica {
   override handle(input: Input): void {
     if (input.type !== 'timeDisturbed') super.handle(input);
   }
 }
 
-/** Keeps its lease when it resumes after a pause, because it mistakes the pause for a long turn. */
+/** Keeps its read lease when it resumes after a pause, because it mistakes the pause for a slow command of its own. */
 class KeepsLeasesInPauses extends HookedReplica {
   #isLate = false;
 
@@ -23,8 +26,8 @@ class KeepsLeasesInPauses extends HookedReplica {
 }
 
 /**
- * As leader, keeps a separate count of log time instead of continuing from the time that it has
- * received.
+ * A base class for mutants that, as leader, run log time from their own starting point and at their own speed, instead
+ * of continuing from the previous leader's time.
  */
 abstract class KeepsSeparateLogTime extends HookedReplica {
   #leadership: RaftState['leadership'] = null;
@@ -91,7 +94,7 @@ class CountsSlowly extends CountsFast {
   protected override readonly speed = 0.3;
 }
 
-/** Appends no time entries while no client writes, so keys do not expire in an idle cluster. */
+/** Appends no timestamp-only entries while no client writes, so keys do not expire in an idle cluster. */
 class LogsNoTime extends HookedReplica {
   #isTick = false;
 
@@ -121,7 +124,7 @@ class IgnoresLeaderLogTime extends HookedReplica {
   }
 }
 
-/** Does not turn its clock back for a leader that is less than half a second behind. */
+/** Keeps its own log time when the leader's is less than half a second behind it, instead of adopting the leader's. */
 class StaysAheadOfLeader extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const { logTimeMs } = this;
@@ -160,8 +163,8 @@ class SkipsTime extends HasSecondClock {
 }
 
 /**
- * After a restart, continues log time from its snapshot, and ignores the times in its log until it
- * has applied those entries.
+ * After a restart, resumes log time (the cluster's replicated clock) from its snapshot, and ignores the later
+ * timestamps in its log until it has applied those entries.
  */
 class StartsAtItsSnapshot extends HasSecondClock {
   protected override offsetMs: number | null = this.machine.logTimeMs - this.state.nowMs;

@@ -118,7 +118,10 @@ export class Container {
   }
 }
 
-/** Creates the root, and returns the commands that fill it. `ip netns exec` keeps the mounts private. */
+/**
+ * Creates the container's root folder, and returns the shell commands that mount its contents. They run under `ip netns
+ * exec`, so other processes do not see the mounts.
+ */
 function mountLines(top: string, volumes: readonly (readonly [string, string])[]): string[] {
   const system = ['/usr', '/bin', '/lib', '/lib64', '/etc/alternatives'].filter(fs.existsSync);
   const image = [

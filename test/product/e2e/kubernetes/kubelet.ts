@@ -40,7 +40,10 @@ interface Listed {
 export class Kubelet {
   /** A folder with one script per running pod, named after the pod, that runs a command in it. */
   readonly execScripts: string;
-  /** The ids of the clusters whose data a pod has held while it was ready. */
+  /**
+   * The ids of all Raft clusters that a ready pod has ever belonged to. More than one means that the pods have split
+   * into separate clusters.
+   */
   readonly readyClusters = new Set<string>();
   /** The pods whose machines are down. */
   readonly #down = new Set<string>();
@@ -150,7 +153,10 @@ export class Kubelet {
     return files;
   }
 
-  /** A pod waits for its claim. A new claim of the same name is a new, empty volume. */
+  /**
+   * Assigns a pod to a host once its PersistentVolumeClaim exists. A claim that was recreated under the same name gets
+   * a new, empty volume.
+   */
   async #admit(pod: Pod, claims: readonly Listed[]): Promise<void> {
     const { name, uid } = pod.metadata;
     const wanted = pod.spec.volumes.map((volume) => volume.persistentVolumeClaim?.claimName);

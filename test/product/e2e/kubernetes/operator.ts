@@ -31,7 +31,8 @@ export class Operator {
     this.folder = temporaryFolder(t, 'operator');
     symlinkSync(join(root, 'deploy'), join(this.folder, 'deploy'));
     mkdirSync(join(this.folder, 'bin'));
-    // The API server would pass `exec` on to a real kubelet.
+    // A kubectl wrapper that handles `exec` itself, because the API server would pass it on to a real kubelet, and
+    // there is none.
     const kubectl = `#!/bin/sh
       export PATH=${shellWords([process.env.PATH ?? ''])}
       [ "$1" = exec ] || exec ${shellWords(api.kubectl)} --namespace=${namespace} "$@"

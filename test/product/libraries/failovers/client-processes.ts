@@ -21,7 +21,7 @@ export interface RunningClient {
   readonly row: ClientRow;
   readonly key: string;
   readonly acknowledged: string[];
-  /** The number of consecutive successful rounds of a write and a read. */
+  /** How many times in a row the client has completed a write and a read without an error. */
   goodRounds: number;
   lastFailure?: string;
 }

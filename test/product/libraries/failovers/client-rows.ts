@@ -12,8 +12,8 @@ export interface ClientRow {
 /** A request to start one client. A client process reads these as JSON, one per line. */
 export interface ClientTask extends ClientRow {
   /**
-   * The ports of the nodes or Sentinels, starting with the initial leader's. A plain client uses
-   * the second.
+   * The ports of the nodes or Sentinels, starting with the initial leader's. A client in `plain` mode (neither Sentinel
+   * nor Cluster) connects to the second port.
    */
   readonly ports: readonly number[];
   /** The key of the set to which the client adds 1, 2, 3, ... */

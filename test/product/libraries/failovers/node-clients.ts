@@ -23,7 +23,8 @@ function openIoredis({ mode, options, ports }: ClientTask): { write: Send; read:
     plain: () => new Redis({ ...nodes[1], ...options }),
   }[mode]();
   client.on('error', () => {});
-  // ioredis closes permanently if `+switch-master` arrives while it is connecting.
+  // Reconnect explicitly, because ioredis closes permanently if Sentinel's `+switch-master` event arrives while it is
+  // connecting.
   if (options.failoverDetector) client.on('end', () => client.connect().catch(() => {}));
   return { write: (key, member) => client.sadd(key, member), read: (key) => client.scard(key) };
 }

@@ -22,7 +22,7 @@ export type TableFault = (typeof tableFaults)[number];
 export interface FaultyServers {
   /** The ports that clients connect to. See `ClientTask`. */
   readonly ports: readonly number[];
-  /** Resolves with the port of the master, once the fault has had its effect. The fault is never healed. */
+  /** Injects the fault, and resolves with the master's port once the fault has taken effect. The fault is never undone. */
   inject(fault: TableFault): Promise<number>;
 }
 
@@ -84,7 +84,7 @@ async function startRedisCluster(t: CleanupScope): Promise<FaultyServers> {
   const masterId = await redisCli(first, 'cluster', 'myid');
   for (const port of replicas) await says(port, `cluster replicate ${masterId}`, /^OK/);
   await says(first, 'role', new RegExp(replicas.map((port) => `(?=.*${port})`).join(''), 's'));
-  // CLUSTER SLOTS leaves out a replica that has replicated nothing.
+  // Write one key, because CLUSTER SLOTS omits replicas that have not replicated anything yet.
   await says(first, 'set ready 1', /^OK/);
   for (const port of ports) {
     await says(
@@ -113,7 +113,10 @@ function onEngine(server: Setup['server'], mode: ClientMode, options: StartOptio
   return { server, mode, faults: tableFaults, start: (t) => startEngine(t, options) };
 }
 
-/** A Redis replica forwards no writes, and the links of Redis Cluster cannot be cut without a firewall. */
+/**
+ * The combinations of server and client mode to test. Redis has no `plain` setup, because its replicas do not forward
+ * writes. Redis Cluster has no isolation fault, because that would need a firewall.
+ */
 export const setups: readonly Setup[] = [
   onEngine('leto-cluster', 'Sentinel', { follower: 'readonly' }),
   onEngine('Redis', 'Sentinel', { engine: 'sentinel' }),

@@ -1,5 +1,6 @@
 /**
- * Runs all clients of one mode through the faults of a setup, and reports each client's outcome.
+ * Runs all clients of one mode (Sentinel, Cluster or plain) against one kind of server under each fault, and reports
+ * each client's outcome.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
@@ -10,7 +11,10 @@ import { type RunningClient, startClientProcesses } from './client-processes.js'
 import { type ClientRow, clientRows } from './client-rows.js';
 import type { Setup, TableFault } from './servers.js';
 
-/** This many error-free rounds are enough to reach every replica that a client may choose. */
+/**
+ * A client counts as working after this many error-free write-and-read rounds, which is enough to reach every replica
+ * that it may choose.
+ */
 const goodRoundsMin = 15;
 const pollIntervalMs = 100;
 const startMsMax = 120_000;
@@ -42,10 +46,11 @@ export async function runTrials(
     await untilWorking(clients);
     const master = connectTo(t, await inject(fault));
     await master.connect();
-    // On Redis, timing decides whether a kill or a pause loses writes, and whether a client leaves an isolated master.
+    // Leave out results that depend on timing. On Redis, those are whether a kill or a pause loses writes, and whether
+    // a client leaves an isolated master.
     const isRedis = setup.server === 'Redis';
     const countsLoss = !isRedis || (fault !== 'kill' && fault !== 'pause');
-    // Timing also decides this for Redis Cluster clients on our nodes, because an isolated node
+    // On our nodes, it also depends on timing whether a Redis Cluster client leaves an isolated node, because that node
     // keeps reporting itself as the master.
     const countsRecovery = fault !== 'isolate' || (!isRedis && setup.mode !== 'Cluster');
     const cellOf = async (client: RunningClient): Promise<TableCell> => {
