@@ -1,10 +1,10 @@
 /**
- * Runs `npm run tool -- publish <owner>/<name>`, the last step of docs/internals/releasing.md. Each step is skipped if it
- * has been done, so the tool can be run again after a failure. npm comes last, because a published version cannot be
+ * Runs `npm run tool -- publish <owner>/<name>`, the last step of docs/internals/releasing.md. Each step is safe to
+ * repeat, so the tool can be run again after a failure. npm comes last, because a published version cannot be
  * replaced.
  */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { outputOf, ReleaseError, run, runTool } from './commands.js';
 import { packAndCheck, readManifest } from './tarball.js';
 
@@ -24,14 +24,28 @@ function repositoryFrom(args: readonly string[]): string {
   throw new ReleaseError('Name the repository on GitHub: npm run tool -- publish <owner>/<name>');
 }
 
-/** Finds what would stop the publication halfway, before anything is changed. */
-function checkPreconditions(repository: string): void {
+function checkClone(version: string): void {
   if (outputOf(['git', 'status', '--porcelain']) !== '')
     throw new ReleaseError('The clone has uncommitted changes. Commit or stash them first.');
   if (outputOf(['git', 'branch', '--show-current']) !== 'main')
     throw new ReleaseError('Releases are published from main. Run "git switch main" first.');
-  if (outputOf(['npm', 'whoami']) === null)
-    throw new ReleaseError('You are not logged in to npm. Run "npm login" first.');
+  if (!existsSync(`test/product/releases/surface/${version}`))
+    throw new ReleaseError(
+      `${version} is not frozen yet. Follow docs/internals/releasing.md from step 1.`,
+    );
+  if (outputOf(['git', 'var', 'GIT_COMMITTER_IDENT']) === null)
+    throw new ReleaseError('git cannot commit. Set user.name and user.email with "git config".');
+}
+
+function checkAccounts(name: string, repository: string): void {
+  const user = outputOf(['npm', 'whoami']);
+  if (user === null) throw new ReleaseError('You are not logged in to npm. Run "npm login" first.');
+  // The list is empty before the first publication.
+  const owners = outputOf(['npm', 'owner', 'ls', name])?.match(/^\S+/gm) ?? [];
+  if (owners.length > 0 && !owners.some((owner) => owner === user))
+    throw new ReleaseError(
+      `On npm, ${name} belongs to ${owners.join(', ')}. Ask an owner to add ${user}.`,
+    );
   const visibility = ['repo', 'view', repository, '--json', 'visibility', '--jq', '.visibility'];
   if (outputOf(['gh', ...visibility]) !== 'PUBLIC')
     throw new ReleaseError(
@@ -58,11 +72,11 @@ function isTagged(tag: string): boolean {
   );
 }
 
-/** A push to main deploys the site by itself, except for the first one, which precedes the setting. */
-function enableSite(repository: string): void {
+/** A push to main deploys the site only if Pages was already turned on, so this also starts the workflow. */
+function deploySite(repository: string): void {
   const pages = `repos/${repository}/pages`;
-  if (outputOf(['gh', 'api', pages]) !== null) return;
-  run(['gh', 'api', '--method', 'POST', pages, '--raw-field', 'build_type=workflow']);
+  if (outputOf(['gh', 'api', pages]) === null)
+    run(['gh', 'api', '--method', 'POST', pages, '--raw-field', 'build_type=workflow']);
   run(['gh', 'workflow', 'run', 'site.yml', '--repo', repository]);
 }
 
@@ -70,13 +84,15 @@ function publish(repository: string): void {
   const { name, version } = readManifest();
   const url = `https://github.com/${repository}.git`;
   const tag = `v${version}`;
-  checkPreconditions(repository);
-  recordRepository(url);
+  checkClone(version);
+  checkAccounts(name, repository);
   const needsTag = !isTagged(tag);
+  // An earlier run records the repository before it creates the tag, and a new commit would leave that tag behind.
+  if (needsTag) recordRepository(url);
   const tarball = packAndCheck();
   if (needsTag) run(['git', 'tag', '--annotate', tag, '--message', version]);
   run(['git', 'push', '--atomic', url, 'main', tag]);
-  enableSite(repository);
+  deploySite(repository);
   if (outputOf(['npm', 'view', `${name}@${version}`, 'version']) !== version)
     run(['npm', 'publish', tarball]);
   const site = outputOf(['gh', 'api', `repos/${repository}/pages`, '--jq', '.html_url']);

@@ -23,6 +23,8 @@ case "$call" in
   "$FAILING"*) exit 1 ;;
   'npm pkg'*) PATH="$REAL_PATH" exec npm "$@" ;;
   'npm publish'*) touch "$STATE/published" ;;
+  'npm whoami') echo teacher ;;
+  'npm owner ls'*) test -n "$OWNER" && echo "$OWNER <owner@localhost>" ;;
   'npm view'*) test -e "$STATE/published" && echo 1.2.3 ;;
   npx*--version) echo 1.2.3 ;;
   'gh repo view'*) echo PUBLIC ;;
@@ -44,7 +46,8 @@ function createRelease(t: CleanupScope) {
   };
   const git = (cwd: string, line: string) =>
     execFileSync('git', line.split(' '), { cwd, env, encoding: 'utf8' }).trim();
-  for (const folder of [clone, remote, bin]) mkdirSync(folder);
+  const surface = join(clone, 'test/product/releases/surface/1.2.3');
+  for (const folder of [surface, remote, bin]) mkdirSync(folder, { recursive: true });
   for (const name of ['gh', 'npm', 'npx']) writeFileSync(join(bin, name), standIn, { mode: 0o755 });
   writeFileSync(
     env.GIT_CONFIG_GLOBAL,
@@ -57,14 +60,18 @@ function createRelease(t: CleanupScope) {
     git(clone, line);
 
   /** Returns the tool's result, and the calls that reached the stand-ins during this run. */
-  function publish({ failing = 'nothing', repository = 'course/leto-cluster' } = {}) {
+  function publish({ failing = 'nothing', repository = 'course/leto-cluster', owner = '' } = {}) {
     const log = join(state, 'calls');
     rmSync(log, { force: true });
-    const options = { cwd: clone, env: { ...env, FAILING: failing }, encoding: 'utf8' } as const;
+    const options = {
+      cwd: clone,
+      env: { ...env, FAILING: failing, OWNER: owner },
+      encoding: 'utf8',
+    } as const;
     const result = spawnSync(process.execPath, [tool, repository], options);
     return { ...result, calls: existsSync(log) ? readFileSync(log, 'utf8') : '' };
   }
-  return { clone, remote, git, publish };
+  return { clone, remote, surface, git, publish };
 }
 
 test('the publish tool writes the repository URL to package.json, pushes the tag, enables GitHub Pages and publishes to npm', (t) => {
@@ -84,13 +91,15 @@ test('the publish tool writes the repository URL to package.json, pushes the tag
 
 test('publish continues after a failed step, and does not repeat the finished steps', (t) => {
   const { remote, git, publish } = createRelease(t);
-  assert.match(publish({ failing: 'npm publish' }).stderr, /run this tool again/);
+  assert.match(publish({ failing: 'gh workflow' }).stderr, /run this tool again/);
   const second = publish();
   assert.equal(second.status, 0, second.stderr);
-  assert.match(second.calls, /npm publish/);
+  assert.match(second.calls, /run site\.yml.*npm publish/s);
   assert.doesNotMatch(second.calls, /POST/);
   assert.equal(git(remote, 'rev-list --count main'), '2');
-  assert.doesNotMatch(publish().calls, /npm publish/);
+  const third = publish({ owner: 'teacher' });
+  assert.equal(third.status, 0, third.stderr);
+  assert.doesNotMatch(third.calls, /npm publish/);
 });
 
 test('publish pushes and publishes nothing if the installed tarball fails its check', (t) => {
@@ -101,11 +110,14 @@ test('publish pushes and publishes nothing if the installed tarball fails its ch
   assert.deepEqual([git(clone, 'tag'), git(remote, 'for-each-ref')], ['', '']);
 });
 
-test('publish refuses to start without a login, a public repository or a clean clone', (t) => {
-  const { clone, git, publish } = createRelease(t);
+test('publish refuses to start without the accounts, a frozen release or a clean clone', (t) => {
+  const { clone, surface, git, publish } = createRelease(t);
   assert.match(publish({ repository: url }).stderr, /<owner>\/<name>/);
   assert.match(publish({ failing: 'npm whoami' }).stderr, /"npm login"/);
   assert.match(publish({ failing: 'gh' }).stderr, /"gh repo create course\/leto-cluster --public"/);
+  assert.match(publish({ owner: 'stranger' }).stderr, /belongs to stranger/);
+  rmSync(surface, { recursive: true });
+  assert.match(publish().stderr, /not frozen yet/);
   assert.equal(git(clone, 'status --porcelain'), '');
   writeFileSync(join(clone, 'notes.txt'), '');
   assert.match(publish().stderr, /uncommitted changes/);
@@ -115,6 +127,7 @@ test('publish refuses to start without a login, a public repository or a clean c
 test('publish refuses a version whose tag is on an earlier commit', (t) => {
   const { clone, remote, git, publish } = createRelease(t);
   git(clone, 'tag v1.2.3');
+  git(clone, 'commit --quiet --allow-empty -m later');
   assert.match(publish().stderr, /v1\.2\.3 is on another commit/);
   assert.equal(git(remote, 'for-each-ref'), '');
 });
