@@ -8,22 +8,16 @@ import { assertPassed } from './grades.js';
 const program = [process.execPath, fileURLToPath(new URL('run-own-raft.js', import.meta.url))];
 
 /**
- * This warning is correct: when a node rejects a RequestVote from an earlier term, the rejection
- * overwrites a vote that the same node has already granted.
- */
-const losesVote = /has the votes of .* and is still a candidate/;
-
-/**
  * A grader warning that is expected with CheckQuorum: while a leader may be alive, the library deliberately does not
  * adopt the higher term of a RequestVoteReply, although Figure 2 says to.
  */
 const protectsLeader = /saw term \d+ in RequestVoteReply, and stayed in term/;
 
 test('leto-cluster/raft passes all stages of the lab', async () => {
-  assertPassed(await checkLab({ command: program }), [losesVote]);
+  assertPassed(await checkLab({ command: program }));
 });
 
 test('leto-cluster/raft passes all stages with PreVote, CheckQuorum and ReadIndex enabled', async () => {
   const command = [...program, 'prevote', 'checkquorum', 'readindex'];
-  assertPassed(await checkLab({ command }), [losesVote, protectsLeader]);
+  assertPassed(await checkLab({ command }), [protectsLeader]);
 });
