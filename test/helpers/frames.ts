@@ -32,7 +32,7 @@ const screens = [
   { room: { narrow: 13, wide: 3 }, focus: 5 },
 ];
 
-/** Describes the first impossible state in a frame, or returns null if the frame is consistent. */
+/** Describes the first contradiction in the cluster state that a screen would draw, or returns null if there is none. */
 export function findImpossible(view: ClusterView): string | null {
   const nodes = view.nodes.filter((node): node is Running => node.report !== null);
   return (

@@ -66,7 +66,7 @@ export class PrivateClock implements NodeClock {
   }
 }
 
-/** The clock that all node threads of one process share. It is read through the production code. */
+/** The clock that all node threads of one process share. Simulated nodes read it with the real `ClockReader`. */
 export class SharedClock implements NodeClock {
   lastDateMs = startDateMs;
   readonly #clock: ClusterClock;

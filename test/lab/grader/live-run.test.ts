@@ -171,7 +171,7 @@ test('unsupported commands, invalid arguments and too many pending requests are 
   assert.match(ask('n1', 'get', 'a'), /^-BUSY/);
 });
 
-test("a node's answer to one input may contain a client reply for every entry of a full log, as happens after a restart", () => {
+test('the grader accepts one ClientReply for each log entry in a single batch of output, as a restarted node sends them', () => {
   const line = (dest: string, body: object) => `${JSON.stringify({ src: 'n1', dest, body })}\n`;
   const reader = new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] });
   const replies = line('c1', { type: 'ClientReply', ok: true }).repeat(liveLimits.logEntriesMax);

@@ -93,7 +93,7 @@ test('a command sent to several nodes with one RAFT SESSION id and serial runs o
   }
 });
 
-test('a rejected command uses up the RAFT SESSION before it, so the session does not carry over to a later command', async (t) => {
+test('RAFT SESSION applies only to the next command, even if that command is rejected', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const refused of ['incr', 'nonsense', 'set a b never']) {

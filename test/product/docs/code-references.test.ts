@@ -48,7 +48,7 @@ test('when a contributor guide says "`name` in `file`", that file declares the n
   );
 });
 
-test('every docs/page.md#section reference in a source comment points to an existing heading', () => {
+test('each link from a source comment to a section of the manual points to an existing heading', () => {
   const references = ['src', 'test']
     .flatMap(sourceFiles)
     .flatMap((file) =>

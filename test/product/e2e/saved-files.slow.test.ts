@@ -1,7 +1,4 @@
-/**
- * Tests the programs with files as users save and name them: other encodings, pipes, devices and
- * `~`.
- */
+/** Tests that the programs read files in encodings other than plain UTF-8, and accept pipes, devices and `~` as paths. */
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
