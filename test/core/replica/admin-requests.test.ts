@@ -140,12 +140,20 @@ test('addVoter times out, and the new member stays a learner, if it never catche
   assert.deepEqual(cluster.leader.state.configuration, { voters: [n1, n2, n3], learners: [n4] });
 });
 
-test('a membership change with the force option times out when the leader cannot reach a majority (4.1)', () => {
+test('a forced membership change without a quorum times out, and may still take effect (4.1)', () => {
   const cluster = threeReplicas({ checkQuorum: false });
   cluster.isolate(n2, n3);
   const request = cluster.member(n1).sendAdmin({ type: 'addLearner', id: n4, force: true });
   cluster.advance(10_000);
   assert.deepEqual(cluster.member(n1).adminOutcome(request), { type: 'timedOut' });
+  const { log, commitIndex } = cluster.member(n1).state;
+  assert.ok(commitIndex < log.configurationIndex, 'the change is not committed yet');
+  cluster.heal();
+  cluster.advance(300);
+  for (const { id, state } of cluster.members) {
+    assert.deepEqual(state.configuration.learners, [n4], id);
+    assert.ok(state.commitIndex >= state.log.configurationIndex, `${id} has committed the change`);
+  }
 });
 
 test('a leader that is deposed during a membership change answers notLeader (4.1)', () => {
