@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { appendEntries, ofType, readIndexReply, theOnly } from '../raft/messages.js';
-import { n1, n2 } from '../raft/node.js';
+import { n1, n2, n4 } from '../raft/node.js';
 import { connection, notLeader, oneReplica, ReplicaNode, threeReplicas } from './replica-node.js';
 
 /** Moves the node's clock to its next deadline and runs its timers. */
@@ -58,15 +58,16 @@ test("a follower whose read waits for entries to be applied asks to be woken (ne
   assert.ok(node.replica.nextDeadlineMs > 150);
 });
 
-test('a leader with pending admin commands asks to be woken at adminTimeoutMs, and has answered them by then', () => {
+test('an unfinished admin command times out at its deadline', () => {
   const { leader } = threeReplicas({ adminTimeoutMs: 20 });
-  const request = leader.sendAdmin({ type: 'addLearner', id: n1 });
-  const other = leader.sendAdmin({ type: 'addLearner', id: n2 });
-  assert.equal(leader.replica.nextDeadlineMs, leader.state.nowMs + 20);
+  // No message is delivered, so the change cannot commit.
+  const request = leader.sendAdmin({ type: 'addLearner', id: n4 });
   leader.run();
+  assert.equal(leader.adminOutcome(request), undefined);
+  assert.equal(leader.replica.nextDeadlineMs, leader.state.nowMs + 20);
   waitForNextDeadline(leader);
   leader.run();
-  for (const each of [request, other]) assert.ok(leader.adminOutcome(each));
+  assert.deepEqual(leader.adminOutcome(request), { type: 'timedOut' });
 });
 
 test('an idle leader wakes itself in time to expire a key', () => {
