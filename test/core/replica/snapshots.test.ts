@@ -347,10 +347,12 @@ test('usedBytes after installing a snapshot equals usedBytes after running the s
   assert.equal(node.replica.machine.store.usedBytes, twin.replica.machine.store.usedBytes);
 });
 
-test('installing a corrupt snapshot throws LETO_DATA_DAMAGED', () => {
+test('installing a corrupt snapshot throws LETO_DATA_DAMAGED, and leaves the keys in memory unchanged', () => {
   const node = new ReplicaNode();
+  node.step(receiving(node, snapshotOf('set a old')));
+  node.run();
   const [message] = chunksOf(['nonsense']).map((chunk) =>
-    installSnapshot(n2, n1, 1, { last: [9, 1], chunk, voters: [n1, n2, n3] }),
+    installSnapshot(n2, n1, 1, { last: [19, 1], chunk, voters: [n1, n2, n3] }),
   );
   assert.ok(message);
   assert.throws(
@@ -360,6 +362,7 @@ test('installing a corrupt snapshot throws LETO_DATA_DAMAGED', () => {
     },
     { code: 'LETO_DATA_DAMAGED' },
   );
+  assert.equal(node.value('a'), 'old');
 });
 
 test('a follower that has installed a snapshot still redirects writes to its leader', () => {
