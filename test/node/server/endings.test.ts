@@ -73,14 +73,22 @@ test('an HTTP GET on the RESP port closes the connection at its Host line', asyn
   assert.equal(await (await node.connect(t)).ask('exists a'), 0);
 });
 
-test('repeated HTTP requests on the RESP port log only one warning', async (t) => {
+test('repeated HTTP requests on the RESP port log one warning a minute', async (t) => {
   const node = await startLeader(t);
-  for (let at = 0; at < 5; at += 1) {
+  // A whole number, so that the sums below are exact.
+  let nowMs = Math.ceil(performance.now());
+  t.mock.method(performance, 'now', () => nowMs);
+  const warningsAfter = async (passedMs: number) => {
+    nowMs += passedMs;
     const client = await node.connect(t);
     client.write('POST / HTTP/1.1\r\n');
     await client.closed();
-  }
-  assert.equal(node.warnings.length, 1);
+    return node.warnings.length;
+  };
+  for (let at = 0; at < 5; at += 1) assert.equal(await warningsAfter(0), 1);
+  assert.equal(await warningsAfter(59_999), 1);
+  assert.equal(await warningsAfter(1), 2);
+  assert.equal(await warningsAfter(59_999), 2);
 });
 
 test('a client that half-closes after complete commands still gets their replies', async (t) => {
