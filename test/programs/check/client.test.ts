@@ -65,18 +65,27 @@ test('a client spreads its reads over all nodes', async () => {
   for (const node of [one, other]) assert.ok(node.commands.some(([name]) => name === 'GET'));
 });
 
-test("with probesWrites, a client reads the key after each acknowledged write, and records that read as a separate client's", async () => {
-  await using one = await FakeNode.listen(() => okReply);
-  await using other = await FakeNode.listen(() => okReply);
+test('with probesWrites, each acknowledged write is immediately read back on another node, under a separate process id', async () => {
+  // The client sends one command at a time, so this list has the same order as the history.
+  const receivers: string[] = [];
+  const listen = (name: string) =>
+    FakeNode.listen(() => {
+      receivers.push(name);
+      return okReply;
+    });
+  await using one = await listen('one');
+  await using other = await listen('other');
   const { history } = await runUntil(60, [one, other], true);
   const writes = history.filter(({ op }) => op !== 'get').length;
   const probes = history.filter(({ process }) => process === 1);
   assert.ok(writes > 5);
   assert.equal(probes.length, writes);
+  assert.equal(receivers.length, history.length);
   for (const [at, operation] of history.entries()) {
     if (operation.op === 'get') continue;
     const probe = history[at + 1];
     assert.deepEqual([probe?.op, probe?.key, probe?.process], ['get', operation.key, 1]);
+    assert.notEqual(receivers[at + 1], receivers[at]);
   }
 });
 
