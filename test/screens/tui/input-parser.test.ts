@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { constants } from 'node:buffer';
 import { test } from 'node:test';
 import { InputParser, type TerminalInput } from '../../../src/screens/tui/terminal/input-parser.js';
 
@@ -27,6 +28,16 @@ test('a bracketed paste is parsed as one paste, however it is split across reads
 test('a paste is truncated to 4096 characters', () => {
   const [paste] = inputsOf('\x1b[200~', 'x'.repeat(100_000), 'x'.repeat(100_000), '\x1b[201~');
   assert.equal(paste?.type === 'paste' && paste.text.length, 4096);
+});
+
+test('a paste is truncated while it arrives, so one without an end marker does not keep growing', () => {
+  const parser = new InputParser();
+  parser.push('\x1b[200~');
+  // A parser that kept everything would throw, because no string can hold this much.
+  const read = 'x'.repeat(1024 * 1024);
+  for (let sent = 0; sent <= constants.MAX_STRING_LENGTH; sent += read.length)
+    assert.deepEqual(parser.push(read), []);
+  assert.deepEqual(parser.push('\x03'), [keys('Ctrl-C')]);
 });
 
 test('Ctrl-C cancels a bracketed paste that has no end marker', () => {
