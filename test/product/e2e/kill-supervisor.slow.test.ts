@@ -1,8 +1,9 @@
 /** `leto-cluster up` killed with SIGKILL, and started again. */
 
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
 import { connectTo, shortPause } from '../../helpers/load.js';
@@ -37,15 +38,19 @@ test('kill -9 of the whole program during writes loses no acknowledged write', a
   assert.equal((await program.run('destroy')).code, 0);
 });
 
-test('after kill -9 of a temporary cluster, `up` with the same name starts with a new data folder', async () => {
+test('after kill -9 of a temporary cluster, `up` with the same name deletes the old data and starts with a new folder', async () => {
   const port = String(await reservePorts(3));
   const { child, status } = await startReady('temporary', '-n', '1', '--port', port);
+  // Checked before the kill, because afterwards a cluster of any other test may delete the folder.
+  const oldFolder = dirname(status.nodes[0]?.dataDir ?? '');
+  assert.ok(existsSync(join(oldFolder, 'cluster.json')));
   child.kill('SIGKILL');
   await program.ended(child);
   const up = await program.run('up', '-d', '-n', '1', '--port', port, '--json');
   assert.equal(up.code, 0, up.stderr);
   const again = JSON.parse(up.stdout) as Status;
   assert.notEqual(again.nodes[0]?.dataDir, status.nodes[0]?.dataDir);
+  assert.ok(!existsSync(oldFolder), `${oldFolder} is left behind`);
   await program.run('down');
 });
 
