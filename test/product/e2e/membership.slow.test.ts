@@ -53,8 +53,9 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   });
 }
 
-test('a removed node can be added again, and catches up after the others have taken snapshots', async () => {
-  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
+test("a removed node can be added again, and catches up from the leader's snapshot", async () => {
+  // By default the leader keeps 4 MiB of log behind a snapshot, and would send entries instead.
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0, logTail: false });
   await cluster.waitForReady();
   const load = new WriteLoad(leaderIn(cluster), 4);
   await load.acknowledged(200);
@@ -62,9 +63,14 @@ test('a removed node can be added again, and catches up after the others have ta
   await cluster.remove('n3');
   await load.acknowledged(50);
   await cluster.snapshot('all');
+  let hasInstalled = false;
+  cluster.onEvent(({ event, node }) => {
+    if (event === 'snapshotInstalled' && node === 'n3') hasInstalled = true;
+  });
   await cluster.add();
   await load.acknowledged(50);
   const tally = await load.stop();
+  await cluster.waitUntil(() => hasInstalled, 60_000, 'n3 to install a snapshot');
   await untilSame(cluster);
   const n3 = cluster.status().nodes.find(({ id }) => id === 'n3');
   assert.ok(n3?.voter);
