@@ -127,9 +127,8 @@ test('a new leader refuses membership changes until the change that it inherited
 });
 
 test("a membership change that only an isolated leader has logged is discarded in favor of the next leader's change (4.1, erratum)", () => {
-  // In a cluster of four, n1 adds n5, but only n1 has that entry. Then n2 is elected and removes
-  // n1. If n2 did not have to commit its no-op first, there could be two disjoint majorities: n2
-  // and n3 out of three servers, and n1, n4 and n5 out of five.
+  // In a cluster of four, n1 adds n5 as a learner, but only n1 has that entry. Then n2 is elected and removes n1.
+  // test/core/scenarios/erratum.txt shows the same race with a new voter, where it could create two disjoint majorities.
   const cluster = clusterOf(4);
   cluster.join(emptyNode(n5));
   cluster.elect(n1);
