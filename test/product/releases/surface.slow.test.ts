@@ -67,7 +67,7 @@ for (const [file, text] of Object.entries(files)) {
 
 const releases = readdirSync(folder).filter((name) => !name.endsWith('.txt'));
 
-for (const release of new Set(['7d4de23', 'eeee35a', '0.2.0', '0.3.0', ...releases])) {
+for (const release of new Set(['7d4de23', 'eeee35a', '0.2.0', '0.3.0', '0.4.0', ...releases])) {
   test(`every public type, flag, command and field of release ${release} still exists`, () => {
     const present = new Set(names);
     const published = read(release, 'names.txt').trimEnd().split('\n');
