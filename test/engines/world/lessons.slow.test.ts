@@ -49,6 +49,7 @@ for (const [version, commit, name = 'figure-8'] of [
   [3, 'f3c0a47'],
   [3, '37d78a9', 'election'],
   [4, '34d4d37', 'one-at-a-time'],
+  [4, '1bd065a'],
 ] as const) {
   test(`a lesson file from commit ${commit}, in format version ${version}, runs to completion`, async ({
     signal,

@@ -3,8 +3,8 @@
  * Each one is an edit to those tests, so that the rest of the test still runs.
  */
 
-/** The first 0.1.0, the second 0.1.0, 0.2.0 and 0.3.0. */
-export type Release = '7d4de23' | 'eeee35a' | 'e392ceda' | 'bcf2ca57';
+/** The first 0.1.0, the second 0.1.0, 0.2.0, 0.3.0 and 0.4.0. */
+export type Release = '7d4de23' | 'eeee35a' | 'e392ceda' | 'bcf2ca57' | '1bd065a7';
 
 type Edit = readonly [before: string, after: string];
 
@@ -178,6 +178,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
   ],
   e392ceda: [],
   bcf2ca57: [],
+  '1bd065a7': [],
 };
 
 export function editsFor(release: Release): Edit[] {

@@ -130,6 +130,8 @@ for (const [cluster, client] of [
   [null, 'e392ced'],
   ['f3c0a47', null],
   [null, 'f3c0a47'],
+  ['1bd065a', null],
+  [null, '1bd065a'],
 ] as const) {
   test(`the CLI of ${client ? `release ${client}` : 'this build'} controls a cluster started by ${cluster ? `release ${cluster}` : 'this build'}`, async (t) => {
     const pair = await upWith(t, cluster, client);

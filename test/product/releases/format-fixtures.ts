@@ -1,6 +1,6 @@
 /** Reads the files in `fixtures` that a release wrote or read. They are never regenerated. */
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
 const fixtures = new URL('../../../../test/product/releases/fixtures/', import.meta.url);
@@ -9,11 +9,15 @@ const fixtures = new URL('../../../../test/product/releases/fixtures/', import.m
  * The commit of the latest release. The quick tests open the data written by this commit, and the slow tests open the
  * data of all other commits.
  */
-export const latestRelease = 'f3c0a47';
+export const latestRelease = '1bd065a';
 
 export function fixtureBytes(commit: string, name: string): Buffer {
   const bytes = readFileSync(new URL(`${commit}/${name}`, fixtures));
   return name.endsWith('.gz') ? gunzipSync(bytes) : bytes;
+}
+
+export function fixtureNames(commit: string, folder: string): string[] {
+  return readdirSync(new URL(`${commit}/${folder}`, fixtures));
 }
 
 export function fixtureText(commit: string, name: string): string {

@@ -30,6 +30,7 @@ const failures = [
   fixtureText('363f56d', 'failure-without-player.html'),
   fixtureText('e392ced', 'failure.html.gz'),
   fixtureText('f3c0a47', 'failure.html.gz'),
+  fixtureText('1bd065a', 'failure.html.gz'),
 ];
 
 test('a saved link to a solved lab challenge still replays to a win at the saved step, and encodes back to the same link', () => {

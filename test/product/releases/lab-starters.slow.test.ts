@@ -11,12 +11,15 @@ import { releasedStarter } from './released-starters.js';
 
 const skips = { js: false, python: missing(pythonName()), go: missing('go') };
 
-for (const [commit, language] of [
-  ['e392ced', 'js'],
-  ['e392ced', 'python'],
-  ['f3c0a47', 'js'],
-  ['f3c0a47', 'python'],
-  ['f3c0a47', 'go'],
+for (const [commit, language, stageCount] of [
+  ['e392ced', 'js', 4],
+  ['e392ced', 'python', 4],
+  ['f3c0a47', 'js', 4],
+  ['f3c0a47', 'python', 4],
+  ['f3c0a47', 'go', 4],
+  ['1bd065a', 'js', 6],
+  ['1bd065a', 'python', 6],
+  ['1bd065a', 'go', 6],
 ] as const) {
   const skip = skips[language];
 
@@ -24,7 +27,7 @@ for (const [commit, language] of [
     skip,
   }, async (t) => {
     const grade = await checkLab(releasedStarter(t, commit, language, 'solution'));
-    assert.deepEqual([grade.failure, grade.passed, grade.stages.length], [null, true, 4]);
+    assert.deepEqual([grade.failure, grade.passed, grade.stages.length], [null, true, stageCount]);
   });
 
   test(`the ${language} lab solution from release ${commit} still works after its starter files are upgraded`, {

@@ -8,12 +8,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pythonName } from '../../../src/node/platform/index.js';
 import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
-import { fixtureText } from './format-fixtures.js';
+import { fixtureNames, fixtureText } from './format-fixtures.js';
 
 const layouts = {
-  js: { ending: 'mjs', others: ['plumbing.mjs'], command: [process.execPath, 'raft.mjs'] },
-  python: { ending: 'py', others: ['plumbing.py'], command: [pythonName(), 'raft.py'] },
-  go: { ending: 'go', others: ['plumbing.go', 'messages.go', 'go.mod'], command: ['./raft'] },
+  js: { ending: 'mjs', command: [process.execPath, 'raft.mjs'] },
+  python: { ending: 'py', command: [pythonName(), 'raft.py'] },
+  go: { ending: 'go', command: ['./raft'] },
 };
 
 /** Writes a starter into a new folder, with empty handlers or with the solution, and returns how to run it. */
@@ -23,10 +23,13 @@ export function releasedStarter(
   language: keyof typeof layouts,
   file: 'raft' | 'solution',
 ) {
-  const { ending, others, command } = layouts[language];
+  const { ending, command } = layouts[language];
   const read = (name: string) => fixtureText(commit, `starter-${language}/${name}`);
   const cwd = temporaryFolder(t);
   writeFileSync(join(cwd, `raft.${ending}`), read(`${file}.${ending}`));
+  const others = fixtureNames(commit, `starter-${language}`).filter(
+    (name) => !/^(raft|solution)\./.test(name),
+  );
   for (const name of others) writeFileSync(join(cwd, name), read(name));
   if (language === 'go') execFileSync('go', ['build'], { cwd });
   return { cwd, command };
