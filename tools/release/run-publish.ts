@@ -87,8 +87,11 @@ function publish(repository: string): void {
   checkClone(version);
   checkAccounts(name, repository);
   const needsTag = !isTagged(tag);
-  // An earlier run records the repository before it creates the tag, and a new commit would leave that tag behind.
   if (needsTag) recordRepository(url);
+  else if (readManifest().repository === undefined)
+    throw new ReleaseError(
+      `The commit of ${tag} names no repository in package.json. Run "git tag --delete ${tag}", and let this tool create the tag.`,
+    );
   const tarball = packAndCheck();
   if (needsTag) run(['git', 'tag', '--annotate', tag, '--message', version]);
   run(['git', 'push', '--atomic', url, 'main', tag]);

@@ -5,7 +5,13 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { outputOf, ReleaseError, run } from './commands.js';
 
-export function readManifest(): { readonly name: string; readonly version: string } {
+interface Manifest {
+  readonly name: string;
+  readonly version: string;
+  readonly repository?: unknown;
+}
+
+export function readManifest(): Manifest {
   return JSON.parse(readFileSync('package.json', 'utf8'));
 }
 

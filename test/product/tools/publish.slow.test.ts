@@ -124,9 +124,10 @@ test('publish refuses to start without the accounts, a frozen release or a clean
   assert.equal(git(clone, 'rev-list --count main'), '1');
 });
 
-test('publish refuses a version whose tag is on an earlier commit', (t) => {
+test('publish refuses an existing tag whose commit names no repository, or is not the latest commit', (t) => {
   const { clone, remote, git, publish } = createRelease(t);
   git(clone, 'tag v1.2.3');
+  assert.match(publish().stderr, /names no repository/);
   git(clone, 'commit --quiet --allow-empty -m later');
   assert.match(publish().stderr, /v1\.2\.3 is on another commit/);
   assert.equal(git(remote, 'for-each-ref'), '');
