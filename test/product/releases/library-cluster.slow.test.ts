@@ -1,7 +1,4 @@
-/**
- * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
- * library-helpers.ts before changing them.
- */
+/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
@@ -17,7 +14,7 @@ import { startCluster } from './library-helpers.js';
 
 const folder = temporaryFolder(fileScope());
 
-test('a single-node cluster becomes ready and serves reads and writes', async (t) => {
+test('a cluster of one is ready and serves reads and writes', async (t) => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   await cluster.waitForReady();
   const client = connectTo(t, cluster.addresses()[0]?.port ?? 0);
@@ -27,7 +24,7 @@ test('a single-node cluster becomes ready and serves reads and writes', async (t
   client.disconnect();
 });
 
-test('close() deletes the data folder of a temporary cluster', async () => {
+test('temporary data are there while the cluster is, and gone with it', async () => {
   const cluster = await startCluster({ nodes: 1, port: 0 });
   const { dataDir } = cluster;
   assert.ok(existsSync(join(dataDir, 'n1')));
@@ -35,13 +32,13 @@ test('close() deletes the data folder of a temporary cluster', async () => {
   assert.ok(!existsSync(dataDir));
 });
 
-test('close() can be called repeatedly and concurrently', async () => {
+test('closing twice is closing once', async () => {
   const cluster = await startCluster({ nodes: 1, port: 0 });
   await Promise.all([cluster.close(), cluster.close(), cluster.close({ force: true })]);
   await cluster.close();
 });
 
-test('data in `dataDir` survives close() and is loaded by the next start', async (t) => {
+test('data in a folder of its own outlive the cluster, and go on with it', async (t) => {
   const dataDir = join(folder, 'kept');
   for (const round of [1, 2, 3]) {
     await using cluster = await startCluster({ ...steadyTiming, port: 0, dataDir });
@@ -69,7 +66,7 @@ test('a restarted node keeps its port and comes back with the whole log', async 
   for (const node of status.nodes) assert.equal(node.lastLogIndex, back?.lastLogIndex);
 });
 
-test('invalid kill and restart calls reject with an error code and a reason', async () => {
+test('what can not be done is refused with a code and says why', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   await assert.rejects(cluster.kill('n7'), { code: 'LETO_NO_SUCH_NODE', message: /n1, n2, n3/ });
@@ -82,13 +79,13 @@ test('invalid kill and restart calls reject with an error code and a reason', as
   await assert.rejects(cluster.restart('all'), { code: 'LETO_CLUSTER_GONE' });
 });
 
-test('waitForReady times out with LETO_TIMED_OUT when all nodes are dead', async () => {
+test('waiting in vain ends with what was waited for', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.kill('all');
   await assert.rejects(cluster.waitForReady(50), { code: 'LETO_TIMED_OUT', message: /ready/ });
 });
 
-test('startCluster rejects with LETO_PORT_TAKEN and the number of the port in use', async (t) => {
+test('a port that is taken is named, and nothing is left behind', async (t) => {
   const port = await holdPort(t, (await reservePorts(2)) + 1);
   const dataDir = join(folder, 'never');
   const start = startCluster({ nodes: 2, port: port - 1, dataDir });
@@ -97,14 +94,14 @@ test('startCluster rejects with LETO_PORT_TAKEN and the number of the port in us
   await rm(dataDir, { recursive: true, force: true });
 });
 
-test('startCluster rejects with LETO_DATA_UNWRITABLE if it cannot create the data folder', async () => {
+test('a data folder that can not be made is named', async () => {
   const file = join(folder, 'a-file');
   await writeFile(file, '');
   const start = startCluster({ port: 0, dataDir: join(file, 'below') });
   await assert.rejects(start, { code: 'LETO_DATA_UNWRITABLE', message: /a-file/ });
 });
 
-test('startCluster refuses a data folder that holds unrelated files, and leaves them alone', async () => {
+test('a folder with other things in it is left alone', async () => {
   const dataDir = join(folder, 'other');
   await mkdir(dataDir);
   await writeFile(join(dataDir, 'precious'), '');
@@ -112,14 +109,14 @@ test('startCluster refuses a data folder that holds unrelated files, and leaves 
   assert.deepEqual(await readdir(dataDir), ['precious']);
 });
 
-test('startCluster rejects `nodes: 5` for the data of a three-node cluster', async () => {
+test('data of three nodes are not opened as five', async () => {
   const dataDir = join(folder, 'three');
   await (await startCluster({ port: 0, dataDir })).close();
   const start = startCluster({ nodes: 5, port: 0, dataDir });
   await assert.rejects(start, { code: 'LETO_BAD_OPTION', message: /start it without `nodes`/ });
 });
 
-test('a second cluster on the same data folder rejects with LETO_DATA_LOCKED', async () => {
+test('two clusters do not share a data folder', async () => {
   const dataDir = join(folder, 'shared');
   await using first = await startCluster({ ...steadyTiming, port: 0, dataDir });
   await assert.rejects(startCluster({ port: 0, dataDir }), { code: 'LETO_DATA_LOCKED' });
@@ -133,7 +130,7 @@ const losses = [
 ];
 
 for (const { what, path } of losses) {
-  test(`a node that lost ${what} stays down with an error, and restarts once the files are restored`, async () => {
+  test(`a node that lost ${what} stays down and says so, and comes back with it`, async () => {
     const dataDir = join(folder, what.replaceAll(' ', '-'));
     await (await startCluster({ port: 0, dataDir })).close();
     const lost = join(dataDir, ...path);

@@ -1,39 +1,41 @@
-/**
- * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
- * library-helpers.ts before changing them.
- */
+/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import type * as library from '../../../src/programs/library/index.js';
-import { shortPause } from '../../helpers/load.js';
+import { shortPause as turn } from '../../helpers/load.js';
 import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
-import { type Cluster, leto, startCluster, waitTimeoutMs } from './library-helpers.js';
+import {
+  type Cluster,
+  leto,
+  waitTimeoutMs as patienceMs,
+  startCluster,
+} from './library-helpers.js';
 
 const { ControlClient, ControlServer } = leto;
 
 const name = 'distant';
-const scope = fileScope();
-process.env.LETO_CLUSTER_HOME = temporaryFolder(scope);
+const ending = fileScope();
+process.env.LETO_CLUSTER_HOME = temporaryFolder(ending);
 let cluster: Cluster;
 let server: library.ControlServer;
 before(async () => {
   server = await ControlServer.take(name, () => {});
   cluster = await startCluster({ ...steadyTiming, port: 0, name });
   await server.serve(cluster);
-  await cluster.waitForReady(waitTimeoutMs);
+  await cluster.waitForReady(patienceMs);
 });
-atEnd(scope, async () => {
+atEnd(ending, async () => {
   await cluster.close();
   await server.release(false);
 });
 
 async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await shortPause();
+  while (!holds()) await turn();
 }
 
-test("ControlClient.watch() delivers a cluster's node states, cut links and events over the control socket as they change", async (t) => {
+test('a view at a distance becomes what the view here is', async (t) => {
   const client = await endWithTest(t, ControlClient.connect(name));
   const distant = await client.watch();
   assert.equal(distant.view().cluster, name);
@@ -52,7 +54,7 @@ test("ControlClient.watch() delivers a cluster's node states, cut links and even
     cluster.view().events.slice(0, distant.view().events.length),
   );
   await client.dispatch({ type: 'heal' });
-  await cluster.waitForReady(waitTimeoutMs);
+  await cluster.waitForReady(patienceMs);
   await until(() => distant.view().events.length === cluster.view().events.length);
   assert.deepEqual(distant.view().events, cluster.view().events);
   assert.ok(changes > 0);
@@ -61,7 +63,7 @@ test("ControlClient.watch() delivers a cluster's node states, cut links and even
   await until(() => cluster.view().rates.length === 0);
 });
 
-test("ControlClient can query a node's entries and log lines, and rejects an unknown node", async (t) => {
+test('a node is asked from a distance, and refuses there as it does here', async (t) => {
   const client = await endWithTest(t, ControlClient.connect(name));
   const { entries } = await client.ask({ type: 'log', node: 'n1', from: 1, to: 1 });
   assert.equal(entries[0]?.command, 'no-op');

@@ -1,7 +1,4 @@
-/**
- * Tests the exports that release 7d4de23 had no tests for, against the current package: see
- * library-helpers.ts.
- */
+/** What release 7d4de23 exported and had no test for, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
@@ -11,9 +8,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { leto, startCluster, waitTimeoutMs } from './library-helpers.js';
+import { leto, waitTimeoutMs as patienceMs, startCluster } from './library-helpers.js';
 
-test('startCluster accepts all options of the first release, and a kill sent with dispatch() reaches the event listeners', async (t) => {
+test('every option is accepted, and listeners hear what an intent does', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   await using cluster = await startCluster({
     ...{ name: 'old', nodes: 1, port: 0, raftPort: 0, httpPort: 0, transport: 'tcp', dataDir },
@@ -27,11 +24,11 @@ test('startCluster accepts all options of the first release, and a kill sent wit
   cluster.onChange(() => heard.add('change'));
   cluster.watch((change) => change.type === 'event' && heard.add(`later ${change.later}`));
   assert.equal(await cluster.dispatch({ type: 'kill', target: 'n1' }), undefined);
-  await cluster.waitUntil(() => heard.has('killed'), waitTimeoutMs, 'the kill');
+  await cluster.waitUntil(() => heard.has('killed'), patienceMs, 'the kill');
   assert.ok(heard.has('change') && heard.has('later 0'));
 });
 
-test('knownNames() lists a cluster that ControlServer served even after it is closed, until forgetCluster is called', async (t) => {
+test('a served cluster is known in the home folder until it is forgotten', async (t) => {
   const home = temporaryFolder(t);
   process.env.LETO_CLUSTER_HOME = home;
   const dataDir = join(temporaryFolder(t), 'data');
@@ -39,7 +36,7 @@ test('knownNames() lists a cluster that ControlServer served even after it is cl
   const server = await leto.ControlServer.take('old', () => void server.release(true));
   await server.serve(cluster);
   const client = await endWithTest(t, leto.ControlClient.connect('old'));
-  const status = await client.waitForReady(waitTimeoutMs).finally(() => client.down());
+  const status = await client.waitForReady(patienceMs).finally(() => client.down());
   assert.equal(status.leader, 'n1');
   await cluster.close();
 
@@ -56,7 +53,7 @@ test('knownNames() lists a cluster that ControlServer served even after it is cl
   await assert.rejects(leto.ControlClient.connect('old'), isUnknown);
 });
 
-test("a second DiskThread on a node's data folder fails with LETO_DATA_LOCKED while the first has the folder open", async (t) => {
+test('a disk thread opens the data of a node, and keeps a second one out', async (t) => {
   const entry = pathToFileURL(createRequire(import.meta.url).resolve('leto-cluster'));
   const worker = new URL('../storage/disk-worker.js', entry);
   const folder = join(temporaryFolder(t), 'n1');

@@ -1,7 +1,4 @@
-/**
- * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
- * library-helpers.ts before changing them.
- */
+/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,34 +8,34 @@ import {
   type Cluster,
   leaderAfter,
   othersThan,
+  waitTimeoutMs as patienceMs,
   startCluster,
-  waitTimeoutMs,
   withClient,
   write,
 } from './library-helpers.js';
 
 async function startReady(nodes = 3): Promise<Cluster> {
   const cluster = await startCluster({ ...steadyTiming, nodes, port: 0 });
-  await cluster.waitForReady(waitTimeoutMs);
+  await cluster.waitForReady(patienceMs);
   return cluster;
 }
 
-test('watch() reports message traffic until it is stopped, including that of a restarted node', async () => {
+test('messages are told while somebody watches, of lives that begin meanwhile too', async () => {
   await using cluster = await startReady();
   assert.deepEqual([cluster.view().notes, cluster.view().rates], [[], []]);
   const seen: Telemetry['type'][] = [];
   const stop = cluster.watch(({ type }) => seen.push(type));
   const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
-  const hasTraffic = (id: string) => cluster.view().rates.some(({ from }) => from === id);
-  await cluster.waitUntil(() => hasTraffic(leader) && hasTraffic(other), waitTimeoutMs, 'traffic');
+  const speaks = (id: string) => cluster.view().rates.some(({ from }) => from === id);
+  await cluster.waitUntil(() => speaks(leader) && speaks(other), patienceMs, 'traffic');
   const { notes } = cluster.view();
   assert.ok(notes.some(({ from, type }) => from === leader && type === 'AppendEntries'));
   assert.ok(notes.every(({ isLost }) => !isLost));
   await cluster.kill(other);
-  assert.ok(!hasTraffic(other), 'a dead node sends nothing');
+  assert.ok(!speaks(other), 'a dead node sends nothing');
   await cluster.restart(other);
-  await cluster.waitUntil(() => hasTraffic(other), waitTimeoutMs, 'traffic after the restart');
+  await cluster.waitUntil(() => speaks(other), patienceMs, 'traffic of the next life');
   assert.ok(seen.includes('traffic') && seen.includes('node') && seen.includes('event'));
   stop();
   stop();
@@ -48,7 +45,7 @@ test('watch() reports message traffic until it is stopped, including that of a r
   assert.equal(seen.length, before);
 });
 
-test('watch() reports messages on a cut link as lost', async () => {
+test('messages on a cut link are told as lost', async () => {
   await using cluster = await startReady();
   const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
@@ -56,22 +53,22 @@ test('watch() reports messages on a cut link as lost', async () => {
   await cluster.cut(leader, other, { oneWay: true });
   const isLost = () =>
     cluster.view().notes.some((note) => note.isLost && note.from === leader && note.to === other);
-  await cluster.waitUntil(isLost, waitTimeoutMs, 'a lost message');
+  await cluster.waitUntil(isLost, patienceMs, 'a lost message');
   stop();
 });
 
-test('with two watchers, traffic reporting continues until the last one stops', async () => {
+test('two watch as one does, and the last to go ends it', async () => {
   await using cluster = await startReady(1);
   const [first, second] = [cluster.watch(() => {}), cluster.watch(() => {})];
   first();
   await cluster.add({ learner: true });
-  const hasTraffic = () => cluster.view().rates.length > 0;
-  await cluster.waitUntil(hasTraffic, waitTimeoutMs, 'traffic');
+  const speaks = () => cluster.view().rates.length > 0;
+  await cluster.waitUntil(speaks, patienceMs, 'traffic');
   second();
-  assert.ok(!hasTraffic());
+  assert.ok(!speaks());
 });
 
-test('while watched, nodes report their fsync latency and followers their election timer', async () => {
+test('a node reports its disk, and those who watch see its election timer', async () => {
   await using cluster = await startReady();
   const stop = cluster.watch(() => {});
   const shows = () =>
@@ -79,11 +76,11 @@ test('while watched, nodes report their fsync latency and followers their electi
       const isLeader = id === leaderOf(cluster.view())?.id;
       return report?.syncMsP99 && (report.electionTimer === null) === isLeader;
     });
-  await cluster.waitUntil(shows, waitTimeoutMs, 'election timers');
+  await cluster.waitUntil(shows, patienceMs, 'election timers');
   stop();
 });
 
-test("ask() returns a node's local log and keys, even when the node is isolated", async () => {
+test('a node answers for itself, without Raft', async () => {
   await using cluster = await startReady();
   const leader = await leaderAfter(cluster, null);
   await write(cluster, leader, 'city', 'Bern');
@@ -100,7 +97,7 @@ test("ask() returns a node's local log and keys, even when the node is isolated"
   assert.deepEqual(keys, { pairs: [{ key: 'city', value: 'Basel' }], count: 1 });
 });
 
-test('ask() rejects for an unknown, paused or dead node, a bad range, or a closed cluster', async () => {
+test('what can not be answered is refused, with what to do', async () => {
   await using cluster = await startReady();
   const log = (node: string, from: number | null = null) =>
     cluster.ask({ type: 'log', node, from, to: 1 });
@@ -114,7 +111,7 @@ test('ask() rejects for an unknown, paused or dead node, a bad range, or a close
   await assert.rejects(log('n1'), { code: 'LETO_CLUSTER_GONE' });
 });
 
-test("a node's text log records its starts, client connections and faults, and is kept when the node is killed", async () => {
+test("a node's log tells what happens to it and who comes and goes, past its death", async () => {
   await using cluster = await startReady();
   const heard: string[] = [];
   const stop = cluster.onLines('n2', (lines) => heard.push(...lines));

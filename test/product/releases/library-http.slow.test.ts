@@ -1,7 +1,4 @@
-/**
- * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
- * library-helpers.ts before changing them.
- */
+/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +8,7 @@ import { steadyTiming } from '../../helpers/timing.js';
 import { ask } from '../../node/server/http-node.js';
 import { startCluster } from './library-helpers.js';
 
-test('nodes have no HTTP port unless `httpPort` is set', async () => {
+test('there is no HTTP unless it is asked for', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   assert.deepEqual(
     cluster.status().nodes.map(({ httpPort }) => httpPort),
@@ -19,7 +16,7 @@ test('nodes have no HTTP port unless `httpPort` is set', async () => {
   );
 });
 
-test('nodes get consecutive HTTP ports starting at `httpPort`, and keep them across restarts', async () => {
+test('HTTP ports are counted up from the first, and kept through restarts', async () => {
   const httpPort = await reservePorts(3);
   await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort });
   await cluster.waitForReady();
@@ -30,7 +27,7 @@ test('nodes get consecutive HTTP ports starting at `httpPort`, and keep them acr
   assert.deepEqual(ports(), [httpPort, httpPort + 1, httpPort + 2]);
 });
 
-test('with `httpPort: 0`, nodes keep their HTTP port across restarts, and an added node gets one', async () => {
+test('free ports stay the node’s own, and a member that is added has one', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const ports = () => cluster.status().nodes.map((node) => node.httpPort ?? 0);
@@ -47,7 +44,7 @@ test('with `httpPort: 0`, nodes keep their HTTP port across restarts, and an add
   assert.equal(headers.location, `http://127.0.0.1:${leader?.httpPort}/db/a`);
 });
 
-test("GET /status on a node matches that node's entry in cluster.status()", async () => {
+test('a node tells by HTTP what the cluster tells of it', async () => {
   await using cluster = await startCluster({
     ...steadyTiming,
     nodes: 3,
@@ -58,25 +55,25 @@ test("GET /status on a node matches that node's entry in cluster.status()", asyn
   await cluster.waitForReady();
   for (const known of cluster.status().nodes) {
     const { text } = await ask(known.httpPort ?? 0, 'GET /status');
-    const reported = JSON.parse(text);
-    assert.deepEqual(Object.keys(reported), Object.keys(known));
+    const told = JSON.parse(text);
+    assert.deepEqual(Object.keys(told), Object.keys(known));
     const same = ['id', 'state', 'role', 'term', 'votedFor', 'leader', 'snapshotIndex', 'voter'];
     const where = ['respPort', 'raftPort', 'httpPort', 'dataDir'];
     for (const field of [...same, ...where] as (keyof typeof known)[]) {
-      assert.equal(reported[field], known[field], field);
+      assert.equal(told[field], known[field], field);
     }
-    assert.equal(reported.peers.length, known.peers.length);
+    assert.equal(told.peers.length, known.peers.length);
   }
 });
 
-test('an HTTP port in use rejects with LETO_PORT_TAKEN and a hint to change `httpPort`', async (t) => {
+test('an HTTP port that is taken is named, with the option that chooses another', async (t) => {
   const port = await holdPort(t, (await reservePorts(2)) + 1);
   const message = `port ${port} is in use by another program; choose another \`httpPort\``;
   const start = startCluster({ nodes: 2, port: 0, httpPort: port - 1 });
   await assert.rejects(start, { code: 'LETO_PORT_TAKEN', message });
 });
 
-test('while a leader stops gracefully, every HTTP write gets 200 or a redirect', async () => {
+test('a leader that is stopped kindly answers no HTTP client with doubt', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());

@@ -1,7 +1,4 @@
-/**
- * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
- * library-helpers.ts before changing them.
- */
+/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,10 +13,10 @@ import {
   untilRole,
   withClient,
   write,
-  writeWithRetry,
+  writeWithRetry as writeAnyhow,
 } from './library-helpers.js';
 
-/** Matches the errors that a write may get instead of OK. */
+/** It may say why; it must not say OK. */
 const notAcknowledged = /UNCERTAIN|not leader/;
 
 type Fact = readonly [
@@ -28,25 +25,19 @@ type Fact = readonly [
   options?: ClusterOptions,
 ];
 
-/**
- * The test cases, each with its title, its body and its cluster options. The partition tests wait for elections, so
- * they keep the short default election timeout. The tests of slow and lossy links need a longer one.
- */
+/** Partitions end only by election timeouts, so they keep the short default. Slow and lossy links need longer ones. */
 const facts: readonly Fact[] = [
+  ['an isolated leader acknowledges nothing and steps down, and the others go on', isolateLeader],
+  ['of five nodes in groups of 2 and 3 only the three go on', splitFive, { nodes: 5 }],
+  ['a follower that hears no leader asks for votes, and the others go on', deafenFollower],
+  ['a node that is cut off stays so in its next life, and the others in theirs', isolateLives],
   [
-    'an isolated leader acknowledges nothing and steps down, and the others elect a new one',
-    isolateLeader,
-  ],
-  ['in a 2-3 partition of five nodes, only the majority accepts writes', splitFive, { nodes: 5 }],
-  ['a follower cut off from the leader starts PreVote, and writes continue', cutLinkToFollower],
-  ['an isolated node stays isolated after it or its peers restart', isolateAcrossRestarts],
-  [
-    'a cluster elects a leader and commits over links with 100 ms of delay',
+    'over links that take 100 ms and more a leader is elected, and commits',
     (cluster) => electOver(cluster, { delayMs: 100, jitterMs: 50 }),
     steadyTimeouts,
   ],
   [
-    'a cluster elects a leader and commits over links that drop 30% of messages',
+    'over links that lose three messages of ten a leader is elected, and commits',
     (cluster) => electOver(cluster, { drop: 0.3 }),
     steadyTimeouts,
   ],
@@ -97,16 +88,16 @@ async function splitFive(cluster: Cluster): Promise<void> {
   assert.equal(await withClient(cluster, friend, (client) => client.get('key')), 'of the three');
 }
 
-async function cutLinkToFollower(cluster: Cluster): Promise<void> {
+async function deafenFollower(cluster: Cluster): Promise<void> {
   const leader = await leaderAfter(cluster, null);
   const [deaf = ''] = othersThan(cluster, leader);
   await cluster.cut(leader, deaf, { oneWay: true });
   await untilRole(cluster, deaf, 'preCandidate');
-  await writeWithRetry(cluster, 'key', 'value');
+  await writeAnyhow(cluster, 'key', 'value');
   assert.equal(cluster.status().links.length, 1);
 }
 
-async function isolateAcrossRestarts(cluster: Cluster): Promise<void> {
+async function isolateLives(cluster: Cluster): Promise<void> {
   await cluster.isolate('n2');
   await cluster.kill('n2');
   await cluster.restart('n2');
@@ -125,12 +116,12 @@ async function electOver(cluster: Cluster, fault: Parameters<Cluster['link']>[2]
   const old = await leaderAfter(cluster, null);
   await cluster.kill(old);
   await leaderAfter(cluster, old);
-  await writeWithRetry(cluster, 'key', 'value');
+  await writeAnyhow(cluster, 'key', 'value');
   await cluster.restart(old);
   await assertEqualLogs(cluster);
 }
 
-test('a new node does not inherit the link faults of a removed node with the same id', async () => {
+test('a node that comes under the name of one that was cut off and left has sound links', async () => {
   await using cluster = await startCluster({ ...steadyTiming, nodes: 4, port: 0 });
   await cluster.waitForReady();
   await cluster.isolate('n4');
@@ -140,7 +131,7 @@ test('a new node does not inherit the link faults of a removed node with the sam
   await assertEqualLogs(cluster);
 });
 
-test('invalid cut, link, partition and isolate calls reject with an error code and change nothing', async () => {
+test('bad links are refused with a code, and change nothing', async () => {
   await using cluster = await startCluster({ port: 0 });
   await assert.rejects(cluster.cut('n1', 'n7'), { code: 'LETO_NO_SUCH_NODE' });
   await assert.rejects(cluster.cut('n1', 'n1'), { code: 'LETO_BAD_OPTION' });

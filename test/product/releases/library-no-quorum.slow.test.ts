@@ -1,7 +1,4 @@
-/**
- * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
- * library-helpers.ts before changing them.
- */
+/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +9,7 @@ import { startCluster } from './library-helpers.js';
 
 const writes = 20_000;
 
-test('without a quorum, 20,000 writes all get an error, and writes succeed once the quorum is back', async (t) => {
+test('without a quorum each of many writes is answered, and all goes on when it is back', async (t) => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());

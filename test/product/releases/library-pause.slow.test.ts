@@ -1,7 +1,4 @@
-/**
- * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
- * library-helpers.ts before changing them.
- */
+/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
@@ -26,9 +23,9 @@ function eventsOf(cluster: Cluster, id: string): string[] {
 }
 
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
-  describe(`${transport}: pausing nodes`, () => {
+  describe(`${transport}: pauses`, () => {
     for (const reads of ['linearizable', 'lease'] as ReadMode[]) {
-      test(`a ${reads} read sent to a paused leader does not return a stale value when the node resumes after being replaced`, async () => {
+      test(`a ${reads} read that waits in the socket of a paused leader does not come back stale`, async () => {
         await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport, reads });
         await cluster.waitForReady();
         const old = await leaderAfter(cluster, null);
@@ -50,7 +47,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       });
     }
 
-    test('a paused follower catches up on missed writes after it resumes', async () => {
+    test('a paused node hears the others when it goes on, and has all that it missed', async () => {
       await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
       const leader = await leaderAfter(cluster, null);
@@ -63,10 +60,10 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       assert.ok(own.indexOf('paused') < own.indexOf('resumed'));
     });
 
-    test('a paused node can be killed and restarted', async () => {
+    test('a paused node is killed, and lives again', async () => {
       await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
-      for (let round = 0; round < 3; round += 1) {
+      for (let life = 0; life < 3; life += 1) {
         await cluster.pause('n2');
         await cluster.kill('n2');
         assert.equal(stateOf(cluster, 'n2'), 'dead');
@@ -77,7 +74,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   });
 }
 
-test('invalid pause, resume and restart calls reject with an error code and a reason', async () => {
+test('what can not be paused or resumed is refused with a code, and says why', async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   const refused = (message: RegExp) => ({ code: 'LETO_NODE_STATE', message });
@@ -93,7 +90,7 @@ test('invalid pause, resume and restart calls reject with an error code and a re
   await assert.rejects(cluster.pause('n9'), { code: 'LETO_NO_SUCH_NODE' });
 });
 
-test('rapid overlapping pause and resume calls leave all nodes running with equal logs', async () => {
+test('pauses and resumes in a hurry come out right', async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   for (let round = 0; round < 20; round += 1) {
     const pause = cluster.pause('n1');
@@ -105,7 +102,7 @@ test('rapid overlapping pause and resume calls leave all nodes running with equa
   await assertEqualLogs(cluster);
 });
 
-test('close() resumes a paused node and then stops it gracefully', async () => {
+test('a cluster with a paused node is closed kindly: it goes on, and stops', async () => {
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
@@ -113,7 +110,7 @@ test('close() resumes a paused node and then stops it gracefully', async () => {
   assert.deepEqual(eventsOf(cluster, 'n2').slice(-3), ['paused', 'resumed', 'stopped']);
 });
 
-test('close({ force: true }) kills a paused node', async () => {
+test('a cluster with a paused node is closed by force', async () => {
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
@@ -127,11 +124,11 @@ function threadResourceCount(): number {
   return process.getActiveResourcesInfo().filter((type) => threadResources.includes(type)).length;
 }
 
-test('close() leaves no worker thread or MessagePort behind after many kinds of fault', async () => {
+test('a cluster that was broken in every way leaves no thread and no port behind', async () => {
   const before = threadResourceCount();
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
-  // Even while the cluster is open, its threads must not count as resources that keep the process alive.
+  // Since eeee35a the threads of an open cluster do not keep the process alive either.
   assert.equal(threadResourceCount(), before);
   await cluster.link('n1', 'n2', { delayMs: 5000 });
   await cluster.isolate('n3');
@@ -143,7 +140,7 @@ test('close() leaves no worker thread or MessagePort behind after many kinds of 
   assert.equal(threadResourceCount(), before);
 });
 
-test("snapshot() rejects for a paused node, and snapshot('all') skips it", async () => {
+test('a paused node takes no order, and is left alone where all are meant', async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');

@@ -1,7 +1,4 @@
-/**
- * These tests come from release 7d4de23, and check that programs written for it work with the current package. Read
- * library-helpers.ts before changing them.
- */
+/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -15,13 +12,13 @@ import {
   type Cluster,
   leaderAfter,
   othersThan,
+  waitTimeoutMs as patienceMs,
   startCluster,
-  waitTimeoutMs,
   withClient,
 } from './library-helpers.js';
 
 const transports: readonly TransportKind[] = ['message-port', 'tcp'];
-/** An upper bound on the number of step() calls, higher than any of these tests needs. */
+/** More than any of these tests needs. */
 const stepsMax = 200;
 
 async function readyCluster(transport: TransportKind, nodes = 3): Promise<Cluster> {
@@ -35,10 +32,7 @@ function rolesOf(cluster: Cluster): string {
   return roles.join(', ');
 }
 
-/**
- * Describes the message or timer that the next step() will run while the clock is stopped, as in `n1 <- PreVote` or `n1
- * timer`.
- */
+/** The first of what waits, as `n1 <- PreVote` or `n1 timer`. */
 function nextOf(cluster: Cluster): string {
   const [first] = cluster.view().held;
   if (!first) return 'nothing';
@@ -56,7 +50,7 @@ function eventsOf(cluster: Cluster, ...names: readonly ClusterEvent['event'][]):
 }
 
 for (const transport of transports) {
-  test(`${transport}: with the cluster's clock stopped, step() advances an election one message at a time`, async () => {
+  test(`${transport}: an election is taken message by message`, async () => {
     await using cluster = await readyCluster(transport);
     await cluster.speed(0);
     assert.equal(cluster.status().speed, 0);
@@ -89,7 +83,7 @@ for (const transport of transports) {
     await assertEqualLogs(cluster);
   });
 
-  test(`${transport}: with the cluster's clock stopped, a write is acknowledged only after step() delivers it to a majority`, async () => {
+  test(`${transport}: a write is committed by the steps that bring it to a majority`, async () => {
     await using cluster = await readyCluster(transport);
     const leader = await leaderAfter(cluster, null);
     await cluster.speed(0);
@@ -100,7 +94,7 @@ for (const transport of transports) {
         isAnswered = true;
       });
       const waits = () => nextOf(cluster).endsWith('<- AppendEntries');
-      await cluster.waitUntil(waits, waitTimeoutMs, 'the write to wait at a follower');
+      await cluster.waitUntil(waits, patienceMs, 'the write to wait at a follower');
       assert.ok(!isAnswered);
       await stepUntil(cluster, () => nextOf(cluster) === `${leader} <- AppendEntriesReply`);
       assert.ok(!isAnswered);
@@ -112,7 +106,7 @@ for (const transport of transports) {
   });
 
   for (const nodes of [3, 5]) {
-    test(`${transport}: align() makes election timers expire together, which splits the vote among ${nodes} nodes`, async () => {
+    test(`${transport}: with ${nodes} nodes timers that run out together split the vote`, async () => {
       await using cluster = await readyCluster(transport, nodes);
       const old = await leaderAfter(cluster, null);
       await cluster.align();
@@ -127,7 +121,7 @@ for (const transport of transports) {
   }
 }
 
-/** Asserts that `count` nodes were candidates in the same term, and that none of them won it. */
+/** All campaigned in one term, and none of them won it. */
 function assertSplit(cluster: Cluster, count: number): void {
   const lost = eventsOf(cluster, 'killed', 'paused', 'linkChanged').at(-1)?.at ?? '';
   const since = (name: ClusterEvent['event']) =>
@@ -139,7 +133,7 @@ function assertSplit(cluster: Cluster, count: number): void {
 }
 
 for (const loss of ['pause', 'isolate'] as const) {
-  test(`align(), which makes election timers expire together, causes a split vote when the leader is lost through ${loss}()`, async () => {
+  test(`the vote is split too where the leader is lost by ${loss}`, async () => {
     await using cluster = await readyCluster('message-port');
     const old = await leaderAfter(cluster, null);
     await cluster.align();
@@ -149,7 +143,7 @@ for (const loss of ['pause', 'isolate'] as const) {
   });
 }
 
-test("with the cluster's clock stopped, align() expires all election timers at once, and calling step() leads to a split vote", async () => {
+test('while time stands still the timers run out at once, and the steps split the vote', async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0);
@@ -163,20 +157,20 @@ test("with the cluster's clock stopped, align() expires all election timers at o
   assertSplit(cluster, 2);
 });
 
-test('a request by align() to make election timers expire together is cancelled when leadership is transferred', async () => {
+test('an alignment that waits ends with another leader', async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.align();
   const [next = ''] = othersThan(cluster, old);
   await cluster.transfer(next);
-  await cluster.waitUntil((view) => leaderOf(view)?.id === next, waitTimeoutMs, 'the next leader');
+  await cluster.waitUntil((view) => leaderOf(view)?.id === next, patienceMs, 'the next leader');
   await cluster.pause(old);
   await cluster.resume(old);
   await assertEqualLogs(cluster);
   assert.equal(leaderOf(cluster.view())?.id, next);
 });
 
-test("a node restarted while the cluster's clock is stopped receives no message until step() delivers it", async () => {
+test('a node that begins while time stands still holds what comes, until time goes on', async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0);
@@ -187,12 +181,12 @@ test("a node restarted while the cluster's clock is stopped receives no message 
   const report = () => cluster.view().nodes.find(({ id }) => id === other)?.report;
   assert.equal(report()?.leader, null);
   await cluster.step();
-  await cluster.waitUntil(() => report()?.leader === old, waitTimeoutMs, 'it to follow');
+  await cluster.waitUntil(() => report()?.leader === old, patienceMs, 'it to follow');
   await cluster.speed(0.5);
   await assertEqualLogs(cluster);
 });
 
-test("with the cluster's clock stopped, a message on a delayed link is listed as a pending timer of its sender until the delay ends", async () => {
+test('a message on a slow link is a timer of its sender', async () => {
   await using cluster = await readyCluster('message-port');
   const leader = await leaderAfter(cluster, null);
   const [a = ''] = othersThan(cluster, leader);
@@ -207,7 +201,7 @@ test("with the cluster's clock stopped, a message on a delayed link is listed as
   assert.equal(nextOf(cluster), `${a} <- AppendEntries`);
 });
 
-test("step() rejects unless the cluster's clock is stopped and a node is running, and speed() rejects the factor 1.5", async () => {
+test('what is wrong with time is told: no step while it passes, no odd speed', async () => {
   await using cluster = await readyCluster('message-port');
   await assert.rejects(cluster.step(), {
     code: 'LETO_NODE_STATE',
@@ -219,7 +213,7 @@ test("step() rejects unless the cluster's clock is stopped and a node is running
   await assert.rejects(cluster.step(), { code: 'LETO_NODE_STATE', message: /no node is running/ });
 });
 
-test("close() completes while the cluster's clock is stopped and a client is waiting for a write", async () => {
+test('a cluster whose time stands still is closed in spite of a client that waits', async () => {
   const cluster = await readyCluster('message-port');
   const leader = await leaderAfter(cluster, null);
   await cluster.speed(0);
