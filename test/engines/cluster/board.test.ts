@@ -64,7 +64,7 @@ test("the cluster's event list skips a missing event after a timeout, and insert
   assert.deepEqual(ordersOf(board), [1, 2, 3, 5], 'late, it still gets its place');
 });
 
-test("newly arriving events do not extend how long the cluster's event list waits for a missing earlier event", async (t) => {
+test('the wait for a missing cluster event times out even while later events keep arriving', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1]);
   let order = 4;

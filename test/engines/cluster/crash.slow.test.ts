@@ -52,7 +52,7 @@ for (const { name, reason } of crashes) {
   });
 }
 
-test("a crashed node's error is reported even if the main thread sees the node's thread exit before it reads the thread's messages", async (t) => {
+test("a crashed node's error is reported even if the main thread was blocked during the crash", async (t) => {
   const { run } = Piscina.prototype;
   t.mock.method(
     Piscina.prototype,

@@ -21,7 +21,7 @@ test('later events are not delivered before an earlier event, even if that event
   assert.deepEqual(released, [1, 2, 3, 4]);
 });
 
-test('a missing event is skipped after 250 ms if a thread died that may have held it, but later missing events are still awaited', async (t) => {
+test('when a thread dies, the events that it may have lost are skipped after 250 ms', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 5]) sequence.add({ order });
   sequence.threadEnded(3);
@@ -35,7 +35,7 @@ test('a missing event is skipped after 250 ms if a thread died that may have hel
   assert.deepEqual(released, [1, 3, 4, 5]);
 });
 
-test('a missing event is delivered in order if it arrives just as its timeout fires, as after a stall of the main thread', async (t) => {
+test('an event that arrives just as the wait for it times out is still delivered in order', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3]) sequence.add({ order });
   t.mock.timers.tick(10_000);
@@ -56,7 +56,7 @@ test('events that wait behind missing earlier events are delivered after a timeo
   assert.deepEqual(released, [2, 4]);
 });
 
-test('when more than heldMax events wait behind a missing earlier event, the oldest are delivered without it', (t) => {
+test('a missing event is skipped when too many later events are queued behind it', (t) => {
   const { released, sequence } = newSequence(t);
   for (let order = 2; order < heldMax + 2; order += 1) sequence.add({ order });
   assert.equal(released.length, 0);

@@ -66,7 +66,7 @@ async function recordRun(t: TestContext, cluster: LocalCluster): Promise<() => P
   };
 }
 
-test('under faults, no published cluster state shows a follower ahead of its leader, or an event before its cause', async (t) => {
+test('the cluster state that UIs receive never contradicts itself while faults are injected', async (t) => {
   await using cluster = await LocalCluster.start({ nodes: 5, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const endRecording = await recordRun(t, cluster);

@@ -113,7 +113,7 @@ test('restart() fails with LETO_PORT_TAKEN if another program took the port that
   assert.equal(await application(t, cluster).ping(), 'PONG');
 });
 
-test('the port that forwards to the leader works with a password and TLS, and can drop a reply on request (loseNextReply)', {
+test('the port that forwards to the leader works with a password and TLS', {
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');

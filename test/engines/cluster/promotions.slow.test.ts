@@ -71,7 +71,7 @@ test('an add() interrupted by killing all nodes completes once the new node can 
   await untilListed(cluster, 'voters', 'n4');
 });
 
-test('a new node whose add() was interrupted can be removed and re-added as a learner, which cancels its pending promotion to voter', async (t) => {
+test('a node that is removed after an interrupted add() is no longer scheduled to become a voter', async (t) => {
   const { start, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();

@@ -20,7 +20,7 @@ const threads = {
 const timer = setInterval(() => {}, 60_000);
 after(() => clearInterval(timer));
 
-test('a pool of node threads that one cluster has released is reused by the next cluster with that number of nodes', async (t) => {
+test('a released thread pool is reused for the next cluster of the same size', async (t) => {
   const take = (count: number) => {
     const pool = NodePool.take(count, threads);
     atEnd(t, () => pool.end());

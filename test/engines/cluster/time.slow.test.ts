@@ -130,7 +130,7 @@ for (const transport of transports) {
     await assertEqualLogs(cluster);
   });
 
-  test(`${transport}: with the cluster's clock stopped, a write is acknowledged only at the step that delivers the majority's reply`, async (t) => {
+  test(`${transport}: when messages are delivered one at a time, a write is acknowledged only after a follower's reply reaches the leader`, async (t) => {
     const cluster = await readyCluster(t, transport);
     const leader = await stopTime(cluster);
     await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));

@@ -43,7 +43,7 @@ test('undo reverts link, disk and node faults in reverse order', async (t) => {
   await assert.rejects(undo(), { code: 'LETO_NODE_STATE', message: /no fault left to undo/ });
 });
 
-test('undo skips the kill of a node that has since been restarted, and restores the link cut that an earlier heal removed', async (t) => {
+test('undo skips the kill of a node that is running again, and reverts the action before that kill', async (t) => {
   const cluster = await readyCluster(t);
   await cluster.cut('n1', 'n2');
   const { links } = cluster.view();
@@ -54,7 +54,7 @@ test('undo skips the kill of a node that has since been restarted, and restores 
   assert.deepEqual(cluster.view().links, links);
 });
 
-test('the status shows a request to make election timers expire together until it is undone or the leader is killed', async (t) => {
+test('the status shows a requested split vote as pending until it is undone or the leader is killed', async (t) => {
   const cluster = await readyCluster(t);
 
   await cluster.align();

@@ -98,7 +98,7 @@ test('`why` shows the full history of a committed entry after a snapshot and a r
   assert.match(entry?.steps.find(({ type }) => type === 'answered')?.text ?? '', /answered OK/);
 });
 
-test("when a disk loses a committed write, the entry's history shows that the client got OK, and omits the value under hideValues", async () => {
+test('when a disk loses a committed write, the history of its log entry shows that the client got OK', async () => {
   await using cluster = await LocalCluster.start({
     ...(await clusterPorts()),
     nodes: 1,

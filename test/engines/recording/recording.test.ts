@@ -76,7 +76,7 @@ test('moments() yields one item for each line of a recording, with the events th
   assert.deepEqual(moments.at(-1)?.view, foldedAt(lines, 30));
 });
 
-test('when a recording has a full cluster state after a gap, moments() yields only the events that it has not yielded before', (context) => {
+test('reading a recording yields each event once, even if a later copy of the full cluster state repeats it', (context) => {
   const view = { ...first, events: [...first.events, eventAt(15, 'n1', 'killed')] };
   const lines: RecordingLine[] = [
     beginning,

@@ -37,7 +37,7 @@ function traffic(...notes: readonly MessageNote[]): Telemetry {
   return { type: 'traffic', from: n1, report: { notes, sent, overMs: 1000.1 } };
 }
 
-test('an election timer is recorded only once while it stays near its full timeout, but at every update once it runs down', () => {
+test('a recording omits updates of an election timer while the timer stays near its full timeout', () => {
   const filter = new TelemetryFilter();
   const kept = [400, 390, 350, 300, 290, 200, 100, 0, 380, 400].filter((leftMs, at) =>
     filter.filter(at, timer(leftMs)),
@@ -52,7 +52,7 @@ test("a node's status report is not recorded if it equals the previous one, and 
   assert.ok(filter.filter(2, reported({ commitIndex: 10 as LogIndex })));
 });
 
-test("a node's first status report after it was dead is recorded even if it equals its last report before", () => {
+test("a restarted node's first status report is recorded even if its status is unchanged", () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, reported({})));
   assert.ok(filter.filter(1, { type: 'node', id: n2, change: { state: 'dead', report: null } }));
@@ -74,7 +74,7 @@ test('a Raft message of a new type, or one that was lost, is recorded immediatel
   assert.ok(filter.filter(200, traffic(note({ isLost: true }))));
 });
 
-test('when a node stops sending, its empty report of sent messages is recorded immediately', () => {
+test('a report that a node has stopped sending messages is recorded immediately', () => {
   const filter = new TelemetryFilter();
   const silent: Telemetry = {
     type: 'traffic',

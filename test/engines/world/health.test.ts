@@ -134,7 +134,7 @@ test('a follower that waits for a snapshot is shown as catching up, and redirect
   assert.equal(ask(world, 'n3', 'STRLEN k1', 1000).state, 'done');
 });
 
-test("replaying a simulation saved in format version 4 removes a voter even though another voter's disk hangs", () => {
+test("a simulation saved in format version 4 keeps the old behaviour of removing a voter while another voter's disk hangs", () => {
   const world = worldLedByN1();
   world.act(hang('n3'));
   world.act({ type: 'remove', target: 'n2' });
@@ -161,7 +161,7 @@ test('without CheckQuorum, a cluster is reported as ready even if its round trip
   assert.equal(statusOf(world).ready, true);
 });
 
-test('an idle leader whose disk hangs while it takes a snapshot transfers leadership once a follower needs a snapshot from it', () => {
+test('an idle leader transfers leadership if its hung disk keeps it from sending a snapshot to a follower', () => {
   const world = withSnapshotForN3();
   ask(world, 'n1', 'SET a 1', 100);
   world.act(hang('n1'));

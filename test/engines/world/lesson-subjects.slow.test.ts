@@ -41,9 +41,7 @@ test('the Followers and Heartbeats steps of the basics lesson show election time
   }
 });
 
-test('the election lesson shows that the majorities of two terms share a node, and labels an imagined majority as hypothetical', async ({
-  signal,
-}) => {
+test('the election lesson shows that two majorities share a node', async ({ signal }) => {
   const slide = await slidesOf('election', signal);
   const [real, supposed] = [slide('Two majorities'), slide('One vote per term')];
   assert.deepEqual(
@@ -87,7 +85,7 @@ test("the lease lesson shows two nodes holding a lease at once only in the step 
   assert.deepEqual(stateAt('One clock runs fast'), [['n1', 'n2'], ['n2']]);
 });
 
-test('while the lease lesson animates an election, its picture does not yet show the lease of the leader that will win', async ({
+test("the lease lesson does not show a new leader's lease before that leader is elected", async ({
   signal,
 }) => {
   const { directed } = await runLessonAsClass(findLesson('lease'), signal);

@@ -24,7 +24,7 @@ function lessonOf(...steps: readonly (readonly string[])[]) {
 const campaign = ['do: kill n1', 'until: a RequestVote is on its way', 'answer: So.'];
 const write = ['do: n1> set a 1', 'until: `SET a 1` is committed', 'answer: So.'];
 
-test("the simulated clock stops as soon as a lesson step's condition is met, so a candidate remains a candidate during a long pause", async ({
+test('a lesson stops the simulated clock as soon as the cluster reaches the state that a step waits for', async ({
   signal,
 }) => {
   const { world } = await runLessonAsClass(lessonOf(campaign, []), signal, {
@@ -57,9 +57,7 @@ test('the simulated clock resumes only after the student has typed all the comma
   assert.deepEqual(left, ['leto-cluster timeout n3']);
 });
 
-test('a lesson step marked `play: hidden` runs without being shown, and only steps that define an answer show a result', async ({
-  signal,
-}) => {
+test('a hidden lesson step runs without being shown to the student', async ({ signal }) => {
   const lesson = lessonOf([...write, 'play: hidden'], [], campaign.slice(0, 2), [
     'question: Why?',
     'answer: Because.',
@@ -96,7 +94,7 @@ test('a lesson step stops the simulated clock when its condition is met, even if
   assert.match(evidence.join(), /^RequestVote on its way/);
 });
 
-test('a lesson starts a new cluster if the student has killed a node that a `play: hidden` step needs', async ({
+test('a lesson starts a new cluster if the student has killed a node that a hidden step needs', async ({
   signal,
 }) => {
   const hidden = ['play: hidden', 'do: n1> set b 2', 'until: `SET b 2` is applied on all nodes'];
@@ -127,7 +125,7 @@ test('parseLesson preserves the paragraphs and lists in the text of a step', () 
   assert.equal(step?.answer, 'So:\n\n1. a\n2. b');
 });
 
-test("a fault in a lesson step's `first:` line is injected before the step asks its question, unless the student has already injected it", async ({
+test('a lesson step with `first: kill n1` begins with n1 dead, whether or not the student has already killed it', async ({
   signal,
 }) => {
   const asked =

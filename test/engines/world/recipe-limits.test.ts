@@ -88,7 +88,7 @@ test('replaying a saved simulation with an invalid value in any one field either
   }
 });
 
-test('the replayOfLink generator yields after each simulated event, even when one saved action causes many events', () => {
+test('a simulation opened from a link is replayed in small increments, even within one long action', () => {
   const waiting = replayOfLink(recipeWith({ nowMs: linkLimits.replayMsMax }));
   assert.ok(Number(waiting.next().value) < 1000);
   const acts = [{ atMs: 0, intent: { type: 'step', count: 100 } }];

@@ -100,7 +100,7 @@ test('a leader whose disk hangs remains leader if too few other nodes are runnin
   assert.deepEqual([handoversOf(world), statusOf(world).leader], [[], 'n1']);
 });
 
-test('a replay reproduces a leadership transfer caused by a hung disk, unless the simulation was saved in format version 2', () => {
+test('replaying a simulation reproduces a leadership transfer caused by a hung disk', () => {
   const world = worldWithSlowDisks([60_000, 0, 0]);
   write(world, 10_000);
   assert.deepEqual(momentOf(world.fork()), momentOf(world));

@@ -359,7 +359,7 @@ function removeWhileOneIsDead(world: World, force: boolean): void {
   world.advance(2000);
 }
 
-test('removing a node is rejected if the rest would have no quorum, except when replaying a simulation saved in format version 2', () => {
+test('removing a node is rejected if the remaining nodes would have no quorum', () => {
   const world = readyWorld();
   removeWhileOneIsDead(world, false);
   assert.match(eventsIn(world).join(), /can't remove: n\d is not answering/);

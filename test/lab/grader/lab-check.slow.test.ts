@@ -210,7 +210,7 @@ test('a node that exits after answering one line fails with a hint to keep readi
   assert.match(failure?.text ?? '', /^n1 exited with code 0\. A node must keep reading/);
 });
 
-test("a student's node that writes output after the Done line that ends its answer fails with a message that says so", async () => {
+test("a student's node fails the check if it sends a message after marking its output as done", async () => {
   const late = `if (count > 1) setImmediate(() => console.log(JSON.stringify({ src: dest, dest: 'c1', body: { type: 'ClientReply', ok: false } })))`;
   const { failure } = await checkLab({ command: idleNode(late), stages: ['election'] });
   assert.match(failure?.text ?? '', /wrote after its Done line/);

@@ -171,7 +171,7 @@ test('unsupported commands, invalid arguments and too many pending requests are 
   assert.match(ask('n1', 'get', 'a'), /^-BUSY/);
 });
 
-test('the grader accepts one ClientReply for each log entry in a single batch of output, as a restarted node sends them', () => {
+test("the grader's output limit lets a node send a client reply for every entry of a full log at once", () => {
   const line = (dest: string, body: object) => `${JSON.stringify({ src: 'n1', dest, body })}\n`;
   const reader = new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] });
   const replies = line('c1', { type: 'ClientReply', ok: true }).repeat(liveLimits.logEntriesMax);
@@ -187,7 +187,7 @@ test('PacedClock advances at the configured speed, and waits for nodes that fall
   assert.equal(clock.read(9010, 1000), 65 + liveLimits.lagMsMax);
 });
 
-test('when the lab does not forward requests to the leader, a follower can forward them in custom messages that the user can drop', () => {
+test("a student's follower can forward client requests to the leader in custom messages", () => {
   const { act, ask, send, board, logs } = liveLab(ForwardingRaft, false);
   assert.equal(ask('n2', 'set', 'a', '1'), '+OK');
   act('speed 0');

@@ -67,7 +67,7 @@ for (const challenge of challenges) {
   });
 }
 
-test("playRestored reports the first step at which a node's state differs if the Raft rule that a challenge removes is put back", () => {
+test('replaying a challenge with correct Raft reports the first step that differs from the broken Raft', () => {
   const challenge = named('persistent-vote');
   assert.deepEqual(playRestored(challenge, stepsOfText('t1-t3-d12V-r2-d32V')).difference, {
     step: 4,

@@ -175,7 +175,7 @@ test('when a node rejects an AppendEntries but raises its commitIndex anyway, th
   assert.match(failureOf(steps, Commits).cause?.text ?? '', /^n1 raised commitIndex to 1 on/);
 });
 
-test("when a leader confirms a read with a reply to a heartbeat sent before the read arrived, that is reported as the stale read's cause", () => {
+test('the grader traces a stale read to a leader that counted a heartbeat sent before the read arrived', () => {
   class TrustsAnyReply extends ReadIndexRaft {
     #isReply = false;
     override answer(input: LabInput) {
@@ -199,7 +199,7 @@ test("when a leader confirms a read with a reply to a heartbeat sent before the 
   assert.match(failureOf(steps, TrustsAnyReply).cause?.text ?? '', /sent after the read arrived/);
 });
 
-test("when a failure's cause is one of many inputs in a single step, the report shows the node's stderr for that input", () => {
+test('a failure report shows what the node wrote to stderr while handling the input that caused the failure', () => {
   class WritesToStderr extends PaperRaft {
     override readonly majority = 4;
     override answer(input: LabInput) {

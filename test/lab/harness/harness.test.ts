@@ -49,7 +49,7 @@ test('the harness can deliver an AppendEntries with only some of its entries, an
   assert.deepEqual(logLengths(runSteps([...written, cut, sendAppend('n1', 'n2')])), [2, 2, 0]);
 });
 
-test("the Done message that ends a node's answer contains only the log entries that changed", () => {
+test('a node reports only its changed log entries to the harness, not its whole log', () => {
   const changes: unknown[] = [];
   class Watched extends PaperRaft {
     override answer(input: LabInput) {

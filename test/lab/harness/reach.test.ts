@@ -90,7 +90,7 @@ test('a node that sends one entry per heartbeat is given enough time to replicat
   );
 });
 
-test('correct nodes are not reported as stalled if their timeouts are long, or if they replicate many keys only on heartbeats', () => {
+test('slow but correct nodes are not reported as stalled', () => {
   const slowCases: Record<string, LabStep[]> = {
     'timeouts of 5 to 10 s': [{ type: 'calm', goal: 'leader', timeouts: 4 }],
     'sends only on heartbeats': [

@@ -57,7 +57,7 @@ test('shrinking a run that loses a write preserves the lost write, and renames n
   assert.deepEqual(requests, [['x', '1']]);
 });
 
-test('shrinking a run in which a node crashes replaces a long fault-free period with the few steps that trigger the crash', () => {
+test('a run in which a node crashes is shrunk to the few steps that trigger the crash', () => {
   const steps = [
     { type: 'calm', goal: 'write' },
     { type: 'restart', node: 'n1' },
@@ -92,7 +92,7 @@ test('explainTrace returns null for a run that violates no Raft guarantee', () =
   assert.equal(nodesOfClass(PaperRaft)(explainTrace(trace)), null);
 });
 
-test('searchOn finds a failing run that starts with the given steps, and shrinkTrace shortens it without changing those steps', () => {
+test('a failing run can be found and shrunk while its first steps are kept fixed', () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
   const steps = [{ type: 'heartbeat', node: 'n1' } as const, ...electWith('n3', 'n2')];
   let found: LabTrace | null = null;

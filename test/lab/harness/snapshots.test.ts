@@ -121,7 +121,7 @@ test("a node that declares no version of the lab's protocol is never asked to ta
   assert.equal(records.at(-1)?.isSkipped, true);
 });
 
-test('a node fails with a specific error if the snapshot in the Done message that ends its answer is missing or inconsistent', () => {
+test('the grader explains the mistake when a node is asked for a snapshot and returns none or an inconsistent one', () => {
   const cases: [change: (done: DoneBody) => object, text: RegExp][] = [
     [() => ({ snapshot: undefined }), /answered TakeSnapshot with no new snapshot/],
     [
@@ -146,7 +146,7 @@ test('a node fails with a specific error if the snapshot in the Done message tha
   }
 });
 
-test("a snapshot in a node's Done message is read only if the node declares version 3 of the lab's protocol", () => {
+test("the grader ignores a node's snapshot unless the node declares version 3 of the lab's protocol", () => {
   const body = { type: 'Done', role: 'follower', currentTerm: 0, commitIndex: 0, lastApplied: 0 };
   const read = (protocolVersion: number | undefined, snapshot: object) =>
     JSON.stringify(

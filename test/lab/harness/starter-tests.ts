@@ -112,7 +112,7 @@ function testPlumbing(starter: StarterUnderTest): void {
   const init = fromLab({ ...start, log: entries });
   const adding = (line: string) => (source: string) => starter.withLine(source, line);
 
-  test(`the ${language} starter code sends a message as it was before any later mutation, and reports log entries that were changed in place`, {
+  test(`the ${language} starter's output stays correct when student code mutates a sent message or a log entry`, {
     skip,
   }, (t) => {
     const { lines, stderr } = answers(

@@ -84,7 +84,7 @@ test("a committed write appears in the view's events, client replies, key-value 
   assert.equal(serviceOf(toStatus(view, 0), view).text, 'reaches 3 of 3 nodes');
 });
 
-test('when a node restarts without having persisted its vote, the view shows the lost vote, its second vote and the two resulting leaders', () => {
+test('the cluster view shows how a vote lost in a restart leads to two leaders in one term', () => {
   const { view, texts } = watch(
     [...electWith('n1', 'n2'), { type: 'restart', node: 'n2' }, ...electWith('n3', 'n2')],
     raftWithout['persistent-vote'],
@@ -94,7 +94,7 @@ test('when a node restarts without having persisted its vote, the view shows the
   assert.equal(describeLeader(toStatus(view, 0)), 'leader n1 in term 1; n3 also leads in term 1');
 });
 
-test('an event in the view cites no Raft rule as its reason when the node broke that rule', () => {
+test('when a node breaks a Raft rule, the event list describes the action without justifying it', () => {
   const lastOf = (type: string, { events }: ClusterView) => {
     const { text, reason } = events.findLast(({ event }) => event === type) ?? {};
     return [text, reason];

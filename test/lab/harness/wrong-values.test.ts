@@ -34,7 +34,7 @@ const deposed = [
   sendAppend('n2', 'n3'),
 ];
 
-test('the view flags a node that applied an entry other than the committed one, and does not flag the committed value as stale', () => {
+test('the cluster view flags only the node that applied an entry other than the committed one', () => {
   const steps = [
     ...deposed,
     ...electWith('n3', 'n2'),

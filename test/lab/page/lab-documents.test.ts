@@ -21,7 +21,7 @@ test("the lab's page stays within its gzipped size limit, and includes the licen
     assert.match(html, new RegExp(`^${name} \\d\\S+\\n\\n.*(MIT|Copyright)`, 'm'), name);
 });
 
-test('a failure with thousands of node inputs in fault-free periods adds less than 150 kB to the HTML file that replays it', () => {
+test('a very long failing run adds less than 150 kB to the HTML file that replays it', () => {
   const long = stalledFailure();
   assert.ok(long.records.flatMap(({ turns }) => turns).length > 2000);
   const added = failureDocument(long, '').length - failureDocument(lostWriteFailure(), '').length;

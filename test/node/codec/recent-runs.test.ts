@@ -43,14 +43,14 @@ test('log entries that were encoded for one peer are not encoded a second time f
   assert.equal(encode([...entries]), bytes);
 });
 
-test('entries received in several messages are serialized from the received bytes, without encoding them again', () => {
+test('encoding log entries that were just decoded reuses the received bytes', () => {
   const messages = [entriesOf(1, 3, 1), entriesOf(4, 2, 2)];
   const received = messages.flatMap((entries) => decode(encode(entries)));
   forbidEncoding(received);
   assert.deepEqual(decode(encode(received)), messages.flat());
 });
 
-test('cached bytes are not reused for different entries with the same index and term', () => {
+test('the encoding cache does not confuse log entries that differ only in their commands', () => {
   encode(entriesOf(1, 3, 1));
   const others = entriesOf(1, 3, 1, 'other');
   assert.deepEqual(decode(encode(others)), others);

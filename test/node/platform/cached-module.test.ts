@@ -32,7 +32,7 @@ function cachesOf(path: string): string[] {
   return files.filter((file) => file !== path);
 }
 
-test('a module gets one V8 code cache file after loading and another after use, and later runs rewrite neither', (t) => {
+test("a module's V8 code cache files are not rewritten by later runs", (t) => {
   const path = newModule(t);
   const files = () => cachesOf(path).map((file) => statSync(file).ino);
   run(path, 'loaded');

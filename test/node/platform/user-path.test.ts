@@ -21,7 +21,7 @@ test('userPath expands only a leading ~, $HOME or Windows equivalent to the home
     assert.equal(userPath(path), path);
 });
 
-test('existing data in a folder literally named ~ is used with a warning, but is an error if the real home path has data as well', (t) => {
+test('a folder literally named ~ is used instead of the home folder, with a warning, if it alone holds data', (t) => {
   const folder = temporaryFolder(t);
   const [literal, intended] = [join(folder, '~'), join(folder, 'home')];
   const warnings: string[] = [];

@@ -115,7 +115,7 @@ test('an unauthenticated client may send 10 arguments of 16 KiB', () => {
   assert.deepEqual(decodeAll(encodeRequest(most), unauthenticatedLimits).requests, [most]);
 });
 
-test('a command too large for an unauthenticated client is decoded once the limits are raised, if it follows AUTH in one chunk', () => {
+test('a large command pipelined after AUTH is decoded once the size limits for unauthenticated clients are lifted', () => {
   const large = ['SET', 'key', 'x'.repeat(16 * 1024 + 1)];
   const many = ['DEL', ...Array.from({ length: 10 }, (_, at) => `${at}`)];
   for (const request of [large, many]) {

@@ -112,7 +112,7 @@ test('verifying a data folder rejects a truncated snapshot even though its check
   });
 });
 
-test('if applying a log entry throws, -verify and -backup report its index, and -before-index makes a backup that stops before it', async (t) => {
+test('a backup can stop just before a log entry that cannot be applied', async (t) => {
   t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
   const folder = await writeData(t, [
     entryOf('set', 'a', '1'),
@@ -128,7 +128,7 @@ test('if applying a log entry throws, -verify and -backup report its index, and 
   assert.deepEqual(await backUp(t, folder, 3), { index: 2, keys: 0 });
 });
 
-test('if a command split over several log entries throws, the error names its last entry, and a backup can stop before that entry', async (t) => {
+test('a backup can stop before a command that cannot be applied, even if the command spans several log entries', async (t) => {
   t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
   const splitter = new CommandSplitter([entryOf('append', 'b', 'x'.repeat(30))], 30);
   const folder = await writeData(

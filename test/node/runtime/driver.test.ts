@@ -279,7 +279,7 @@ test('a forced election timeout takes effect synchronously and only once', async
   assert.equal(ofType(node.handlers.messages, 'PreVote').length, 1, 'it happens once');
 });
 
-test("forcing an election timeout tells the other nodes that time was disturbed, because their leases may rely on this node's timer", async (t) => {
+test('forcing an election timeout is reported to the other nodes as a clock change', async (t) => {
   const node = drive(t, [n1, n2]);
   const other = new ClockReader(node.clock);
   assert.ok(!other.hasNews);
@@ -287,7 +287,7 @@ test("forcing an election timeout tells the other nodes that time was disturbed,
   assert.ok(other.hasNews);
 });
 
-test("a node configured to trust its clock is not told that time was disturbed when the cluster's clock changes", (t) => {
+test('a node configured to trust its clock is not warned when the clock is manipulated', (t) => {
   const { clock } = drive(t, [n1, n2]);
   const heard = [false, true].map((isTrusted) => {
     const reader = new ClockReader(clock, Date.now, isTrusted);
@@ -299,7 +299,7 @@ test("a node configured to trust its clock is not told that time was disturbed w
   assert.deepEqual(heard, [['clock', 'timeDisturbed'], ['clock']]);
 });
 
-test('whenIdle fires only after the disk write caused by a message has finished', async (t) => {
+test('a follower does not count as idle until its disk write has finished', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   setSpeed(node, 0);
   node.driver.deliver(appendEntries(n2, n1, 1));
@@ -365,7 +365,7 @@ async function leadPromptly(t: TestContext) {
   return { ...node, time, write };
 }
 
-test('driver.promptly handles requests synchronously when the node is idle, and defers them when it is busy', async (t) => {
+test('an idle node handles requests synchronously, and a busy node defers them', async (t) => {
   const { handlers, write } = await leadPromptly(t);
   assert.equal(write(5), 5);
   assert.deepEqual(
@@ -375,7 +375,7 @@ test('driver.promptly handles requests synchronously when the node is idle, and 
   assert.equal(write(5), 0);
 });
 
-test('driver.promptly defers requests that arrive after the thread was blocked, and batches them into one disk write', async (t) => {
+test('requests that arrive just after the thread was blocked are batched into one disk write', async (t) => {
   const { handlers, write, time } = await leadPromptly(t);
   time.nowMs += 100;
   assert.deepEqual([write(1), write(1)], [0, 0]);
@@ -386,7 +386,7 @@ test('driver.promptly defers requests that arrive after the thread was blocked, 
   );
 });
 
-test("the time spent waiting for a disk write scales with the speed of the cluster's clock, and excludes jumps of that clock", async (t) => {
+test("the duration of a disk write is measured at the speed of the cluster's clock, ignoring clock jumps", async (t) => {
   const node = drive(t);
   t.mock.timers.enable({ apis: ['setInterval'] });
   await lead(node);
@@ -422,7 +422,7 @@ for (const name of ['eval', 'eval_ro'])
     for (const { length } of batches) assert.ok(length <= 3, `${length} in one turn`);
   });
 
-test('a node runs a long blocking task right after it warns its peers with a LongTurn message, with no heartbeat in between', async (t) => {
+test("a leader's last message before a long blocking task warns its followers of the pause", async (t) => {
   const node = drive(t, [n1, n2, n3]);
   await lead(node);
   const lastSent: (string | undefined)[] = [];

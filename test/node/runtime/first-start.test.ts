@@ -87,7 +87,7 @@ test('a member without data refuses to start if a peer has already taken part in
   await assert.rejects(start('a'), { code: 'LETO_NODE_STATE', message });
 });
 
-test('a member without data starts even if a peer that was empty when first contacted begins a term while the member waits', async (t) => {
+test('a member without data may start if each peer was empty when first contacted, even if one has begun a term since', async (t) => {
   const { start, run } = await threeMembers(t);
   const b = await run('b', blank);
   let hasStarted = false;

@@ -27,7 +27,7 @@ for (const [uncommitted, count] of [
   [20, 20],
   [100_000, gatheredWritesMax],
 ] as const) {
-  test(`with ${uncommitted} uncommitted entries in the log, waiting writes are passed to Raft once there are ${count} of them`, (t) => {
+  test(`with ${uncommitted} uncommitted entries in the log, new writes are collected into a batch of ${count}`, (t) => {
     const { node, requests, add } = gather(t, uncommitted);
     while (!node.isTurnDue) add();
     assert.equal(requests.all.length, count);
@@ -54,7 +54,7 @@ test('writes that wait to be batched are passed to Raft after a timeout, even if
   }
 });
 
-test('a read ends the wait for a larger batch of writes, and requests that do not fit into that batch do not wait again', (t) => {
+test('writes that wait to be batched are passed to Raft as soon as a read arrives', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   add('get a');

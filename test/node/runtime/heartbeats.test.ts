@@ -47,14 +47,14 @@ async function idle(t: TestContext, role: 'leader' | 'follower') {
   return { ...node, pass, reply, beat, taken };
 }
 
-test("an idle leader's driver collects pending output (takeEffects) once per heartbeat, and not for heartbeat replies", async (t) => {
+test('an idle leader polls Raft for output once per heartbeat, not after each reply', async (t) => {
   const { beat, handlers, taken } = await idle(t, 'leader');
   await beat(40);
   assert.equal(ofType(handlers.messages, 'AppendEntries').length, 80);
   assert.equal(taken.callCount(), 40);
 });
 
-test("a leader's driver collects pending output (takeEffects) twice per write: to replicate it and to answer it", async (t) => {
+test('a leader polls Raft for output only twice per write: to replicate it and to answer the client', async (t) => {
   const { driver, handlers, replica, taken } = await idle(t, 'leader');
   const round = replica.raftState.leadership?.rounds.latest ?? 0;
   const counts = [];

@@ -40,7 +40,7 @@ test('messages that arrive while time is stopped are dropped once the queue hold
   assert.equal(held.takeAll().length, 1);
 });
 
-test('a message that would exceed the byte limit of the queue for stopped time is dropped, and later ones are accepted once there is room', () => {
+test("while time is stopped, an incoming message is dropped if it would exceed the queue's byte limit", () => {
   const held = new HeldMessages(countUp());
   const half = append(heldBytesMax / 2 - mebibyte);
   for (const message of [half, half, half, vote(9)]) held.add(message);

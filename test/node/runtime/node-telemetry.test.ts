@@ -54,7 +54,7 @@ for (const [level, count] of [
   });
 }
 
-test('any activity, such as a request or a clock change, makes an idle node report its state every 100 ms instead of every second', (t) => {
+test('any activity on an idle node briefly shortens its reporting interval from 1 s to 100 ms', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   for (const happen of [
     () => telemetry.turnEnded(replica.raftState, 1),
@@ -81,7 +81,7 @@ test('an idle node keeps reporting its state only once a second if its event loo
   assert.equal(wakeUpsIn(2000), 2);
 });
 
-test('a node reports its state every 100 ms while its election timer runs down, but once a second if the timer is frozen or keeps being reset', (t) => {
+test('an idle node reports its state every 100 ms only while its election timer is counting down', (t) => {
   let timer = { leftMs: 60_000, timeoutMs: 60_000 };
   let move = () => ({ ...timer, leftMs: timer.leftMs - 100 });
   const { wakeUpsIn } = watchIdle(t, 'changes', () => {

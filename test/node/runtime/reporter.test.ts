@@ -63,7 +63,7 @@ test('an unchanged node sends no report', (t) => {
   assert.equal(posts.length, 1);
 });
 
-test('Reporter schedules a state report only when reportSoon is called', (t) => {
+test('a state report is scheduled only on request', (t) => {
   const { reporter } = newReporter(t);
   reporter.start();
   assert.ok(!reporter.isReportDue);

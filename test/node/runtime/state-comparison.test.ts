@@ -67,7 +67,7 @@ for (const [role, id, others] of [
   });
 }
 
-test("a node detects that its data differs from its peers' during writes, even if their checksums are sent at different log indexes", () => {
+test("a node detects that its data differs from its peers' even while writes keep arriving", () => {
   const { comparisons, write, reportsOf, plant } = comparedCluster();
   plant(n2, 'wrong');
   const hearAfterWrite = (id: NodeId) => {
@@ -107,7 +107,7 @@ test("a node does not stop over a value that differed from its peers' if a later
   assert.deepEqual(compare(), []);
 });
 
-test('a node sends no data checksums to a peer on release 0.1.0, or while the cluster uses version 1 of the command rules', () => {
+test('a node sends no data checksums while its peers run an older release', () => {
   const { reportsOf, write } = comparedCluster(false);
   write('set k v', 1500);
   assert.deepEqual(reportsOf(n1, true), []);

@@ -75,7 +75,7 @@ test("a node's report of the Raft messages it sent lists only the latest ones bu
   assert.deepEqual(reports[0]?.sent, [{ to: n2, count: 1000 }]);
 });
 
-test('a sent message is counted in ten consecutive traffic reports, after which an idle node sends one empty report and stops', (t) => {
+test('traffic reports stop once a node has sent no message for ten reporting intervals', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);
@@ -96,7 +96,7 @@ test('a node sends no report of its Raft messages once no UI is watching it', (t
   assert.deepEqual(reports, []);
 });
 
-test('after SentMessages.thinOut, the next report lists one message per peer and counts only messages since the previous report', () => {
+test('a traffic report can be reduced to the latest message to each peer', () => {
   const traffic = new SentMessages(0);
   traffic.add(vote(1), false);
   traffic.takeReport(100);

@@ -32,7 +32,7 @@ test('a leaderless node that reaches only some members names the unreachable one
   assert.match(unreached.check(unreachedMsMin, members(true), false) ?? '', /reach n3 at a:2/);
 });
 
-test('a node with a leader and a connected peer does not warn about unreachable members, and a reconnection restarts the warning delay', () => {
+test('a node does not warn about unreachable members while it has a leader and a connected peer', () => {
   const unreached = new UnreachedMembers();
   unreached.check(0, members(true), true);
   assert.equal(unreached.check(unreachedMsMin, members(true), true), null);

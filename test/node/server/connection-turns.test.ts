@@ -93,7 +93,7 @@ test('a pipeline of slow commands is spread over several event loop turns', asyn
   }
 });
 
-test('accepting new connections takes priority over a long pipeline, but only for a limited number of connections in a row', async () => {
+test('accepting a flood of new connections delays a long pipeline but does not starve it', async () => {
   const pipelines = new Pipelines();
   pipelines.turns.serve(pipelines.newConnection('a', 4096));
   pipelines.takeServed();

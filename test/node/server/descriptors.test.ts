@@ -23,7 +23,7 @@ test('parseDescriptorsMax reads the soft limit on open files', () => {
   assert.equal(parseDescriptorsMax(head), 256);
 });
 
-test('near the open file limit a new client is refused with an error, and even nearer it is disconnected without a reply', () => {
+test('new clients are refused when the process nears its open file limit', () => {
   assert.equal(reservedDescriptors(128), 32);
   assert.equal(reservedDescriptors(20_000), 256);
   const admissions = [95, 96, 111, 112].map((descriptor) => admit(descriptor, 128));

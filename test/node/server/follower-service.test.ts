@@ -30,7 +30,7 @@ test('a follower in mode "readonly" runs read-only scripts under the caller\'s A
   assert.match(String(await ask('script', 'flush')), /^-NOPERM/);
 });
 
-test('a follower that redirects writes runs a script only if it is flagged no-writes, and redirects a write pipelined after SCRIPT EXISTS', async (t) => {
+test('a follower runs a script that is flagged no-writes, and answers other scripts with "not leader"', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const client = await follower.connect(t);
   for (const header of ['#!lua flags=no-writes\n', ''])

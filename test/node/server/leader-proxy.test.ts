@@ -115,7 +115,7 @@ test('the proxy sends a large command to the leader in small socket writes, and 
     assert.ok(written.length <= 128 * 1024);
 });
 
-test('the proxy warns the other nodes of a pause before it handles a 10 MB reply, but not before a 1 MB reply', async (t) => {
+test('a follower warns its peers that it will be busy before it relays a very large reply', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward, announcedUs } = proxyTo(t, leader.address);
   for (const [at, length] of [1_000_000, 10_000_000].entries()) {
@@ -127,7 +127,7 @@ test('the proxy warns the other nodes of a pause before it handles a 10 MB reply
   }
 });
 
-test("the proxy sends a command's RAFT SESSION to the leader first, and returns only the reply to the command itself", async (t) => {
+test("the proxy forwards a command together with its client's session id and serial number", async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   for (const serial of [7, 8]) {
@@ -164,7 +164,7 @@ for (const [bytes, reply] of replies) {
   });
 }
 
-test('the proxy tells the node it connects to that it must return an error instead of forwarding commands to a third node', async (t) => {
+test('the proxy asks the receiving node not to forward its commands any further', async (t) => {
   const leader = await FakeLeader.start(t);
   proxyTo(t, leader.address).forward('get a');
   await leader.received(1);

@@ -47,7 +47,7 @@ test('JOIN with the address of another member is rejected without a log entry', 
   assert.equal(node.replica.raftState.log.lastIndex, lastIndex);
 });
 
-test('in a cluster whose nodes are managed by leto-cluster, JOIN returns OK for a member and an error for a new node', async (t) => {
+test('JOIN of a new node to a cluster run by leto-cluster is rejected with a hint to use `leto-cluster add`', async (t) => {
   const { nodes } = await startElected(t);
   for (const node of nodes) {
     const reply = await (await node.connect(t)).ask('join :15380 n4');

@@ -81,7 +81,7 @@ test('a follower reports a silent peer as down in CLUSTER and SENTINEL replies, 
   assert.doesNotMatch(await ask('cluster nodes'), /fail/);
 });
 
-test('a node does not mark a silent peer as down if its own clock jumped or stopped, or if the peer announced a pause', async (t) => {
+test('a silent peer is not marked as down because of a local clock jump or a pause that the peer announced', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { service, replica, clock } = follower;
   pass(follower, 0, []);
@@ -121,7 +121,7 @@ test('an isolated leader lists no replicas in ROLE, but still lists all nodes in
   assert.match(String(await client.ask('sentinel failover mymaster')), /^-NOGOODSLAVE /);
 });
 
-test("a follower names the lost leader as slot owner until an election succeeds, then publishes Sentinel's +switch-master", async (t) => {
+test('a follower reports the lost leader as a failed master to Cluster and Sentinel clients until a new leader is elected', async (t) => {
   const cluster = await startElected(t, moved);
   const [old, next, other] = cluster.nodes;
   const events = await listen(t, cluster.nodes, other);
@@ -204,7 +204,7 @@ test('SENTINEL MASTERS lists the leader under the configured name, the cluster n
   assert.deepEqual(names, ['shop', 'test', 'mymaster']);
 });
 
-test("an idle node's infrequent health checks count a peer's silence exactly, and stop before the peer would be marked down", async (t) => {
+test('an idle node returns to frequent health checks before a silent peer is due to be marked as down', async (t) => {
   const { nodes } = await startElected(t, moved);
   const [, follower] = nodes;
   const { health } = follower.service;

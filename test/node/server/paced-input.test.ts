@@ -44,7 +44,7 @@ test('a large chunk is parsed over several event loop turns while the socket sta
   assert.equal(parsed.length, 10);
 });
 
-test('while earlier input waits to be parsed, new data is put back into the socket, even if other code resumes the socket', () => {
+test('new data is put back into the socket while earlier input still waits to be parsed', () => {
   const socket = new FakeSocket();
   // Imitate Node's HTTP server, which resumes the socket for each piece of a body that it has parsed.
   socket.on('data', () => socket.resume());

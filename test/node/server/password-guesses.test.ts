@@ -52,7 +52,7 @@ test('after many wrong passwords, further attempts from that address are throttl
   assert.deepEqual(seen, ['a', 'b']);
 });
 
-test('in the queue of throttled logins, a correct password or a disconnected client does not delay the next attempt', (t) => {
+test('when logins are throttled, only a wrong password delays the next attempt in the queue', (t) => {
   const { seen, wait, pass } = throttledAddress(t);
   wait('gone', false, true);
   wait('right', true);

@@ -127,7 +127,7 @@ for (const [what, words, error] of excesses) {
   });
 }
 
-test('a 1 MiB command is accepted when its first part is sent together with AUTH, before AUTH is answered', async (t) => {
+test('a 1 MiB command is accepted even if the client starts sending it before AUTH is answered', async (t) => {
   const client = await (await withPassword(t)).connect(t);
   const value = 'x'.repeat(1024 * 1024);
   client.write(

@@ -367,7 +367,7 @@ test('the uptime does not become negative when the system clock is set back', as
   assert.match((await info(client)).get('uptime_in_seconds') ?? '', /^\d$/);
 });
 
-test('buffered slow commands become SLOWLOG entries at the end of an event loop turn, even with no clients connected', async (t) => {
+test('the SLOWLOG buffer is flushed at the end of an event loop turn, even with no clients connected', async (t) => {
   const { service } = await startLeader(t);
   const settle = t.mock.method(service.statistics.slowLog, 'settle').mock;
   service.turnEnded();

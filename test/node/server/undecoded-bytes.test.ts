@@ -10,7 +10,7 @@ for (const [chunkBytes, count] of [
   [64, undecodedBytesMax / 64 + 1],
   [undecodedBytesMax, 2],
 ] as const) {
-  test(`buffering ${count} unparsed chunks of ${chunkBytes} bytes pauses the socket until the backlog drops to its byte limit`, () => {
+  test(`a backlog of ${count} unparsed chunks of ${chunkBytes} bytes pauses the socket until enough of them are consumed`, () => {
     const socket = new Socket();
     const input = new UndecodedBytes(socket);
     const chunks = Array.from({ length: count }, (_, at) => Buffer.alloc(chunkBytes, at));

@@ -68,7 +68,7 @@ for (const [at, place] of ['the leader', 'a follower'].entries()) {
   });
 }
 
-test("a deposed leader forwards a client's uncommitted write to the new leader before that client's later, held-back write", async (t) => {
+test("a deposed leader forwards a client's pending writes to the new leader in their original order", async (t) => {
   const cluster = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, next, voter] = cluster.nodes;
   const client = await leader.connect(t);
@@ -116,7 +116,7 @@ async function startFull(t: TestContext) {
   return { leader: nodes[0], client };
 }
 
-test("when the leader rejects a forwarded write and its error reply is lost, the client's next write does not overtake it", async (t) => {
+test("forwarded writes keep their order even if the leader's error reply to the first one is lost", async (t) => {
   const { leader, client } = await startFull(t);
   const [forwarder = assert.fail()] = leader.service.connections;
   forwarder.socket.cork();

@@ -66,7 +66,7 @@ async function withFirst(t: TestContext) {
   return { folder, options, file: join(folder, databaseName, chunkFileNames[1]) };
 }
 
-test('a kill while a snapshot is being written leaves the last complete snapshot readable, even if a chunk file is being reused', async (t) => {
+test('a kill while a large snapshot is being written leaves the last complete snapshot readable', async (t) => {
   const { folder, options } = await withFirst(t);
   await withData(options, async (data) => {
     let current = first;
@@ -81,7 +81,7 @@ test('a kill while a snapshot is being written leaves the last complete snapshot
   });
 });
 
-test('the chunk file of the last synced snapshot survives when the disk loses later unsynced snapshots', async (t) => {
+test('the last synced snapshot is still readable after the disk loses newer, unsynced snapshots', async (t) => {
   const { options } = await withFirst(t);
   await withData(options, async (data) => {
     data.store.setFault({ type: 'lying' });
@@ -155,7 +155,7 @@ test('the chunk file of a partly written snapshot is deleted on startup', async 
   assert.throws(() => statSync(join(folder, databaseName, chunkFileNames[0])), { code: 'ENOENT' });
 });
 
-test('a snapshot written after the disk lost unsynced snapshots is found on restart', async (t) => {
+test('after the disk loses an unsynced snapshot, the next snapshot survives a restart', async (t) => {
   const { options } = await withFirst(t);
   await withData(options, async (data) => {
     await install(data, 2, large('second'));

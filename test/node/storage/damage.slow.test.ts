@@ -262,7 +262,7 @@ test('a database that holds fewer writes than the count saved in node.json is re
   await checkRefused(folder, /holds only 1 of its 2 batches/);
 });
 
-test("a database that was rolled back to before the node's last start is rejected as damaged, even if the node was killed", async (t) => {
+test('a database that was replaced with an older copy after a kill is rejected as damaged', async (t) => {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
   const first = await DataFolder.open(dataOptions(folder));

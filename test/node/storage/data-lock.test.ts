@@ -106,7 +106,7 @@ test('a lock on a deleted folder does not block a new folder at the same path', 
 const onLinux = { skip: process.platform !== 'linux' };
 
 test(
-  'the abstract socket name of a folder lock is padded to full length, so all Node versions bind the same address',
+  'the name of the socket that locks a folder is padded to 108 bytes, so that it is the same in all Node versions',
   onLinux,
   async (t) => {
     const folder = temporaryFolder(t);
@@ -156,7 +156,7 @@ test('exactly one of several concurrent opens of a data folder succeeds', async 
   }
 });
 
-test("while this process has a node's LevelDB open directly, operations on its data folder fail and leave the lock held", async (t) => {
+test('a data folder counts as locked while other code in the same process has its LevelDB open', async (t) => {
   const folder = newFolder(t);
   await withData(dataOptions(folder), async () => {});
   endWithTest(t, await openDatabase(join(folder, 'raft-log'), { createIfMissing: false }));
@@ -164,7 +164,7 @@ test("while this process has a node's LevelDB open directly, operations on its d
   assert.equal(await isLevelLocked(folder), true);
 });
 
-test('opening a data folder sees writes made just before by a process that holds only the LevelDB lock', async (t) => {
+test('opening a data folder loads entries that another writer stored just before LevelDB was locked', async (t) => {
   const folder = newFolder(t);
   await withData(dataOptions(folder), async () => {});
   const native = Level.prototype as unknown as { _open(options: object): Promise<void> };

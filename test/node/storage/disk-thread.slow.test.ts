@@ -75,7 +75,7 @@ test('a restarted node fails to load its data if a log segment file was deleted 
   await assert.rejects(disk.attachClient().load(), damage);
 });
 
-test('a restarted node writes to a copy that replaced its data folder while it was down', async (t) => {
+test("if a stopped node's data folder is replaced with a copy, the restarted node writes to the copy", async (t) => {
   const options = dataOptions(join(temporaryFolder(t), 'n1'));
   const { folder } = options;
   const disk = new Disk(t, options);
@@ -245,7 +245,7 @@ test('a node gets LETO_DISK_FAILED when its disk thread is closed', async (t) =>
   assert.equal((await gone).code, 'LETO_DISK_FAILED');
 });
 
-test('the disk thread counts each write in the synced.mark file before confirming it, and saves the total in node.json on close', async (t) => {
+test('the count of synced writes is updated on disk before each write is confirmed', async (t) => {
   const folder = temporaryFolder(t);
   const disk = new Disk(t, dataOptions(folder));
   const port = disk.attach();

@@ -87,7 +87,7 @@ for (const [what, fail] of Object.entries(failures)) {
   });
 }
 
-test("when a write's snapshot chunk is dropped for lack of space, its log entries are either stored or the whole write fails", async (t) => {
+test('when a snapshot chunk does not fit on the disk, the log entries in the same write are not silently lost', async (t) => {
   const { store } = await open(t);
   reportLowSpaceOnce(t);
   assert.equal(await writeChunk(store, 0, entries(10, 1, 1)), 'failed');
@@ -96,7 +96,7 @@ test("when a write's snapshot chunk is dropped for lack of space, its log entrie
   await assert.rejects(writeChunk(store, 0, entries(11, 1, 1)), { code: 'LETO_DISK_FAILED' });
 });
 
-test('abandoning a snapshot on a disk that fakes fsync keeps the chunk file of the last synced snapshot', async (t) => {
+test('the last synced snapshot survives when a newer one runs out of space on a disk that fakes fsync', async (t) => {
   const { store } = await open(t);
   store.setFault({ type: 'lying' });
   for (const write of snapshotAt(3)) await store.persist(write);

@@ -105,7 +105,7 @@ for (const [part, from] of [
   });
 }
 
-test('a damaged log record followed by a valid one is rejected as damage, even if neither was recorded as synced', async (t) => {
+test('a damaged log record is not mistaken for a torn write if a valid record follows it', async (t) => {
   const killed = await killedAfter(t, async (store, folder) => {
     const interrupt = beforeWrite(folder);
     for (const value of ['x'.repeat(999), '']) await append(store, value);
@@ -128,7 +128,7 @@ test('values that look like LevelDB records inside a torn snapshot are ignored',
   assert.deepEqual([state.snapshot.index, state.entries], [0, entries(1, 1, 1)]);
 });
 
-test('a damaged LevelDB record header with later writes after it is rejected, even if the file that counts synced writes is damaged', async (t) => {
+test('a damaged LevelDB record header is not mistaken for a torn write if later writes follow it', async (t) => {
   let headerAt = 0;
   const killed = await killedAfter(t, async (store, folder) => {
     headerAt = statSync(databaseLogIn(folder)).size;

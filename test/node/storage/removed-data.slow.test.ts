@@ -45,7 +45,7 @@ const removals: Record<string, (folder: string) => void> = {
 };
 
 for (const [what, remove] of Object.entries(removals)) {
-  test(`the check that open data has not been removed (checkInPlace) throws for ${what}`, async (t) => {
+  test(`${what} is detected while a node's data is open`, async (t) => {
     const folder = join(temporaryFolder(t), 'n1');
     const data = await DataFolder.open(dataOptions(folder));
     atEnd(t, () => data.close({ keepsIdentity: true }));
@@ -57,7 +57,7 @@ for (const [what, remove] of Object.entries(removals)) {
   });
 }
 
-test('checkInPlace does not report files as removed when stat or readdir fails', async (t) => {
+test('a failed stat or readdir call is not mistaken for removed data', async (t) => {
   await withData(dataOptions(temporaryFolder(t)), async (data) => {
     const failures = [
       failCalls(t, { call: 'statSync', code: 'EIO', path: /raft-log/ }),

@@ -79,7 +79,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     });
   }
 
-  test(`closing a store preallocates no log segment in a copy that has replaced its open data folder (${how})`, async (t) => {
+  test(`if an open data folder is replaced with a copy (${how}), closing the store adds no log segment to the copy`, async (t) => {
     const { folder, data, putBack } = await openWithCopy(t, replace);
     const overHalf = 'x'.repeat(segmentBytesMin * 0.6);
     await data.store.persist(logWrite(hardState(2), entries(1, 1, 2, overHalf)));
@@ -90,7 +90,7 @@ for (const [how, replace] of Object.entries(replacements)) {
   });
 
   for (const end of ['flush', 'discardUnsynced', 'close'] as const) {
-    test(`calling ${end} on a store that fakes fsync does not modify a copy that has replaced its open data folder (${how})`, async (t) => {
+    test(`if an open data folder is replaced with a copy (${how}), ${end}() leaves the copy unchanged despite unsynced writes`, async (t) => {
       const { folder, data, putBack } = await openWithCopy(t, replace);
       await data.store.persist(logWrite(hardState(2), []));
       data.store.setFault({ type: 'lying' });

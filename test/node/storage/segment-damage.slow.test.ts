@@ -122,7 +122,7 @@ test('a torn record does not reappear after new entries are appended', async (t)
   }
 });
 
-test('a flipped bit in a log record is rejected as damage, except that after a kill the last record is dropped as torn', async (t) => {
+test('a flipped bit in a log record is reported as damage, unless it could be a final write torn by a kill', async (t) => {
   const { killed, closed, state, stateBeforeLastWrite, last } = await writeLog(t, 5);
   for (let at = 0; at < last.to; at += 7) {
     const flip = (segment: Buffer) => {

@@ -34,7 +34,7 @@ async function openNew(t: TestContext): Promise<{ folder: string; data: DataFold
   return { folder, data: await DataFolder.open(dataOptions(folder)) };
 }
 
-test('each log write appends one record with one sync, then updates the count in synced.mark, and never uses LevelDB', async (t) => {
+test('each log write costs one sync of the segment file and no LevelDB write', async (t) => {
   const { folder, data } = await openNew(t);
   const writes = countCalls(t, 'writeSync');
   const marks = new Set<string>();

@@ -73,7 +73,7 @@ test('a temporary read error is not reported as damage, and the data loads once 
   assert.deepEqual(await entriesIn(folder), written);
 });
 
-test('an operation that needs an unused data folder fails if it cannot check whether the folder is locked', async (t) => {
+test('offline operations on a data folder fail if they cannot check whether a node is using it', async (t) => {
   const folder = await usedFolder(t);
   for (const code of ['EPERM', 'ENOENT']) {
     const failing = [
@@ -87,7 +87,7 @@ test('an operation that needs an unused data folder fails if it cannot check whe
   }
 });
 
-test('unused data can be deleted even when the system temp folder is read-only', async (t) => {
+test("a stopped node's data can be deleted even when the system temp folder is read-only", async (t) => {
   const folder = await usedFolder(t);
   failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /(?<!raft-log.)leto-lock-/ });
   await deleteUnusedData(folder);

@@ -42,7 +42,7 @@ test('a frame holds any number of messages, in their order', () => {
   );
 });
 
-test('the disk-test fields of AppendEntries and its reply round-trip, and the request uses a message type that older releases know', () => {
+test('an AppendEntries that asks a follower to test its disk survives encoding and decoding, as does the reply', () => {
   const request = raft.appendEntries(sender, receiver, 3);
   const reply = raft.appendEntriesReply(sender, receiver, 3);
   const marked = [
