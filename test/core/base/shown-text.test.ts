@@ -21,7 +21,7 @@ test('a long path in an error message is not shortened', () => {
   assert.equal(badOption(message).message, message);
 });
 
-test('an error message that quotes a megabyte of input is shortened and keeps its closing advice', () => {
+test('a very long error message is shortened in the middle, so its start and end remain', () => {
   for (const unit of ['x', 'x ', ' ', '\n']) {
     const { message } = badOption(`unknown verb "${unit.repeat(2 ** 20)}"; try kill`);
     assert.match(message, /^unknown verb ".*\.\.\..*"; try kill$/s);

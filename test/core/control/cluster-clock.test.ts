@@ -62,7 +62,7 @@ test('a stopped clock can be moved forward but not back', () => {
   assert.equal(clock.nowMs, 601.1);
 });
 
-test('a speed change or jump of one cluster clock is immediately visible to another clock on the same shared memory', () => {
+test("two clocks that share memory see each other's changes of speed and time", () => {
   const { real, clock } = clockAt(1);
   const other = new ClusterClock(clock.memory, () => real.ms);
   real.ms += 100;
@@ -77,7 +77,7 @@ test('a speed change or jump of one cluster clock is immediately visible to anot
   assert.equal(other.changeCount, known + 3);
 });
 
-test('a speed change does not move time backwards on a thread whose real clock lags slightly', () => {
+test("slowing the cluster's clock does not move time backwards for a thread whose own clock is 1 ms behind", () => {
   const { real, clock } = clockAt(1);
   const late = new ClusterClock(clock.memory, () => real.ms - 1);
   real.ms += 100;

@@ -45,13 +45,13 @@ for (const [name, row] of Object.entries({
   });
 }
 
-test("decodeRow limits how many log term ranges it reads from a node's status if the encoded count is corrupt", () => {
+test('decoding a corrupt node status that claims 4 billion log terms returns only the maximum number of terms', () => {
   const numbers = encodeRow(rowOf({}));
   numbers[13] = 4e9;
   assert.equal(decodeRow(numbers).logTerms.length, termRunsMax);
 });
 
-test("takeChanges returns a node's status from shared memory once after it changes, with the id of that node", () => {
+test("polling the nodes' statuses returns only those that changed since the last poll", () => {
   const rows = new ClusterRows();
   const others = new ClusterRows(rows.memory);
   assert.deepEqual(rows.takeChanges(), []);
@@ -63,7 +63,7 @@ test("takeChanges returns a node's status from shared memory once after it chang
   assert.equal(rows.latest(n1), null);
 });
 
-test("when a node's shared-memory status says that it is no longer leader, the displayed state drops its list of peers", () => {
+test('when a leader steps down, its peers are removed from its displayed status', () => {
   const row = rowOf({ term: 3 as Term, lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
@@ -71,14 +71,14 @@ test("when a node's shared-memory status says that it is no longer leader, the d
   assert.deepEqual(nodes.slice(1), clusterView().nodes.slice(1));
 });
 
-test("the displayed progress of a leader's peers is kept when the leader updates its status numbers in shared memory", () => {
+test("a partial update of a leader's status keeps the replication progress of its peers", () => {
   const row = rowOf({ ...leaderReport(), lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
   assert.deepEqual(nodes[0]?.report?.peers, leaderReport().peers);
 });
 
-test("a node's status numbers in shared memory are ignored until that node has sent its first full status report", () => {
+test('a partial status update is ignored until the node has reported its full status', () => {
   const view = clusterView(nodeView('n1', { report: null }));
   const rows = [{ id: n1, numbers: encodeRow(rowOf({})) }];
   assert.deepEqual(foldTelemetry(view, { type: 'rows', rows }), view);

@@ -4,7 +4,7 @@ import { checkDiskIntent, type DiskFault } from '../../../src/core/control/index
 
 const check = (fault: DiskFault) => checkDiskIntent({ type: 'disk', target: 'n1', fault });
 
-test("a request to make a node's disk healthy, full, failing, slow or lie about syncs passes validation", () => {
+test('validation accepts each simulated disk state: ok, full, failing, lying and slow', () => {
   for (const type of ['ok', 'full', 'failing', 'lying'] as const) check({ type });
   for (const delayMs of [0, 0.5, 60_000]) check({ type: 'slow', delayMs });
 });

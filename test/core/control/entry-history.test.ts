@@ -87,7 +87,7 @@ test('the history of an entry that a deposed leader never replicated names the e
   assert.deepEqual(kept?.committedBy, ['n2', 'n3']);
 });
 
-test('an entry counts as dropped once another is committed at its index, even if a node still holds it', () => {
+test('an entry is reported as dropped once a different entry is committed at its index', () => {
   const { entries } = sceneWithDroppedEntry().history(5);
   assert.deepEqual(
     entries.map(({ fate }) => fate),
@@ -130,10 +130,9 @@ test('the history explains that an entry of an older term was committed indirect
   );
 });
 
-test('the history of a committed entry explains why it is safe: a leader committed in its own term, and later leaders must hold it', () => {
+test('the history of a committed entry explains why no later leader can overwrite it', () => {
   const scene = sceneWithDroppedEntry();
-  // n1 becomes leader of term 3 without knowing that entry 5 is already committed, and so records a second commit of
-  // it.
+  // n1 becomes leader of term 3 without knowing that entry 5 is already committed, so it records the commit again.
   scene.n1.mark('received', 5, 6, 40, 2, voters);
   scene.n1.mark('committed', 5, 7, 90, 3, n1 | n3);
   const because = (ids: readonly ('n1' | 'n2' | 'n3')[]) =>
@@ -205,7 +204,7 @@ test('the history blames the disk when a synced, committed entry is missing afte
   assert.match(entry?.steps.at(-1)?.text ?? '', /although the disk had confirmed it/);
 });
 
-test('a committed entry that is replaced after a disk lost it is reported as dropped, blaming the disk', () => {
+test('if a committed entry is lost and then overwritten, its history names the disks as the cause', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n2.mark('received', 5, 5, 11, 1, voters);
@@ -239,7 +238,7 @@ test('an entry recovered after a restart keeps its history and is listed only on
   );
 });
 
-test("if several snapshots of one node cover an entry, the entry's history lists only the first of them", () => {
+test("an entry's history mentions only a node's first snapshot that includes the entry", () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('committed', 5, 5, 12, 1, n1 | n2);
@@ -253,7 +252,7 @@ test("if several snapshots of one node cover an entry, the entry's history lists
   ]);
 });
 
-test("an entry's history built from the old leader's records alone shows it as pending, although the other nodes have replaced it", () => {
+test('an overwritten entry is still shown as pending if only the deposed leader is asked for its history', () => {
   const { entries } = sceneWithDroppedEntry().history(5, ['n1']);
   assert.deepEqual(
     entries.map(({ fate, term }) => [fate, term]),
@@ -278,7 +277,7 @@ test('the history has an explanatory note for an index that is beyond the log or
   assert.match(before.history(5).note ?? '', /before the cluster started is not known/);
 });
 
-test('in a replay of a recorded session, a dropped entry has its full history, while a committed entry lists only the nodes that hold it', () => {
+test('a recording of a cluster keeps the full history of dropped entries, but not of committed ones', () => {
   const recorded = droppedHistory(7, 'SET k v', '2026-01-02T03:04:05.000Z');
   const view = foldTelemetry(clusterView(), { type: 'dropped', biography: recorded });
   assert.equal(entryHistoryInView(view, 7), recorded);

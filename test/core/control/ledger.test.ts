@@ -25,7 +25,7 @@ test("a node's record of what happened to its log entries (Ledger) covers at lea
   assert.deepEqual(ledger.read(1).marks, []);
 });
 
-test('an event that a Ledger records for a range of log indexes is returned for the indexes in that range, and not beyond it', () => {
+test('an event recorded for log entries 5 to 900 is found for entries 5 and 900, but not 901', () => {
   const ledger = new Ledger();
   ledger.mark('received', 5, 900, 12.5, 3);
   const mark = { kind: 'received', from: 5, to: 900, atMs: 12.5, term: 3, nodes: 0 };
@@ -34,7 +34,7 @@ test('an event that a Ledger records for a range of log indexes is returned for 
   assert.deepEqual(ledger.read(901).marks, []);
 });
 
-test('the client and reply that one Ledger records for a log entry can be read by another Ledger on the same shared memory', () => {
+test('two Ledgers that share memory return the same client and reply for a log entry', () => {
   const ledger = new Ledger();
   const other = new Ledger(ledger.memory);
   other.mark('proposed', 1, 2, 1, 1);
@@ -45,7 +45,7 @@ test('the client and reply that one Ledger records for a log entry can be read b
   assert.equal(ledger.read(1).client, null);
 });
 
-test('a Ledger returns no client for an old log entry once a newer entry may have reused its slot in the ring buffer', () => {
+test('a Ledger forgets which client wrote a log entry after 16,384 newer entries', () => {
   const ledger = new Ledger();
   const places = 2 ** 14;
   ledger.setClient(places - 1, 1);
@@ -77,7 +77,7 @@ test('a Ledger remembers the command and client of a log entry after another ent
   assert.deepEqual(ledger.read(7).dropped, []);
 });
 
-test('a Ledger records a log entry that was lost in a restart as dropped exactly once, with its command and client', () => {
+test('a log entry that is reported as lost twice is recorded only once', () => {
   const ledger = new Ledger();
   for (const index of [5, 6]) {
     ledger.setClient(index, 50_000 + index);

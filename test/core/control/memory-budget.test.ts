@@ -12,7 +12,7 @@ test("a node's total memory budget is the sum of its budgets for stored values, 
   assert.equal(totalBytes, 2 * gibibyte);
 });
 
-test("the Raft log's memory budget exceeds the log size that triggers a snapshot, so a full log cannot block writes forever", () => {
+test("the Raft log's memory budget is larger than the log size that triggers a snapshot", () => {
   // The memory limit is checked before the writes in flight are applied, so the stored values can exceed it by this
   // much.
   const onTheWay = defaultRaftOptions.uncommittedBytesMax + valueBytesMax;

@@ -105,7 +105,7 @@ test('an option that is undefined gets its default', () => {
   assert.deepEqual(planCluster(options as unknown as ClusterOptions), planCluster({}));
 });
 
-test('with the TCP transport, Raft ports default to 10,000 above the Redis ports, and are chosen by the system if the port is 0', () => {
+test('with the TCP transport, the default Raft port is the Redis port plus 10,000, unless the Redis port is 0', () => {
   assert.equal(planCluster({ transport: 'tcp' }).raftPort, 15379);
   assert.equal(planCluster({ transport: 'tcp', port: 0 }).raftPort, 0);
   assert.equal(planCluster({ transport: 'tcp', raftPort: 0 }).raftPort, 0);

@@ -111,7 +111,7 @@ test('uptime is whole milliseconds, and never negative', () => {
   assert.equal(statusOf('running', { startedAtMs: nowMs + 5 }).node.uptimeMs, 0);
 });
 
-test("the cluster's status lists the injected faults, and how long the session has been recorded to a file", () => {
+test("the cluster's status lists the injected faults and the recording in progress", () => {
   const disk = { node: nodeId('n2'), type: 'lying' } as const;
   const recording = { file: '/run.jsonl', startedAtMs: 1000 };
   const faults = { disks: [disk], alignArmed: true, recording };

@@ -65,7 +65,7 @@ test('the usage line of a CLI subcommand shows its arguments, choices and option
   }
 });
 
-test('withNodesReplaced expands aliases such as `followers` only in arguments that name nodes', () => {
+test('an alias such as `followers` in a CLI command is expanded only where a node name is expected', () => {
   const nodes: Record<string, string[]> = { leader: ['n1'], followers: ['n2', 'n3'], slow: ['n2'] };
   for (const [line, names, lines] of [
     ['kill leader', ['leader'], ['kill leader']],

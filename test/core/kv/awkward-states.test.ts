@@ -55,7 +55,7 @@ test("a stream's entries-added counter wraps around at 64 bits in replies, and s
   assert.match(reply, /entries-added\r\n:-9223372036854775808\r\n/);
 });
 
-test('if an error reply quotes a huge argument, a client session caches only the start of that reply for retries', () => {
+test('a huge error reply is truncated before it is cached for retries', () => {
   const machine = new StateMachine();
   const words = ['xclaim', 'x', 'g'.repeat(valueBytesMax), 'c', '0', '1'];
   assert.match(cachedReply(machine, words), /^-NOGROUP/);
@@ -68,7 +68,7 @@ test('a snapshot from an older version that cached a huge error reply can be res
   assert.equal(sessions.has('me'), true);
 });
 
-test("a client session does not cache a transaction's reply if the errors inside it make it too long", () => {
+test('a reply that consists of ten huge errors is not cached for retries', () => {
   const failing = ['xclaim', 'x', 'g'.repeat(60_000_000), 'c', '0', '1'];
   const { sessions } = new StateMachine();
   const error = run(new StateMachine(), failing);

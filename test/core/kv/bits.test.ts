@@ -86,7 +86,7 @@ test('BITOP combines strings, and BITFIELD reads and writes integers inside a st
   `);
 });
 
-test('a snapshot of a long bitmap keeps the old value of a bit that SETBIT changes while the snapshot is being taken', () => {
+test('SETBIT on a large bitmap does not affect a snapshot in progress', () => {
   const machine = new StateMachine();
   const bits = [8 * 1_000_000, 3, 8 * 5000 + 1];
   for (const bit of bits) run(machine, ['setbit', 'b', String(bit), '1']);

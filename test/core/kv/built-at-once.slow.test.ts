@@ -175,7 +175,7 @@ test('a bulk-built list equals one built by pushing each element', () => {
   );
 });
 
-test('removing a range from a sorted set equals deleting its members one by one, and leaves a copy intact', () => {
+test('removing a range from a sorted set gives the same result as deleting those members one by one', () => {
   const share = fc.double({ min: 0, max: 1, noNaN: true });
   fc.assert(
     fc.property(scored, share, share, (pairs, from, length) => {

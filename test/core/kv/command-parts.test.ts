@@ -74,7 +74,7 @@ test('one part of a split command round-trips through encodePart and decodePart,
   assert.throws(() => decodeCommand(encodePart(part)), { code: 'LETO_ASSERTION' });
 });
 
-test("a command split across log entries runs only at its last part, but each part advances the state machine's clock", () => {
+test('a command that is split across log entries takes effect only when the last entry is applied', () => {
   const machine = new StateMachine();
   const entries = entriesOf('k', 'v'.repeat(100), 40);
   assert.ok(entries.length > 2);

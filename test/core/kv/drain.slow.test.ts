@@ -18,7 +18,7 @@ const prefix = 'bull:welcome-emails:';
 const keys = ['wait', 'paused', 'delayed', 'prioritized', 'repeat'].map((name) => prefix + name);
 
 for (const state of ['wait', 'delayed', 'prioritized'])
-  test(`BullMQ's drain script would fit the Lua step limit for ${promisedJobCount} jobs in state "${state}", extrapolated from a short queue`, () => {
+  test(`BullMQ's script to remove ${promisedJobCount} "${state}" jobs is estimated to stay within the Lua step limit`, () => {
     const machine = new StateMachine();
     const ask = (...words: string[]) => show(run(machine, words, { ...plain, ruleSet: 2 }));
     for (let id = promisedJobCount; id > promisedJobCount - jobCount; id -= 1) {

@@ -287,7 +287,7 @@ test('an invalid expiry argument is rejected and leaves the key unchanged', () =
   assert.deepEqual([machine.store.get('k'), machine.store.deadlineMs('k')], ['before', null]);
 });
 
-test('keys that expire together disappear immediately, and their memory is freed over several log entries', () => {
+test('when 1,000 keys expire together, they disappear immediately but their memory is freed gradually', () => {
   const machine = new StateMachine();
   const keys = Array.from({ length: 1000 }, (_, at) => `key ${at}`);
   for (const key of keys) run(machine, ['set', key, 'v', 'px', '10']);

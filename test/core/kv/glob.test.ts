@@ -20,7 +20,7 @@ test('simple patterns still match after several patterns that need heavy backtra
     assert.ok(isMatch(pattern), pattern);
 });
 
-test('matching a channel name against 1,000 long patterns that almost match reads fewer than 5 million of its characters', () => {
+test('matching a channel name against 1,000 nearly matching patterns does not backtrack excessively', () => {
   const channel = 'a'.repeat(1000);
   let looks = 0;
   const counted = {

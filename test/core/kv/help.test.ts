@@ -55,7 +55,7 @@ test('the HELP text in version 4 of the command rules matches a fixed hash, so i
   assert.equal(sha1(texts.join('\n')), 'dc4c51d63cc896843a4be29ea1d3ede7e1b6e323');
 });
 
-test("HELP in a script of an old log entry returns the help text of that entry's release, while a direct HELP returns the current text", () => {
+test("a script replayed from an older release's log gets that release's HELP text", () => {
   const machine = new StateMachine();
   const script = `local lines = redis.call('object', 'help')
     for at, line in ipairs(lines) do lines[at] = line.ok end

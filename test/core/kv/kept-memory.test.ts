@@ -117,7 +117,7 @@ test('XREADGROUP works when memory use is slightly over the limit, but returns O
 });
 
 // A script copies each consumer group that it changes, so the copy must be cheap even if the group has many consumers.
-test('a copy of a stream consumer group shares the consumers that neither side has modified with the original', () => {
+test('copying a stream consumer group does not duplicate its unchanged consumers', () => {
   const group = new ConsumerGroup(0n, null);
   const deliver = (to: ConsumerGroup, id: bigint) =>
     to.deliver({ id, consumer: 'busy', deliveredMs: 0, deliveries: 1 });
@@ -131,7 +131,7 @@ test('a copy of a stream consumer group shares the consumers that neither side h
   assert.deepEqual(group.consumer('busy')?.ids.slice(), [1n, 3n]);
 });
 
-test('over the memory limit, a script gets OOM if its first write can add data, but runs if its first write is a DEL', () => {
+test('when memory is full, a script fails with OOM if its first write is SET, but not if it is DEL', () => {
   const machine = machineWith([
     ['mset', 'lock', 'me', 'job', ''],
     ['user_set', 'secret', 'nopass', 'app', 'on', '~*', '+@all'],

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { StateMachine } from '../../../src/core/kv/index.js';
 
-test('a large store whose values were all overwritten has the same digest and size as one that got only the final values', () => {
+test("a store's digest and size do not depend on values that have been overwritten", () => {
   const written = (...patterns: string[]) => {
     const { store } = new StateMachine();
     for (const pattern of patterns)

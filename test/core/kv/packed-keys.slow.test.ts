@@ -163,7 +163,7 @@ test('400,000 short keys use under 40 bytes of heap each, and all survive a rest
   assert.equal(store.get(`key:${count}`), undefined);
 });
 
-test('a large database that was emptied returns the same SCAN cursor as its copy restored from a snapshot, once both are refilled', () => {
+test('a database that was once large returns the same SCAN cursor as its copy restored from a snapshot', () => {
   const machine = new StateMachine();
   const store = machine.keyspace.database(1);
   const keys = Array.from({ length: 5000 }, (_, at) => `key:${at}`);
@@ -175,7 +175,7 @@ test('a large database that was emptied returns the same SCAN cursor as its copy
   assert.equal(copy.pickKey(7), store.pickKey(7));
 });
 
-test('keys with the same hash are restored even if together they exceed the maximum value size', () => {
+test('a snapshot restores thousands of keys that all have the same hash', () => {
   const [end, value] = ['k'.repeat(64), 'v'.repeat(3900)];
   const count = Math.ceil(valueBytesMax / value.length);
   const machine = largeMachine([]);
@@ -193,7 +193,7 @@ function olderSnapshot(groups: readonly string[]): string[] {
   return ['3', '0', '0', '0', '0', `${groups.length}`, ...groups, ...emptyMaps].map(encodeBytes);
 }
 
-test('batches of keys in a snapshot of format version 3 are restored, and duplicated or truncated batches are rejected', () => {
+test('a snapshot in the older format 3 is restored, unless its keys are duplicated or truncated', () => {
   const group = '\u0002\u0005\u0001a\u00011\u0001b\u000222';
   const { store } = restore(olderSnapshot(['', group]));
   assert.deepEqual([store.size, store.get('a'), store.get('b')], [2, '1', '22']);

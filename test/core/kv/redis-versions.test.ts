@@ -70,7 +70,7 @@ test('commands in log entries reply like Redis 7.0 under version 2 of the comman
       );
 });
 
-test('version 2 of the command rules, which lacks ZRANK WITHSCORE, rejects a transaction with it as malformed even when out of memory', () => {
+test('a transaction with ZRANK WITHSCORE is rejected as malformed under version 2 of the command rules, but not under version 3', () => {
   const spec = findCommand('transaction') ?? assert.fail();
   const args = '0 2 incr n 4 zrank z a withscore'.split(' ');
   const replyUnder = (ruleSet: number) =>

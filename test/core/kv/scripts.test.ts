@@ -93,7 +93,7 @@ test('a restored state machine runs scripts as the original does', () => {
   assert.deepEqual(stateOf(restored), stateOf(original));
 });
 
-test('a script can run inside a transaction, and a retried script in a client session returns its cached reply', () => {
+test('EVAL works in a transaction, and runs only once when a client retries it', () => {
   const machine = new StateMachine();
   const spec = findCommand('eval');
   assert.ok(spec);
@@ -130,7 +130,7 @@ test('a script that repeatedly reads or builds large collections hits the step l
   }
 });
 
-test('a script can call one command in 2,048 different letter-case spellings', () => {
+test('redis.call ignores the letter case of the command name', () => {
   const spellings = Array.from({ length: 2048 }, (_, variant) =>
     'zrangebyscore'.replace(/./g, (char, at) => ((variant >> at) & 1 ? char.toUpperCase() : char)),
   );

@@ -74,7 +74,7 @@ test('a client session expires sessionTtlMs after its last use, measured by the 
   assert.equal(machine.sessions.size, 0);
 });
 
-test("a client session's last-use time is the highest timestamp in the log so far, even if its own entry has an earlier one", () => {
+test('a log entry with an outdated timestamp does not backdate the last use of its client session', () => {
   const machine = new StateMachine();
   run(machine, ['set', 'k', 'v'], { logTimeMs: 5000, session: null });
   send(machine, 'incr n', 1, 'me', 10);
@@ -118,7 +118,7 @@ test('a retry of a command whose reply was too long to cache gets an error and d
   }
 });
 
-test('a session returns a reply larger than the maximum string length without caching it', () => {
+test('a huge reply is returned the first time, but a retry gets a "too long to keep" error', () => {
   const sessions = new Sessions();
   const large = bulkReply('v'.repeat(valueBytesMax));
   const reply = arrayReply(Array.from({ length: 10 }, () => large));

@@ -38,7 +38,7 @@ function capacityOf(keys: number): number {
   return keys === 0 ? 0 : 2 ** Math.ceil(Math.log2(keys));
 }
 
-test('shards reach their resize points at different times, so few keys are rehashed together', () => {
+test('as keys are added, the shards do not all resize at the same time', () => {
   const stepKeys = 10_000;
   const counts = new Array<number>(shardCount).fill(0);
   let capacities = counts;

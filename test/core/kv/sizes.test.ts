@@ -105,7 +105,7 @@ for (const [what, [stored, words, stepsMin]] of Object.entries(charges))
     assert.ok(steps - passing >= stepsMin, `${steps - passing} steps`);
   });
 
-test('the cost estimate adds nothing for argument and value sizes when a short command works on a small key', () => {
+test("small arguments and values add nothing to a command's estimated cost", () => {
   const lines = [
     'hset h a 1',
     'expire h 5',
@@ -120,7 +120,7 @@ test('the cost estimate adds nothing for argument and value sizes when a short c
     assert.equal(sizeVisits(assertPresent(findCommand(name), name).cost, store, args), 0, name);
 });
 
-test("matching a long key against a user's ACL patterns counts toward a script's step limit, but a long value adds no such cost", () => {
+test("checking a long key against ACL patterns counts toward a script's step limit", () => {
   const patterns = numbers(1000).map((number) => `~*${number}`);
   const machine = machineWith([['user_set', '', 'nopass', 'u', '+@all', ...patterns]]);
   const stepsAsUser = (...words: Words) => stepsOf(machine, ['for_user', 'u', ...inScript(words)]);
@@ -169,7 +169,7 @@ for (const { number } of allRuleSets)
       assert.match(show(run(machine, words, dated)), tooMany);
   });
 
-test('reads and cost estimates follow the latest version of the command rules, even while log entries use version 1', () => {
+test('an overly expensive read is rejected even while the cluster still uses version 1 of the command rules', () => {
   const machine = machineWith([['pfadd', 'h']], 1);
   assert.match(show(run(machine, ['pfcount', ...times(40_000, 'h')])), tooMany);
   const spec = findCommand('pfadd');
@@ -187,7 +187,7 @@ test('SORT STORE rejects a result that repeats a 1 MiB value 1,000 times', () =>
   assert.equal(machine.store.has('d'), false);
 });
 
-test('after a transaction has stored 128 MiB, its COPY commands fail but a plain SET still runs', () => {
+test('COPY fails in a transaction that has already stored 128 MiB', () => {
   const machine = machineWith([['set', 'k', megabyte]]);
   const copies = numbers(1000).map((name) => ['copy', 'k', name]);
   const reply = show(run(machine, inTransaction([...copies, ['set', 'last', '1']]), dated));
@@ -215,7 +215,7 @@ test('a malformed score or stream ID with two million digits is rejected', () =>
   assert.match(show(run(machine, ['xadd', 'x', digits, 'a', 'b'])), /Invalid stream ID/);
 });
 
-test('commands on a stream restored from a snapshot are charged the same cost as on the original stream', () => {
+test('a stream command has the same cost before and after the stream is restored from a snapshot', () => {
   const original = machineWith([
     ...consumers,
     wideEntry[0] ?? [],
@@ -240,7 +240,7 @@ test('scripts that set a few bits of a 16 MiB bitmap or run BITCOUNT on it stay 
   assert.equal(show(run(machine, count, dated)), '(integer) 15');
 });
 
-test('the cost charged for a script that a limit aborts includes its rollback, which may move thousands of keys', () => {
+test('the cost of an aborted script includes the work of rolling it back', () => {
   const machine = machineWith([['mset', ...numbers(4096).flatMap((key) => [key, ''])]]);
   const ended = "redis.call('set', 'one more', '') redis.call('setrange', 'a', 2^21, 'x')";
   assert.ok(stepsOf(machine, ['eval', ended, '0']) > 100_000);

@@ -126,7 +126,7 @@ test('a value of the maximum size survives a snapshot that is taken in chunks of
   assert.deepEqual([store.size, store.get('small'), store.get('last')], [3, 'value', '']);
 });
 
-test('a snapshot in progress keeps only one old value in memory per overwritten key, and frees it once it is serialized', () => {
+test('overwriting keys repeatedly during a snapshot keeps only one old value per key in memory', () => {
   const machine = new StateMachine();
   const keys = Array.from({ length: 100 }, (_, at) => `key ${at}`);
   const writeAll = (round: number) => {

@@ -56,7 +56,7 @@ test('a stored value does not keep the rest of its command in memory', () => {
   assert.ok(heapUsed < 10 * large, `${heapUsed} bytes are used for ${machine.store.usedBytes}`);
 });
 
-test("a store's key count leaves out at most 1,000 expired keys that await removal, and is exact once all of them are removed", () => {
+test('when 5,000 keys expire together, the key count drops by only 1,000 until they are removed from memory', () => {
   const keyspace = new Keyspace();
   const store = keyspace.database(0);
   for (let at = 0; at < 5000; at += 1) store.set(`key ${at}`, '', 1);

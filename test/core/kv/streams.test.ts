@@ -152,7 +152,7 @@ test('pending entries report how long they have been idle', () => {
   `);
 });
 
-test("XADD * builds IDs from the log entry's wall-clock time, or from log time if it has none", () => {
+test('XADD * generates increasing IDs from the timestamp of its Raft log entry', () => {
   const { machine } = new MachineClient();
   const add = (...options: Parameters<typeof run>[2][]) =>
     show(run(machine, ['xadd', 's', 'maxlen', '5', '*', 'f', 'v'], ...options));

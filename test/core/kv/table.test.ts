@@ -38,7 +38,7 @@ test('every command has a unique lower-case name, a summary, and an arity that c
   }
 });
 
-test('only commands that remove, move, expire or consume data, or manage users, are exempt from the memory limit', () => {
+test('only the expected write commands, such as DEL and EXPIRE, are allowed when memory is full', () => {
   const removals = [...allCommands()].filter(
     ({ kind, growsMemory }) => kind === 'write' && !growsMemory,
   );

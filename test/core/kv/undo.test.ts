@@ -234,7 +234,7 @@ test('a script aborted by a limit has its writes, keyspace events and published 
   );
 });
 
-test('a script that returns or raises a Lua error has the same effects whether or not rollback of aborted scripts is enabled', () => {
+test('enabling script rollback does not affect scripts that return normally or raise a Lua error', () => {
   fc.assert(
     fc.property(scenario, form, fc.constantFrom('return', 'error'), (drawn, wordsOf, ending) => {
       const { keysInOneMapMax, before, calls, after } = drawn;
@@ -249,7 +249,7 @@ test('a script that returns or raises a Lua error has the same effects whether o
   );
 });
 
-test('applyIfShort changes nothing if a log entry needs too many Lua steps, and applies that entry in full on the second call', () => {
+test('a script that is interrupted for running too long changes nothing, and then runs in full on the second attempt', () => {
   const entry = fc.record({
     ending: fc.constantFrom('return', 'error', 'steps', 'memory'),
     stepsMax: fc.constantFrom(0, 300, 1000, 100_000),
@@ -345,7 +345,7 @@ test('each kind of consumer group change is rolled back when its script is abort
   }
 });
 
-test('pcall in a script catches the error of a limit that Redis also has, but not of a limit that only leto-cluster has', () => {
+test('pcall cannot catch the error when a script exceeds a limit that is specific to leto-cluster', () => {
   const ours = [
     "redis.pcall('setrange', 'a', 2^21, 'x')",
     "redis.pcall('setrange', 'a', 2^27, 'x')",

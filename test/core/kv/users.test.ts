@@ -84,14 +84,14 @@ for (const [name, ...rules] of awkwardUsers)
     }
   });
 
-test('under version 1 of the command rules, an ordinary ACL user is saved in the snapshot format that older releases can read', () => {
+test('a snapshot with an ACL user keeps the old format under version 1 of the command rules', () => {
   const machine = machineWith('ann', ['on', '~a(b)', '+config|get', '(~( +set)']);
   const slices = slicesOf(machine.beginSnapshot(), 100);
   assert.ok(slices[0]?.startsWith('\u00018'));
   assert.deepEqual(stateOf(restore(slices)), stateOf(machine));
 });
 
-test('when a user is restored from a line of ACL text in which one rule contains a space, the rules after that one grant no permissions', () => {
+test('restoring a user from ACL text drops the permissions listed after a rule that contains a space', () => {
   const [user] = roundTripAsLines(
     machineWith('ann', ['+del', '+get|a b', '+set', '-keys', '(~* +@all)']),
   );
@@ -99,7 +99,7 @@ test('when a user is restored from a line of ACL text in which one rule contains
   assert.deepEqual(user?.selectors, []);
 });
 
-test("denying a user a command outside a script does not change whether that user's script may call the command", () => {
+test('an ACL denial of TIME outside a script is not reused when a script calls TIME', () => {
   const machine = machineWith('ann', ['on', '+@connection']);
   const user = machine.keyspace.users.get('ann');
   assert.ok(user && denialOf(user, { name: 'time', kind: null, group: 'server', keys: null }, []));

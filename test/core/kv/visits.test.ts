@@ -63,7 +63,7 @@ test('a transaction estimated to visit too many elements is rejected before any 
   assert.equal(client.machine.store.has('k'), false);
 });
 
-test('when a transaction exceeds its work limit midway, expensive commands fail but cheap writes still run', () => {
+test('once a transaction has done too much work, its remaining expensive commands fail but its cheap ones still run', () => {
   const reply = exec(['set k 1', 'sunionstore d s', ...times(repeated, ['smembers d']), 'del k']);
   assert.ok(reply.type === 'array');
   assert.equal(reply.items[2]?.type, 'array');

@@ -247,7 +247,7 @@ test('a violation report leaves out unrelated operations', () => {
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: stale });
 });
 
-test('the report for a counter that goes backwards is reduced to two increments', () => {
+test('when a counter goes backwards, the violation report shows only two conflicting operations', () => {
   const before = Array.from({ length: 40 }, (_, at) => incr(String(at + 1), 4 * at, 4 * at + 3));
   const unknowns = Array.from({ length: 8 }, (_, at) => unknown(incr('', 40 * at, 40 * at + 9)));
   const fallen = [incr('1', 200, 202), incr('2', 203, 205), get('2', 206, 207)];
@@ -258,7 +258,7 @@ test('the report for a counter that goes backwards is reduced to two increments'
   assert.ok(Number(high?.result) > Number(low?.result));
 });
 
-test('a violation report for a stale read keeps the two writes and that read, and leaves out the other reads', () => {
+test('the violation report for a stale read shows only that read and the two writes before it', () => {
   const stale = [set('a', 1, 2), set('b', 5, 6), get('a', 7, 8)];
   const verdict = judge([...stale, get('a', 3, 4), get('a', 9, 10)], bounds);
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: stale });

@@ -128,7 +128,7 @@ function stepsOfCommand(machine: StateMachine, ...words: string[]): number {
   return machine.takeSteps();
 }
 
-test('the cost charged for EVAL includes compiling the script only if the script is new or has not been used recently', () => {
+test('the cost of EVAL includes compilation, unless the script was used recently', () => {
   const machine = latestMachine();
   const script = (at: number) => `return ${at} --${'x'.repeat(warmBytesMax / 4)}`;
   const isCharged = (at: number) =>
@@ -145,7 +145,7 @@ test('the cost charged for EVAL includes compiling the script only if the script
   ]);
 });
 
-test('the cost charged for FUNCTION LOAD includes running the library, and that of FCALL includes recompiling an evicted library', () => {
+test('the cost of FUNCTION LOAD and FCALL includes any work needed to load the library', () => {
   const machine = latestMachine();
   const load = (name: string, code: string) =>
     stepsOfCommand(

@@ -45,7 +45,7 @@ for (const { number } of allRuleSets) {
   });
 }
 
-test('repeated references to one string count in full toward the size limits of commands and replies', () => {
+test('a script cannot bypass the size limits on commands and replies by reusing one string many times', () => {
   const reply = (code: string) => ask(allRuleSets.length, 'eval', `${references} ${code}`, '0');
   assert.match(
     reply("redis.pcall('del', unpack(t))"),
@@ -66,7 +66,7 @@ test('plain string.find returns the right position for a long needle with many n
   );
 });
 
-test('a script fails with a nesting error if recursive metamethod calls together nest too many parentheses', () => {
+test('deep recursion through a metamethod with many nested parentheses fails with a Lua error', () => {
   const script = `local m = setmetatable({}, {__add = function(m, depth)
       if depth == 0 then return 0 end
       depth = depth - 1

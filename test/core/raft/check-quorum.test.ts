@@ -67,7 +67,7 @@ test('the CheckQuorum deadline counts from when a heartbeat was sent, not from w
   assert.equal(node.state.role, 'follower');
 });
 
-test('a leader stays leader while a follower acknowledges new entries, even without replies to newer heartbeats (6.2)', () => {
+test('a leader does not step down while a follower keeps acknowledging entries, even if heartbeats go unanswered (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   for (let at = 0; at < 20; at += 1) node.raft.propose('x');

@@ -123,7 +123,7 @@ test('in a new cluster, the first election timer fires before the minimum electi
   }
 });
 
-test('random timeouts keep the first two election timers more than a round trip apart in most elections (3.4)', () => {
+test('in most elections, the first node times out more than a round trip before the second (3.4)', () => {
   const roundTripMs = 10;
   let conflicts = 0;
   for (let prngSeed = 0; prngSeed < 1000; prngSeed += 1) {

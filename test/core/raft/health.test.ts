@@ -50,7 +50,7 @@ test('a follower that constantly lags by one second under load stays healthy', (
     assert.equal(healthAfterAppend(node, Math.max(1, commit - 20), commit), null, `at ${commit}`);
 });
 
-test("a follower that keeps trailing the leader's commit index by one heartbeat soon reports itself as healthy", () => {
+test('a follower that is always one heartbeat behind the leader becomes healthy', () => {
   const node = new Node();
   assert.deepEqual(
     [healthAfterAppend(node, 1, 2), healthAfterAppend(node, 2, 3), healthAfterAppend(node, 3, 4)],
@@ -58,7 +58,7 @@ test("a follower that keeps trailing the leader's commit index by one heartbeat 
   );
 });
 
-test('a follower that became unhealthy by falling far behind reports itself as healthy once its lag has stayed small for a while', () => {
+test('a follower that fell far behind becomes healthy again only after it has kept up for a while', () => {
   const node = new Node();
   let commit = 1;
   while (healthAfterAppend(node, 1, commit) === null && commit < 100) commit += 1;
@@ -87,7 +87,7 @@ test('after a full restart, no node is healthy until it has replayed its log', (
   for (const { state } of cluster.members) assert.equal(ownHealthProblem(state), null);
 });
 
-test('a follower reports itself as behind while it receives a snapshot, and as healthy if AppendEntries catches it up first', () => {
+test('a follower that starts receiving a snapshot is unhealthy until it has caught up', () => {
   const node = new Node();
   assert.equal(healthAfterAppend(node, 1, 1), null);
   node.step(
@@ -147,7 +147,7 @@ test('a peer that missed a heartbeat is not chosen for a leadership transfer', (
   assert.equal(bestTransferTarget(cluster.leader.state), n3);
 });
 
-test('when the leader asks a follower to test its disk, the follower makes one write and replies with isTestingDisk until it is synced', () => {
+test('a follower that is asked to test its disk reports the test as running until its write is synced', () => {
   const node = new Node();
   healthAfterAppend(node, 1, 1);
   const request = { ...appendEntries(n2, n1, 1, { round: 9 }), diskTest: 9 };

@@ -41,7 +41,7 @@ test('a follower adopts the higher term of a vote reply once its leader has been
   }
 });
 
-test('a restarted node that has not voted in its current term refuses to vote for one election timeout, as a leader may be alive (4.2.3)', () => {
+test('a restarted node refuses to cast a new vote for one election timeout, because a leader may still be alive (4.2.3)', () => {
   const node = new Node({ id: n2, voters: [n1, n2, n3], currentTerm: 1 });
   // The node may have heard from a leader just before it restarted.
   node.step(requestVote(n3, n2, 1, [0, 0]));

@@ -52,7 +52,7 @@ test('a leader does not evict entries that a peer has not acknowledged (chapter 
   assert.ok(node.state.log.base.index >= 8);
 });
 
-test('entries that all members hold are evicted from memory before the log reaches its size threshold, but others are kept (chapter 5)', () => {
+test('entries that all members hold are evicted from memory without waiting for a snapshot (chapter 5)', () => {
   const early = { options: { shownBytesMin: bytes, evictLogBytesMin: 20 * bytes } };
   const cluster = clusterWith([early, early, early]);
   const writeTen = () => {

@@ -201,7 +201,7 @@ test('replaceWith discards all entries, and the log continues after the given in
   assert.deepEqual([log.firstIndex, log.lastIndex, log.lastTerm, log.bytes], [10, 9, 3, 0]);
 });
 
-test('slice and trailingBaseIndex respect their byte limits for any entry sizes, even after a compaction', () => {
+test('a range of log entries that is limited by size contains as many entries as fit', () => {
   const sizes = fc.array(fc.nat(40), { minLength: 1, maxLength: 30 });
   fc.assert(
     fc.property(sizes, fc.nat(), fc.nat(), fc.nat(2000), (lengths, cut, place, bytesMax) => {

@@ -79,7 +79,7 @@ test('a leader tells all peers how long it will be busy, and never announces mor
   assert.equal(ofType(node.run(), 'LongTurn')[0]?.forMs, 1000);
 });
 
-test('a leader sends its "I will be busy" message (LongTurn) after any due heartbeats, which would otherwise cancel it', () => {
+test('a leader sends pending heartbeats before it announces that it will be busy', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(800);
@@ -103,7 +103,7 @@ test("a leader's CheckQuorum deadline is extended by the time for which it annou
   assert.equal(node.state.role, 'follower');
 });
 
-test('a leader that announces a second, longer busy period extends its CheckQuorum deadline even before any peer has replied (6.2)', () => {
+test('a leader that extends its announced busy period does not step down during the extra time (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(400);
@@ -150,7 +150,7 @@ test('a leader extends its CheckQuorum deadline when a follower announces that i
   assert.equal(leader.state.role, 'leader');
 });
 
-test('a leader keeps waiting for a follower that announced a long busy period, even after announcing a shorter one of its own (6.2)', () => {
+test("a leader's own short busy period does not shorten its wait for a busy follower (6.2)", () => {
   const node = new Node();
   makeLeader(node);
   node.step(longTurn(n2, n1, 1, 2000));

@@ -133,7 +133,7 @@ test('entries that are truncated while being written do not count as durable (3.
   );
 });
 
-test('a follower whose entry is truncated and received again during a disk write acknowledges it only after a second disk write', () => {
+test('if an entry is truncated and received again while it is being written, the follower rewrites it before acknowledging it', () => {
   const node = new Node({ log: [1] });
   const lost = appendEntries(n2, n1, 1, { prev: [1, 1], entries: entriesOf([1], 2) });
   node.step(lost);

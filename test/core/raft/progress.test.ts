@@ -202,7 +202,7 @@ test('duplicated or reordered replies never lower matchIndex or nextIndex (3.5)'
   assert.equal(progressOf(node).matchIndex, 9);
 });
 
-test("a late reply to an old heartbeat does not lower the leader's record of the latest heartbeat that the peer answered (6.4)", () => {
+test('a leader remembers the newest heartbeat that a peer has answered, even if the replies arrive out of order (6.4)', () => {
   const node = streaming();
   for (const round of [2, 3]) {
     node.wait(50);
@@ -227,7 +227,7 @@ test('a leader ignores a late rejection of an index that the peer has already ac
   );
 });
 
-test("a leader that is probing a peer's log keeps nextIndex unchanged when an outdated rejection of another index arrives (3.5)", () => {
+test("a rejection of an outdated AppendEntries does not change the peer's nextIndex (3.5)", () => {
   const node = new Node({ log: [1, 1, 1, 1] });
   makeLeader(node);
   const late = rejection(2, { term: null, index: 1 });
@@ -327,7 +327,7 @@ for (const [size, bytes, copies] of [
   ['small', 10, 4],
   ['large', 50_000, 1],
 ] as const) {
-  test(`when a peer does not answer a new leader, a ${size} unacknowledged entry is resent with ${copies} of the next four heartbeats`, () => {
+  test(`a new leader resends a ${size} entry to a silent peer in ${copies} of the next 4 heartbeats`, () => {
     const node = new Node({ log: [1] });
     makeLeader(node);
     node.raft.propose('x'.repeat(bytes));

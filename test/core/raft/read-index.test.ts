@@ -46,7 +46,7 @@ test('a read waits until a majority has answered a heartbeat that was sent after
   assert.deepEqual(node.readResults, [{ readId: 7, index: 1 }]);
 });
 
-test("a read's index is the leader's commitIndex when it sent the heartbeats for that read, not when the replies arrive (6.4)", () => {
+test('an entry that commits while a read awaits its heartbeat replies does not raise the read index (6.4)', () => {
   const node = leader();
   node.raft.propose('later');
   node.raft.requestRead(7, 'round');
@@ -249,7 +249,7 @@ test('a leader refuses further reads when readsWaitingMax reads are waiting', ()
   ]);
 });
 
-test('a leader that gets no replies tracks at most 64 heartbeat rounds, without losing any waiting read', () => {
+test('after 500 unanswered heartbeats, a leader tracks at most 64 of them but has lost no pending read', () => {
   const node = leader({ options: { checkQuorum: false } });
   for (let beat = 1; beat <= 500; beat += 1) {
     if (beat % 2 === 0) node.raft.requestRead(beat, 'round');

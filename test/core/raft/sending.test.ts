@@ -43,7 +43,7 @@ test('each drainReady() call returns entries to send only up to sendBytesPerTurn
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test('one drainReady() call returns a message for every peer, even if together they exceed the byte limit sendBytesPerTurnMax', () => {
+test("a batch of outgoing messages includes one for every peer, even if that exceeds the batch's byte limit", () => {
   const node = streaming({ sendBytesPerTurnMax: 1 });
   node.raft.propose('x'.repeat(500));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);

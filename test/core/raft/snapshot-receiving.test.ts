@@ -225,7 +225,7 @@ test('a follower abandons a partly received snapshot once its log has caught up 
   assert.deepEqual(node.restored, []);
 });
 
-test('a follower does not install a snapshot if AppendEntries commits past its index while the last chunk waits to be written (5.1)', () => {
+test('a follower that catches up through AppendEntries just before installing a snapshot discards the snapshot (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -236,7 +236,7 @@ test('a follower does not install a snapshot if AppendEntries commits past its i
   assert.deepEqual(node.restored, []);
 });
 
-test("a follower keeps the entries beyond a snapshot's index that arrive while it writes the snapshot's last chunk (5.1)", () => {
+test('a follower keeps newer entries that arrive while it is installing a snapshot (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -349,7 +349,7 @@ test('a follower abandons its own unfinished snapshot when the leader sends one 
   assert.equal(node.store.chunks.length, 3);
 });
 
-test("a follower that is writing the last chunk of its own snapshot finishes it before installing the leader's (chapter 5)", () => {
+test("a follower completes its own nearly finished snapshot before it installs the leader's (chapter 5)", () => {
   const node = takingOwnSnapshot('own', true);
   node.take();
   node.step(snapshotOf()[0] as Message);
@@ -360,7 +360,7 @@ test("a follower that is writing the last chunk of its own snapshot finishes it 
   assert.equal(node.state.snapshot.index, 9);
 });
 
-test("a follower that is writing its own snapshot when the leader's snapshot arrives acknowledges only the leader's chunks (chapter 5)", () => {
+test('a follower does not acknowledge a chunk of its own snapshot as if the leader had sent it (chapter 5)', () => {
   const node = takingOwnSnapshot('own,', false);
   node.take();
   node.step(snapshotOf()[0] as Message);

@@ -157,7 +157,7 @@ test('if the leader replaces its snapshot during a transfer, it sends the new on
   assert.equal(message.chunk.data, 'new,');
 });
 
-test('a leader that takes a newer snapshot sends it to a peer that never acknowledged a chunk of the older one (chapter 5)', () => {
+test('if a peer has acknowledged no part of a snapshot, the leader switches to sending a newer one (chapter 5)', () => {
   const node = leader({ options: replacing });
   node.run();
   node.snapshot('new,', 'and shorter');

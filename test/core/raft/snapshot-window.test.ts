@@ -21,7 +21,7 @@ test('a leader first sends one snapshot chunk, and each acknowledged chunk raise
   assert.deepEqual(numbersOf(node.run()), [5, 6, 7, 8, 9, 10]);
 });
 
-test('the window of snapshot chunks is capped at snapshotChunksInflightMax, and stops at the last chunk (chapter 5)', () => {
+test('the number of snapshot chunks in flight to one peer is bounded (chapter 5)', () => {
   const node = leader({ chunks: many, options: { snapshotChunksInflightMax: 4 } });
   node.run();
   for (const next of [1, 3]) {
@@ -79,7 +79,7 @@ test('a leader ignores late InstallSnapshotReply messages for chunks that are al
   assert.equal(progressOf(node).sending?.nextChunk, before);
 });
 
-test('repeated acknowledgements of one snapshot chunk make the leader resend the following chunks only once (chapter 5)', () => {
+test('several duplicate acknowledgements of a snapshot chunk trigger only one retransmission (chapter 5)', () => {
   const node = leader({ chunks: many });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -104,7 +104,7 @@ test('acknowledgements of snapshot chunks count for CheckQuorum, so the leader d
   assert.equal(node.state.role, 'leader');
 });
 
-test('a leader keeps its old snapshot while a peer is making progress in receiving it (chapter 5)', () => {
+test('a leader postpones replacing its snapshot while a peer is still downloading it (chapter 5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0 } });
   node.run();
   for (let next = 1; next < many.length; next += 1) {
@@ -124,7 +124,7 @@ test('a leader keeps its old snapshot while a peer is making progress in receivi
   assert.equal(node.state.snapshot.index, 11);
 });
 
-test('a leader replaces its old snapshot once the peer receiving it has stalled (chapter 5)', () => {
+test("a stalled snapshot download delays the leader's next snapshot only until a timeout (chapter 5)", () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0, checkQuorum: false } });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -138,7 +138,7 @@ test('a leader replaces its old snapshot once the peer receiving it has stalled 
   assert.equal(node.state.snapshot.index, 11);
 });
 
-test('a leader replaces its old snapshot during a transfer when its log fills up (chapter 5)', () => {
+test('a leader whose log is filling up replaces its snapshot even though a peer is still downloading it (chapter 5)', () => {
   const options = { trailingBytesMax: 0, logBytesMax: 10_000 };
   const node = leader({ chunks: many, options });
   node.run();
@@ -152,7 +152,7 @@ test('a leader replaces its old snapshot during a transfer when its log fills up
   assert.equal(node.raft.isOverloaded, false);
 });
 
-test('a leader that is deposed during a snapshot transfer switches to its newer snapshot (chapter 5)', () => {
+test("a peer's unfinished snapshot download no longer delays the next snapshot once the leader is deposed (chapter 5)", () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0 } });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));

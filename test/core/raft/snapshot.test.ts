@@ -77,7 +77,7 @@ test("a snapshot's index stays fixed even if the node applies more entries while
   assert.deepEqual(indexesOf(node.store.state.entries), [6, 7]);
 });
 
-test('a node that has just received log entries queues only one chunk of its own snapshot per disk write (chapter 5)', () => {
+test('while log entries are arriving, a node queues its snapshot for writing one chunk at a time (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -154,7 +154,7 @@ test('after a snapshot, the log keeps up to trailingBytesMax bytes of the entrie
   }
 });
 
-test('entries that an earlier snapshot compacted do not return to the log, however large trailingBytesMax is (5.1)', () => {
+test('raising the amount of log to keep after a snapshot does not bring back compacted entries (5.1)', () => {
   const before = follower();
   before.snapshot('all');
   const node = new Node({ base: before.state.snapshot, options: { trailingBytesMax: 1_000_000 } });
@@ -330,7 +330,7 @@ test('a leader keeps replicating and committing entries while it writes a snapsh
   assert.equal(node.state.snapshot.index, 1);
 });
 
-test('a new snapshot does not replace one that a backup is reading until the backup has stopped reading for a while (chapter 5)', () => {
+test('a node postpones replacing its snapshot while a backup is reading it (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('before', true);
@@ -348,7 +348,7 @@ test('a new snapshot does not replace one that a backup is reading until the bac
 });
 
 for (const isLast of [false, true]) {
-  test(`a node keeps its whole log when the disk gives up writing the node's snapshot at the ${isLast ? 'last' : 'first'} chunk (5.1)`, () => {
+  test(`a node keeps its whole log if the ${isLast ? 'last' : 'first'} chunk of its snapshot cannot be written (5.1)`, () => {
     const node = follower();
     node.raft.beginSnapshot();
     node.raft.stageChunk('dropped', isLast);

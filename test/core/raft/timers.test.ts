@@ -26,7 +26,7 @@ test("a follower's next deadline is the end of its election timeout (3.4)", () =
   assert.ok(node.raft.nextDeadlineMs > nextDeadlineMs);
 });
 
-test('a node with the campaignsFirst option starts an election immediately in a new cluster, but not after a restart', () => {
+test('a node configured to campaign first skips its election timeout in a new cluster, but not after a restart', () => {
   const options = { campaignsFirst: true };
   const fresh = new Node({ options });
   fresh.wait(0);
@@ -36,7 +36,7 @@ test('a node with the campaignsFirst option starts an election immediately in a 
   assert.equal(restarted.state.role, 'follower');
 });
 
-test('a leader with the campaignsFirst option sends its first commit index once all peers hold the entry, without waiting for a heartbeat', () => {
+test('a leader configured to campaign first announces its first commit without waiting for a heartbeat', () => {
   const commitsAfterReplies = (campaignsFirst: boolean) => {
     const node = new Node({ options: { campaignsFirst } });
     makeLeader(node);

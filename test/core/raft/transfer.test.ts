@@ -241,7 +241,7 @@ test('a leader stops using its lease once it has sent TimeoutNow, even after the
   assert.equal(old.readResults.length, 1, 'the TimeoutNow may still be under way');
 });
 
-test('when a delayed TimeoutNow elects its target unnoticed, the old leader does not serve a read from its lease (3.10)', () => {
+test('a leader that was unknowingly replaced through a delayed TimeoutNow serves no read from its lease (3.10)', () => {
   const cluster = clusterOfThree();
   const { leader: old } = cluster;
   old.raft.transferLeadership(n2);

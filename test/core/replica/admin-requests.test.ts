@@ -140,7 +140,7 @@ test('addVoter times out, and the new member stays a learner, if it never catche
   assert.deepEqual(cluster.leader.state.configuration, { voters: [n1, n2, n3], learners: [n4] });
 });
 
-test('a forced membership change without a quorum times out, and may still take effect (4.1)', () => {
+test('a forced membership change times out without a quorum, but is committed once the quorum returns (4.1)', () => {
   const cluster = threeReplicas({ checkQuorum: false });
   cluster.isolate(n2, n3);
   const request = cluster.member(n1).sendAdmin({ type: 'addLearner', id: n4, force: true });

@@ -28,7 +28,7 @@ test('a leader wakes at the timeout of an uncommitted write, and answers that th
   assert.deepEqual(leader.uncertain, [{ from: 2, to: 2, reason }]);
 });
 
-test('a follower wakes to resend an unanswered ReadIndex request, and wakes again to fail the read at the request timeout', () => {
+test('a follower sets timers to retry an unanswered ReadIndex request and to time out the read', () => {
   const options = { requestTimeoutMs: 150, electionTimeoutMsMin: 1000, electionTimeoutMsMax: 2000 };
   const node = new ReplicaNode({ options });
   node.step(appendEntries(n2, n1, 1));

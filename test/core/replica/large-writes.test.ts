@@ -66,7 +66,7 @@ test('writes of other clients are committed between the log entries into which a
   assert.ok(parts.indexOf(-1) > 0 && parts.indexOf(-1) < parts.length - 1, String(parts));
 });
 
-test('a leader without a quorum appends only the first four of the log entries into which a large write is split', () => {
+test('a leader appends at most four parts of a large write while none of them can be committed', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   cluster.isolate(n1);
@@ -168,7 +168,7 @@ test('a stalled large write is rejected after the timeout, along with the writes
   assert.equal(leader.value('k'), undefined);
 });
 
-test("when a large write times out, the client's next write is rejected too if the client requires its writes to stay in order", () => {
+test('when a large write times out, the write pipelined after it is rejected too, to preserve their order', () => {
   const cluster = clusterWithParts({ checkQuorum: false, requestTimeoutMs: 2000 });
   const { leader } = cluster;
   const client: RequestClient = { ...connection(), writeOrder: 'kept' };

@@ -9,7 +9,7 @@ import { readIndexReply, requestVoteReply, theOnly, timeoutNow } from '../raft/m
 import { n1, n2 } from '../raft/node.js';
 import { connection, missing, threeReplicas } from './replica-node.js';
 
-test('a follower that is elected just as the old leader rejects its ReadIndex request serves the read itself', () => {
+test('if a follower becomes leader just after its ReadIndex request is rejected, it serves the read itself', () => {
   const cluster = threeReplicas();
   const next = cluster.member(n2);
   const read = next.send(connection(), 'get k');

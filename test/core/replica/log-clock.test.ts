@@ -109,7 +109,7 @@ test('a new leader computes correct timestamps and TTLs even if its log has time
   assertDatesAreRight(cluster, win(cluster, n2));
 });
 
-test('a restarted node stops basing its key expiry clock on a logged timestamp once a new leader overwrites that entry', () => {
+test("the timestamp of an overwritten log entry no longer affects a restarted node's clock for key expiry", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 60_000, [timeEntry(1, 60_000)]));
   node.run();
@@ -161,7 +161,7 @@ function withN3Ahead(lostMs: number, options: Partial<ReplicaOptions> = {}): Rep
   return cluster;
 }
 
-test("a follower whose key expiry clock is ahead corrects it from the leader's snapshot, and expires no key early once it leads", () => {
+test('a node whose clock is ahead does not expire keys early after it catches up from a snapshot and becomes leader', () => {
   const cluster = withN3Ahead(60_000, { trailingBytesMax: 0 });
   const { leader } = cluster;
   const sentAtMs = cluster.nowMs;
@@ -182,7 +182,7 @@ test("a follower whose key expiry clock is ahead corrects it from the leader's s
   assertLifetime(cluster, sentAtMs, 4000);
 });
 
-test("a follower sets its key expiry clock to a new leader's only after its own conflicting entries are replaced", () => {
+test("a follower adopts a new leader's clock only once their logs no longer conflict", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 1000, [timeEntry(1, 1000)]));
   node.step({ ...appendEntries(2, 60_000), from: n3 });
@@ -192,7 +192,7 @@ test("a follower sets its key expiry clock to a new leader's only after its own 
   assert.equal(node.replica.logTimeMs, 60_000);
 });
 
-test('a retried write is still deduplicated under a new leader whose clock had been ahead by more than the session TTL', () => {
+test("a retried write takes effect only once, even if the new leader's clock is far ahead", () => {
   const cluster = withN3Ahead(2 * sessionTtlMs);
   const session = { id: 'client', serial: 1 };
   cluster.leader.send(connection(), 'incr n', session);
@@ -227,7 +227,7 @@ test("a new leader whose wall clock is slightly behind the old leader's does not
   assertDatesAreRight(cluster, cluster.leader);
 });
 
-test("a follower's PEXPIRETIME returns the time that was set if its wall clock is 30 ms ahead of the leader's, but is shifted at 70 ms", () => {
+test('PEXPIRETIME on a follower ignores a clock skew of 30 ms, but reflects a skew of 70 ms', () => {
   const cluster = withDates();
   const dueMs = startMs + 1_000_000;
   cluster.leader.send(connection(), `set a 1 pxat ${dueMs}`);

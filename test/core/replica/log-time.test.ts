@@ -87,7 +87,7 @@ test('a restart of all nodes extends the TTL of a key by at most one second', ()
   for (const node of cluster.members) assert.equal(node.value('k'), undefined);
 });
 
-test('an isolated leader appends at most one timestamp-only log entry, even when a key is due to expire', () => {
+test('an isolated leader does not keep appending log entries in an attempt to expire a key', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   leader.send(connection(), 'set a b px 200');

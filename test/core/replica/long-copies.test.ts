@@ -23,11 +23,11 @@ function announcementsFor(node: ReplicaNode, line: string): number {
   return node.state.announcementCount - before;
 }
 
-test('the estimated time to copy longCopyBytesMin bytes is long enough that a node warns its peers of the pause', () => {
+test('copying a large value is estimated to be slow enough that a node must warn its peers of a pause', () => {
   assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.foreseenUsMax);
 });
 
-test('after a large string is written, a node warns its peers of a pause before the first GETRANGE or GETBIT on it, but not the second', () => {
+test('a node warns its peers of a pause only for the first partial read after a large string changes', () => {
   const node = oneReplica(options);
   assert.equal(announcementsFor(node, `set a ${value}`), 1);
   for (const line of ['getrange a 1 2', 'getbit a 1', 'transaction_ro 0 4 getrange a 1 2']) {

@@ -83,7 +83,7 @@ for (const [title, line, isAnnounced] of [
   ],
   ['a long script that only reads', `eval_ro ${loop} 0`, true],
 ] as const)
-  test(`${title} takes effect once, ${isAnnounced ? 'right after a' : 'without a'} warning to followers that the leader will pause`, () => {
+  test(`${title} takes effect once, and the leader ${isAnnounced ? 'warns' : 'does not warn'} its followers of a pause`, () => {
     const cluster = threeReplicas();
     cluster.leader.send(connection(), line);
     let before: string | undefined;
@@ -112,7 +112,7 @@ for (const line of ['eval TEXT 0', 'script load TEXT'])
     assert.match(node.outcome(request)?.type ?? '', /null|bulk/);
   });
 
-test('a leader with a long backlog of slow scripts keeps warning its peers of pauses, and none of the scripts times out', () => {
+test('a leader works through a long backlog of slow scripts without any of them timing out', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const count = (2 * leader.options.requestTimeoutMs) / leader.options.heartbeatIntervalMs;
@@ -126,7 +126,7 @@ test('a leader with a long backlog of slow scripts keeps warning its peers of pa
   for (const request of requests) assert.equal(leader.outcome(request)?.type, 'integer');
 });
 
-test('a leader applies 100 plain SETs without ever checking the clock to see whether it should yield to the event loop', () => {
+test('a leader applies 100 plain SETs without checking how much time has passed', () => {
   const cluster = threeReplicas();
   for (let at = 0; at < 100; at += 1) cluster.leader.send(connection(), 'set a 1');
   while (cluster.leader.answers.length < 100) turnOfLeader(cluster, () => assert.fail('asked'));

@@ -124,7 +124,7 @@ test('late, duplicate or reordered AppendEntries rejections do not make the lead
   assert.deepEqual(losses(cluster), []);
 });
 
-test('after a follower loses entries, the leader ignores its delayed acknowledgements of them, and does not lower commitIndex', () => {
+test('a leader ignores delayed acknowledgements of entries that the follower has since lost', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const acknowledgements = repliesDuring(cluster, () => write(cluster, 5));

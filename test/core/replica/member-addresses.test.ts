@@ -52,7 +52,7 @@ test('a leader appends a configuration entry only when the address that a member
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex + 1);
 });
 
-test('a follower adds the new addresses that members have reported to it to the configuration only once it becomes leader', () => {
+test("a follower that learns a member's new address stores it only after becoming leader", () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n2, 'b:2');
@@ -88,7 +88,7 @@ test('an isolated follower leaves its configuration unchanged when a member repo
   assert.deepEqual(addressesOf(next), addresses);
 });
 
-test('a follower forgets the address that a peer reported once their connection closes, and does not store it after being elected', () => {
+test('a new leader does not store an outdated address that it learned over a connection that has since closed', () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n3, 'b:3');

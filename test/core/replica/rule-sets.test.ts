@@ -90,7 +90,7 @@ test('a leader upgrades the command rules only to the newest version that it sup
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
 });
 
-test('with peersRunSameVersion, the first write upgrades the command rules to the newest version, even if it spans several log entries', () => {
+test('if all nodes are known to run the same release, the first write upgrades the command rules, even if that write is large', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true, commandBytesPerEntryMax: 40 });
   write(cluster, `set k ${'v'.repeat(200)}`);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);

@@ -57,7 +57,7 @@ for (const [snapshotLogEntriesPerKey, writes] of [
   [undefined, 100],
   [5, 500],
 ] as const) {
-  test(`when each write adds a key and snapshotLogEntriesPerKey is ${snapshotLogEntriesPerKey ?? 'unset'}, the first snapshot is at index ${writes}`, () => {
+  test(`when the snapshot threshold in log entries per key is ${snapshotLogEntriesPerKey ?? 'unset'}, the first snapshot is at index ${writes}`, () => {
     const node = oneReplica({
       snapshotLogEntriesMin: 100,
       ...(snapshotLogEntriesPerKey && { snapshotLogEntriesPerKey }),
@@ -71,7 +71,7 @@ for (const [snapshotLogEntriesPerKey, writes] of [
   });
 }
 
-test('a node with many keys applies more than the minimum number of entries between snapshots (5.1)', () => {
+test('a node with many keys takes snapshots less often (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   const client = connection();
   node.send(client, `mset${Array.from({ length: 100 }, (_, at) => ` key${at} x`).join('')}`);
@@ -84,7 +84,7 @@ test('a node with many keys applies more than the minimum number of entries betw
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
-test('a node with a large value applies more than the minimum number of entries between snapshots (5.1)', () => {
+test('a node that stores a large value takes snapshots less often (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10, maxMemoryBytes: 2 ** 24 });
   const client = connection();
   node.send(client, `set large ${'x'.repeat(2 ** 20 + 25_000)}`);
@@ -185,7 +185,7 @@ test('a replica writes a snapshot in consecutively numbered chunks, and does not
   assert.ok(node.store.chunks.every(({ data }) => data.length <= 16));
 });
 
-test('while the disk is busy, each takeEffects() call prepares one more snapshot chunk, up to snapshotChunksPerWriteMax', () => {
+test('while a disk write is in flight, a node prepares a limited number of snapshot chunks for the next write', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 8, snapshotChunksPerWriteMax: 3 });
   node.send(connection(), `set k ${'x'.repeat(100)}`);
   node.run();
@@ -411,7 +411,7 @@ for (const [drop, outcome] of [
   ['failed', { type: 'refused', reason: 'diskFailed' }],
   ['busy', { type: 'done' }],
 ] as const) {
-  test(`when the disk skips a snapshot with the reason "${drop}", writes continue and the snapshot command ends as "${outcome.type}"`, () => {
+  test(`client writes continue after a snapshot could not be saved (disk ${drop})`, () => {
     const cluster = threeReplicas({ snapshotChunkBytesMax: 12, snapshotLogEntriesMin: 3 });
     const node = cluster.member(n1);
     node.snapshotDrop = drop;
@@ -432,7 +432,7 @@ for (const [drop, outcome] of [
   });
 }
 
-test("a follower installs the leader's snapshot even while its disk skips writing the follower's own snapshots", () => {
+test("a follower that fails to save its own snapshots still installs the leader's snapshot", () => {
   const node = new ReplicaNode();
   node.snapshotDrop = 'failed';
   node.step(receiving(node, snapshotOf('set a 1')));
@@ -440,7 +440,7 @@ test("a follower installs the leader's snapshot even while its disk skips writin
   assert.equal(node.value('a'), '1');
 });
 
-test('a leader whose log filled up because its disk was too busy for snapshots accepts writes again once the disk recovers', () => {
+test('a leader whose log is full accepts writes again once its disk can write a snapshot', () => {
   const cluster = threeReplicas({
     snapshotLogBytesMin: 2000,
     logBytesMax: 8000,

@@ -33,7 +33,7 @@ for (const { name, invariants: expected, firstSeed = 1, ...planted } of mutants)
   });
 }
 
-test("every invariant that the simulator checks, except the core's own assertions, is violated by at least one deliberately planted bug", () => {
+test("each of the simulator's own invariants catches at least one deliberately planted bug", () => {
   const unseen = invariants.filter((name) => name !== 'core-assertion' && !seen.has(name));
   assert.deepEqual(unseen, []);
 });

@@ -12,7 +12,7 @@ test('repeated PreVote refusals for one candidate, term and reason produce only 
   for (const nowMs of [400, 4000, 8000]) assert.deepEqual(filter.filter([later], nowMs), []);
 });
 
-test('a vote refusal is not filtered as a repeat if its candidate, term or reason differs, or if several seconds have passed', () => {
+test('a vote refusal is reported unless it repeats a recent one', () => {
   const filter = new RefusalFilter();
   const news = [
     refusal,

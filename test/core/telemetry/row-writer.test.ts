@@ -8,7 +8,7 @@ import { clusterWith } from '../raft/cluster.js';
 import { change } from '../raft/members.js';
 import { n1, n2, n3 } from '../raft/node.js';
 
-test("RowWriter writes a node's Raft status to the shared-memory status table after each change, and not when nothing changed", () => {
+test('a node publishes its Raft status to shared memory whenever the status changes', () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const rows = new ClusterRows();
   const writers = cluster.members.map(() => new RowWriter(rows));
