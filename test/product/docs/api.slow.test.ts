@@ -54,7 +54,7 @@ test("every example in the library's doc comments compiles in strict mode", () =
   assert.deepEqual(complaints, [], text);
 });
 
-test("the library exports named types for a cluster's state and for the answers to queries on a simulated cluster", () => {
+test("TypeScript users can import the types of a cluster's state and of the simulator's query results", () => {
   const named = `
 import type * as leto from 'leto-cluster';
 import type * as worlds from 'leto-cluster/world';

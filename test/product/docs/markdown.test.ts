@@ -27,7 +27,7 @@ a;
 \`\`\`
 `;
 
-test("blocksOf returns each code block's language, its line number, and how the comment above it says to test it", () => {
+test('the Markdown parser returns each code block with its language, line number and test directive', () => {
   const blocks = blocksOf('a.md', document);
   assert.deepEqual(
     blocks.map(({ language, line, use }) => [language, line, use]),

@@ -78,7 +78,7 @@ function readersIn(folder: string, run: Run): Record<string, (file: string) => u
   };
 }
 
-test('after their line endings or encoding are converted, text files still load, and binary files fail with an error naming the conversion', async (t) => {
+test('input files with converted line endings or encoding still load if they are text, and are rejected if they are binary', async (t) => {
   const program = Program.create(t);
   const at = (name: string) => join(program.home, name);
   const run: Run = async (...words) => {

@@ -77,7 +77,7 @@ test('with deploy/leto.conf, the bootstrap node rejoins the cluster after losing
   await ask('/readyz', / 503$/);
 });
 
-test('/healthz and a password-protected /metrics accept any Host header on a network address, but not on loopback', {
+test('/healthz and a password-protected /metrics check the Host header only for requests to a loopback address', {
   skip: missing('curl') || withoutHosts(),
 }, async (t) => {
   const folder = temporaryFolder(t, 'names');

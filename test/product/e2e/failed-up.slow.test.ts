@@ -45,7 +45,7 @@ async function takenPort(t: TestContext): Promise<string> {
   return String(port);
 }
 
-test('a failed `up` keeps a stopped cluster of the same name listed and restartable', async (t) => {
+test('a stopped cluster can still be restarted after an `up` with the same cluster name fails', async (t) => {
   const [program, dataDir] = await withStopped(t);
   const stopped = [{ name: 'default', state: 'stopped', dataDir }];
   const recording = join(program.home, 'run.jsonl');
@@ -126,7 +126,7 @@ test('a failed `check` neither creates nor overwrites its --history file', async
   assert.equal(existsSync(absent), false);
 });
 
-test('a stopped cluster reappears in the cluster list after a temporary cluster that reused its name ends', async (t) => {
+test('`ps` still lists a stopped cluster after its name was reused for a temporary cluster', async (t) => {
   const [program, dataDir] = await withStopped(t);
   const stopped = [{ name: 'default', state: 'stopped', dataDir }];
   assert.equal((await program.run(...upAlone)).code, 0);

@@ -24,7 +24,7 @@ String.prototype.toLowerCase = function planted() {
   return toLowerCase.call(this);
 };`;
 
-test('when applying a log entry crashes the nodes, the error gives its index, and a backup with -before-index recovers the state before it', async (t) => {
+test('if a log entry crashes a node, `leto -backup -before-index` recovers the data written before that entry', async (t) => {
   const program = Program.create(t);
   const [preload, data, file, rescued] = ['bug.cjs', 'data', 'backup', 'rescued'].map((name) =>
     join(program.home, name),

@@ -38,7 +38,7 @@ test('kill -9 of the whole program during writes loses no acknowledged write', a
   assert.equal((await program.run('destroy')).code, 0);
 });
 
-test('after kill -9 of a temporary cluster, `up` with the same name deletes the old data and starts with a new folder', async () => {
+test('if a temporary cluster was killed with SIGKILL, the next `up` deletes its leftover data', async () => {
   const port = String(await reservePorts(3));
   const { child, status } = await startReady('temporary', '-n', '1', '--port', port);
   // Checked before the kill, because afterwards a cluster of any other test may delete the folder.

@@ -59,7 +59,7 @@ function run(terminal: Terminal, line: string): void {
 }
 
 test(
-  'a student can complete lesson steps at the prompt, from another shell or with a key, and can go back a step and quit',
+  'a student can complete a lesson step by typing a command, using another shell or pressing a shortcut key',
   options,
   async () => {
     const { terminal, program, lesson } = open();
@@ -86,7 +86,7 @@ test(
 );
 
 test(
-  'lesson asks before overwriting a report, and Space advances a step with --auto',
+  '`lesson --report` asks before overwriting a file, and Space skips the wait in `lesson --auto`',
   options,
   async () => {
     const { terminal, program, lesson } = open();

@@ -133,7 +133,7 @@ test('a lesson advances on Enter or on a command from another shell, and Ctrl-C 
   assert.equal((await program.run('status', '--name', 'lesson')).code, 3);
 });
 
-test("a write sent to a lesson's cluster from another terminal is answered once the student has advanced the lesson far enough", async () => {
+test("a write sent to a lesson's cluster from another terminal gets its reply as the student steps through the lesson", async () => {
   const { child, closed, says } = startLesson('first-write', '--json', '--name', 'other');
   await says(/"type":"step","number":1/);
   child.stdin?.write('\n');

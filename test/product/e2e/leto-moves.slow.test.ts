@@ -73,7 +73,7 @@ test("three nodes restarted one by one on new ports keep their data and learn ea
   await holds();
 });
 
-test('nodes restarted on new ports in quick succession, before their new addresses are committed, find each other with -join', async (t) => {
+test('nodes restarted on new ports in quick succession find each other with -join', async (t) => {
   const { processes, run, holds, respPort, raftPort, knows } = await threeToMove(t);
   for (const number of numbers) {
     await processes[number - 1]?.end('SIGTERM');

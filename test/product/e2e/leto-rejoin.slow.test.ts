@@ -223,7 +223,7 @@ test('a node that was removed while it was down logs its removal, and JOIN adds 
   assert.equal(again.log.match(/has left/g)?.length, 1);
 });
 
-test('a node that knows it was removed rejoins when restarted with -cluster-id, but not with -join alone', async (t) => {
+test('a node that saw its own removal rejoins only if it is restarted with -cluster-id as well as -join', async (t) => {
   const { nodes, get, viaFirst } = await startVoters(t, 2);
   await nodes.command(1, 'leave', 'id2');
   await get(2).waitForLog(/has left/);
@@ -251,7 +251,7 @@ test('a node that was removed and added again while it was down becomes a voter'
   await assertJoins(nodes, 3, nodes.run(3));
 });
 
-test('a removed node with the wrong password logs why it cannot confirm its membership', async (t) => {
+test('a restarted node logs an AUTH error if a wrong password keeps it from checking whether it is still a member', async (t) => {
   const { nodes, get } = await startVoters(t, 3);
   await get(3).end('SIGTERM');
   await nodes.command(1, 'leave', 'id3');

@@ -60,7 +60,7 @@ test('a leader blocked in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE wo
 });
 
 for (const cause of ['FAILOVER', 'a graceful stop']) {
-  test(`${cause} transfers leadership to a live follower, never to a dead follower whose log is just as up to date`, {
+  test(`${cause} does not transfer leadership to a dead follower, even one with an up-to-date log`, {
     skip,
   }, async (t) => {
     const cluster = await endWithTest(

@@ -73,7 +73,7 @@ test('the `why` subcommand explains a dropped log entry with the text that docs/
     assert.match(history, fact);
 });
 
-test('after `attach`, pressing Enter explains an entry that was dropped earlier', {
+test('a terminal UI that attaches after a log entry was dropped can still explain why it was dropped', {
   skip: missing('tmux'),
   timeout: 120_000,
 }, async (t) => {

@@ -32,7 +32,7 @@ async function terminals(t: TestContext) {
   return { cwd, leto, says, answers };
 }
 
-test("nodes form a cluster when -join names a member's HTTP address, and later restart in a different order without -join", async (t) => {
+test("nodes can form a cluster by passing a member's HTTP address to -join", async (t) => {
   const { leto, says, answers } = await terminals(t);
   const second = leto('-p 4002 -join localhost:4001 node.2');
   await says(second, 'cannot join through localhost:4001 yet, .*: nothing listens there');

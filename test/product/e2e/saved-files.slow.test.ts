@@ -38,7 +38,7 @@ test('nodes whose password and secret files use different encodings form a worki
   for (const { log } of [first, second, third]) assert.doesNotMatch(log, /sesame|secret differs/);
 });
 
-test('if the password file starts with a byte order mark, ACL SETUSER removes the password whether or not it is given with the mark', async (t) => {
+test('ACL SETUSER can remove a password that was read from a file with a byte order mark', async (t) => {
   const raw = `\ufeff${password}`;
   for (const [rules, accepted] of [
     [['>new', `<${password}`], ['new']],
@@ -69,7 +69,7 @@ test('a node can join a node of an earlier release when both read the same UTF-1
   await until(async () => (await nodes.leader(2)) > 0);
 });
 
-test('leto keeps using a data folder named ". # my keys", which an earlier release created by not stripping a settings file comment', async (t) => {
+test("leto keeps using the data folder of an earlier release that read a settings file comment as part of the folder's name", async (t) => {
   const nodes = await LetoNodes.create(t);
   const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
   writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);
@@ -122,7 +122,7 @@ test('leto can read its settings and its secret from pipes', (t) => {
   assert.match(shell(temporaryFolder(t), line).stderr, /stdin holds fewer than 16 characters/);
 });
 
-test('`up` expands ~ in paths, and clients can log in with or without the byte order mark that the password file starts with', async (t) => {
+test('`up` accepts paths that start with ~ and a password file that starts with a byte order mark', async (t) => {
   const folder = temporaryFolder(t, 'h');
   const port = await reservePorts(1);
   const [, passwordFile] = filesIn(t, 'UTF-8 with a mark');

@@ -111,7 +111,7 @@ test(
 );
 
 test(
-  'the terminal UI shows a kill and a restart made from another terminal, and clears the hints that they make outdated',
+  'the terminal UI updates its node states and key hints when a node is killed or restarted from another terminal',
   options,
   async (t) => {
     const terminal = await open(t, 120, 40);

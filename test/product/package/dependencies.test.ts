@@ -65,7 +65,7 @@ test('the Node bundles contain no third-party code', () => {
   );
 });
 
-test('the bundle node.cjs is pure ASCII, because a single non-ASCII character would double the memory its source takes per thread', () => {
+test('the node.cjs bundle contains only ASCII, so that V8 stores its source at one byte per character', () => {
   assert.deepEqual(
     bundles(['node/node.cjs'])
       .join('')

@@ -17,7 +17,7 @@ function packagesOf(files: readonly string[]): string[] {
   return [...new Set(files.map((file) => file.replace(/\/.*/, '')))].sort();
 }
 
-test("leto-cluster --help loads no npm package but commander, and a later import of React gets React's production build", async () => {
+test("`leto-cluster --help` loads only the commander package, and selects React's production build", async () => {
   const files = await filesLoadedBy(`
     process.argv = ['node', 'leto-cluster', '--help'];
     import('./bin/leto-cluster.js');

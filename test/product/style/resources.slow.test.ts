@@ -126,7 +126,7 @@ test('tests compute port numbers such as `port + 1` only from reserved ports', (
   assert.deepEqual(places, [], 'take them from reservePorts');
 });
 
-test('the cleanup check reports resources opened without endWithTest or `using`, and no others', () => {
+test('the style check reports a server, socket or cluster that a test opens without registering it for cleanup', () => {
   const text = `
     import { connect as dial, createServer } from 'node:net';
     import { startCluster } from '../../../src/programs/library/index.js';
@@ -151,7 +151,7 @@ test('the cleanup check reports resources opened without endWithTest or `using`,
   ]);
 });
 
-test('the port check reports `port - 1` unless the file calls reservePorts', () => {
+test('the style check reports a computed port such as `port - 1` in a test file that reserves no ports', () => {
   const text = 'startCluster({ port: port - 1 });';
   assert.deepEqual(neighboursIn('a.ts', text), ['a.ts:1 port - 1']);
   assert.deepEqual(neighboursIn('a.ts', `const port = await reservePorts(2);\n${text}`), []);

@@ -96,7 +96,7 @@ function disksIn(results: ThreadResults<'counts'>): ThreadCounts[] {
   return ['n1', 'n2', 'n3'].map((id) => countsOf(results, `${id}-disk`));
 }
 
-test('a write that is not pipelined is fsynced by a majority, and stays within fixed limits on syncs, bytes and messages', async () => {
+test('writes sent one at a time stay within their budgets for fsyncs, bytes written and messages', async () => {
   const writes = 200;
   const results = await measure('counts', writes, 1);
   const disks = disksIn(results);

@@ -110,7 +110,7 @@ test('publish pushes and publishes nothing if the installed tarball fails its ch
   assert.deepEqual([git(clone, 'tag'), git(remote, 'for-each-ref')], ['', '']);
 });
 
-test('publish refuses to start without the accounts, a frozen release or a clean clone', (t) => {
+test('the publish tool refuses to start if a prerequisite, such as an npm login or a clean clone, is missing', (t) => {
   const { clone, surface, git, publish } = createRelease(t);
   assert.match(publish({ repository: url }).stderr, /<owner>\/<name>/);
   assert.match(publish({ failing: 'npm whoami' }).stderr, /"npm login"/);
@@ -124,7 +124,7 @@ test('publish refuses to start without the accounts, a frozen release or a clean
   assert.equal(git(clone, 'rev-list --count main'), '1');
 });
 
-test('publish refuses an existing tag whose commit names no repository, or is not the latest commit', (t) => {
+test('the publish tool refuses a release tag that is on an older commit or whose package.json has no repository URL', (t) => {
   const { clone, remote, git, publish } = createRelease(t);
   git(clone, 'tag v1.2.3');
   assert.match(publish().stderr, /names no repository/);

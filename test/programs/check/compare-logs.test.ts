@@ -64,7 +64,7 @@ test('compacted entries are skipped, and the reported range covers only the comp
   assert.deepEqual(logs.range, { from: 3, to: 3 });
 });
 
-test("an entry that a node lacks is reported as a difference if its index is at or after the node's firstLogIndex", () => {
+test("an entry that is absent from a node's log is reported as missing if the node has not compacted it", () => {
   const full = entries(1, [1, 1, 2]);
   const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 2)];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [

@@ -51,7 +51,7 @@ test("the checker allows a key to expire later, but not earlier, if the cluster'
   assert.ok(toMs >= 5000 && toMs <= 5030, `${toMs}`);
 });
 
-test("the checker allows a key to expire as soon as the cluster's clock is stopped, because single-stepping can advance that clock", () => {
+test("the checker allows a key to expire early if the cluster's clock is stopped for single-stepping during its TTL", () => {
   const stopped = { fromNs: 1500 * msNs, speed: 0 };
   assert.equal(expiryOf(2000, [...always, stopped]).fromMs, 1500);
   const before = { fromNs: 500 * msNs, speed: 0 };

@@ -12,7 +12,7 @@ const bytes = 300_001;
 const name = nameLargeValue('v17', bytes);
 const sent = toSentValue(name);
 
-test('a placeholder in the history expands to a large value, and that value shortens back to the placeholder', () => {
+test('a large value converts to and from the short placeholder that stands for it in the operation history', () => {
   assert.equal(sent.length, bytes);
   assert.equal(toShortValue(sent), name);
 });
@@ -36,7 +36,7 @@ const damaged: readonly (readonly [name: string, value: string])[] = [
 ];
 
 for (const [what, value] of damaged) {
-  test(`a corrupted large value is not recorded in the history as the placeholder of an intact value: ${what}`, () => {
+  test(`a corrupted large value is not mistaken for an intact one: ${what}`, () => {
     const shown = toShortValue(value);
     assert.ok(shown.length < 100);
     assert.doesNotMatch(shown, /^v\d+(\*\d+)?$/);

@@ -113,7 +113,7 @@ test('an INCR error for a non-numeric value is recorded as a completed operation
   assert.equal(operation.result, text);
 });
 
-test('after a write with an unknown outcome, the client reconnects and records its later operations under a new client number', async () => {
+test("after a write with an unknown outcome, the history records the client's later operations under a new client id", async () => {
   const reactions: Reaction[] = [okReply, 'hang up', okReply, errorReply('not leader'), okReply];
   await using node = await FakeNode.listen(() => reactions.shift() ?? 'garbage');
   const recorder = new HistoryRecorder();

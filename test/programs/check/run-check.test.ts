@@ -58,7 +58,7 @@ async function checkNodes(
   }
 }
 
-test('a check of correct nodes runs until it is aborted, then reads every key, and yields a linearizable history', async () => {
+test('a check of correctly working nodes records a linearizable history that ends with a read of every key', async () => {
   const machine = new StateMachine();
   const react = (args: string[]) => run(machine, args);
   const { history, tally, gap, ...rest } = await checkNodes([react, react], 500);
@@ -140,7 +140,7 @@ test('the longest gap between writes includes the time before the first write an
   assert.equal(longestGapMs([get('a', 12, 13)], 50), 50);
 });
 
-test('a check reports how much of the longest period without writes was spent without a connected majority', () => {
+test('for the longest gap between writes, a check reports how long the cluster had no quorum', () => {
   const gaps = new WriteGaps();
   const observe = (atMs: number, second: NodeState, cut = false) => {
     const nodes = [

@@ -127,7 +127,7 @@ function putFile(path: string): void {
   writeFileSync(path, '');
 }
 
-test('a path in the settings file keeps its quotes or # comment, as in earlier releases, if data exists under that literal name', (t) => {
+test('quotes and # in a path setting are taken literally if data already exists at that literal path', (t) => {
   workIn(t);
   const values = [
     'data # keys',
@@ -154,7 +154,7 @@ test('a path in the settings file keeps its quotes or # comment, as in earlier r
   assert.equal(read(t, 'password-file pw #1')['password-file'], resolve('pw #1'));
 });
 
-test('the setting `raftdir data # keys` is rejected if both "data" and "data # keys" hold node data, unless a quoted full path is given', (t) => {
+test('the setting `raftdir data # keys` is rejected as ambiguous if the folders "data" and "data # keys" both hold node data', (t) => {
   workIn(t);
   putFile('data # keys/notes.txt');
   putFile('data/node.json');

@@ -164,7 +164,7 @@ describe('autograder scoring', { skip }, () => {
     assert.match(stdout, /== election\nPassed.*psuh.*\n1 of 6 stages passed/s);
   });
 
-  test("the configured grading stages run in the lab's standard order, and a stage that the submission does not support scores 0", async (t) => {
+  test('a submission without snapshot support scores 0 for the snapshots stage, and keeps its points for the election stage', async (t) => {
     edit(t, 'grade.mjs', /points = \{.*?\}/s, 'points = { snapshots: 3, election: 2 }');
     const files = solution('js');
     const plumbing = files.get('plumbing.mjs')?.replace('hasSnapshots ? 3', 'hasSnapshots ? 2');
@@ -222,7 +222,7 @@ describe('autograder sandbox', { skip }, () => {
 });
 
 describe('autograder setup', { skip }, () => {
-  test("on Gradescope the teacher's seed determines the random trials, while the GitHub workflow uses different trials", async (t) => {
+  test("the teacher's seed determines the random numbers that a submission gets on Gradescope, but not on GitHub", async (t) => {
     const code = `process.stdin.once('data', (line) => {
       console.error('drew', JSON.parse(line).random);
       process.exit(1);

@@ -115,7 +115,7 @@ const raftdLines: readonly [line: string, summary: string, folder: string][] = [
   ['-p 4001 -node N1 -cluster n1,:3031', 'n1 4001 0 3031 -', 'node-n1'],
 ];
 
-test('a command line such as `-p 4001 node.1` determines the node id, the HTTP, Redis and Raft ports, and the data folder', () => {
+test("leto derives a node's id, ports and data folder from a short command line such as `-p 4001 node.1`", () => {
   for (const [line, summary, folder] of raftdLines) {
     const made = plan(line);
     const ports = [made.http, made.listen, made.raftBind, made.join].map((at) => at?.port ?? '-');

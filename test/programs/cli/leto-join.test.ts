@@ -56,7 +56,7 @@ test('askForCluster returns the cluster id that the member reports', async (t) =
   assert.equal(await askForCluster(address, limits), 'c1');
 });
 
-test('askForStatus requests the member list only after a linearizable read on that member succeeds', async (t) => {
+test('a joining node asks a member for the member list only after that member has served a linearizable read', async (t) => {
   const { address, asked } = await member(t, '-not leader\r\n', ':0\r\n', introduction);
   assert.deepEqual(await askForStatus(address, signal), { retryReason: 'not leader' });
   const status = await askForStatus(address, signal);
@@ -104,7 +104,7 @@ test('askForCluster gives up on an HTTP server that is not a leto node or requir
   }
 });
 
-test("askForAddresses returns all members' Raft addresses, and prefers the asked member's own address to the one in its member list", async (t) => {
+test('an address lookup trusts the Raft address that a member reports for itself over the one in the member list', async (t) => {
   const fields = [
     bulks('id', 'id1', 'clusterId', 'c1', 'raftAddress', '127.0.0.1:9', 'addresses'),
     `*4\r\n${bulks('id1', '127.0.0.1:1', 'id2', 'b:2')}`,
@@ -202,7 +202,7 @@ test('askToJoin times out when the member never replies', async (t) => {
   await assert.rejects(asking, { code: 'LETO_TIMED_OUT' });
 });
 
-test('withdrawJoin sends LEAVE if this node is a learner, but not if it is a voter or its id is registered at another address', async (t) => {
+test('a node that cancels its join sends LEAVE only if the cluster lists it as a learner at its own address', async (t) => {
   for (const [role, raft, isRemoved] of [
     ['learners', '127.0.0.1:15380', true],
     ['learners', '127.0.0.1:15381', false],

@@ -103,7 +103,7 @@ test('with -cluster-id, a status reply from a different cluster is ignored and t
   assert.deepEqual(asked, ['status', 'status']);
 });
 
-test('-init refuses to create a second cluster when one is already known, and is safe to repeat', async (t) => {
+test('-init refuses to create a new cluster if -join or -cluster-id refers to another one', async (t) => {
   const folder = temporaryFolder(t, 'init');
   const init = (line: string) =>
     initCluster(planLeto(flagsOf(line, '-raftdir', folder)), undefined);
@@ -135,7 +135,7 @@ test('a member that accepts connections but never replies counts as running, so 
   await assert.rejects(initCluster(plan, undefined), /second cluster: .* is silent/);
 });
 
-test('a node that lost its data sends no LEAVE for its old membership if its ports or data folder turn out to be unusable', async (t) => {
+test('a node that lost its data checks that its ports and data folder are usable before it removes its old membership', async (t) => {
   const raft = await raftAddress(t, false);
   const statuses = Array(4).fill({ voters: ['id1'], addresses: ['id1', raft] });
   const { asked, port, folder, untilNoMember } = await member(t, ...statuses);

@@ -96,7 +96,7 @@ test('an anonymous pipe counts as private regardless of its permission bits', ()
   assert.ok(!isOpenToOthers({ mode: 0o010660, uid: 501, nlink: 0 }, 501));
 });
 
-test('a secret or password file in any encoding yields two accepted values: its bytes read as UTF-8, and its properly decoded text', async (t) => {
+test('a secret or password file in any encoding is accepted both as decoded text and as raw bytes read as UTF-8', async (t) => {
   for (const [form, bytes] of textEncodings(`${secret}\n`)) {
     const file = await fileWith(t, bytes);
     const literal = bytes.toString('utf8');
@@ -143,7 +143,7 @@ test('a password file in RTF, or with only a byte order mark, is rejected', asyn
   }
 });
 
-test('a UTF-16 secret file with under 16 characters gives a warning, and only its undecoded bytes are accepted as the secret', async (t) => {
+test('a UTF-16 secret file that would decode to fewer than 16 characters is used undecoded, with a warning', async (t) => {
   const bytes = Buffer.from('\ufeffonly nine', 'utf16le');
   const { warnings, ...read } = readSecret(await fileWith(t, bytes), '-secret-file');
   assert.deepEqual(read, { value: bytes.toString('utf8'), alias: null });

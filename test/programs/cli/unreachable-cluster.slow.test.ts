@@ -9,7 +9,7 @@ import { atEnd } from '../../helpers/resources.js';
 
 const up = ['up', '-d', '-n', '1', '--port', '0'];
 
-test('commands fail without touching a cluster whose control socket is unreachable, and other clusters still work', async (t) => {
+test("if a cluster's control socket is unreachable, commands such as `destroy` fail and leave its data in place", async (t) => {
   const program = Program.create(t);
   const dataDir = join(program.home, 'data');
   await program.run(...up, '--data-dir', dataDir);

@@ -246,7 +246,7 @@ const randomWords = fc.constantFrom(...intentVerbs).chain((verb) => {
   });
 });
 
-test('random command lines parse the same in a shell, at the : prompt and with plain commander', () => {
+test("the CLI and the terminal UI's prompt parse random command lines the same way as the commander package", () => {
   const counts = { accepted: 0, refused: 0 };
   fc.assert(
     fc.property(randomWords, ({ name, words }) => {

@@ -88,12 +88,12 @@ test('a key that changes type while being read is read again, and its TTL is cop
   ]);
 });
 
-test('a key that expires after its value was read does not become permanent', async () => {
+test('a key that expires between the reads of its value and its TTL is copied as already expired', async () => {
   const replies = { TYPE: [bulkReply('string')], GET: [bulkReply('v')], PTTL: [integerReply(-2)] };
   assert.deepEqual((await stepsFrom(replies)).at(-1), ['PEXPIREAT', 'k', '1']);
 });
 
-test('KeyTally counts the keys that have expired by a given time and those that must still exist', () => {
+test('copied keys are counted as expired or remaining at a given time, based on their expiry times', () => {
   const tally = new KeyTally(100_000);
   for (const dateMs of [1, 103_000, 110_500, 200_000, 2 ** 60]) {
     tally.addKey();

@@ -109,7 +109,7 @@ for (const follower of ['error', 'readonly', 'moved'] as const) {
   });
 }
 
-test("client.options holds the current leader's port, or `primaryPort` if that is set", async (t) => {
+test("client.options.port is the current leader's port, unless the cluster has a fixed `primaryPort`", async (t) => {
   const { options } = cluster.client();
   await transfer();
   const { host, port } = { ...options };
@@ -208,7 +208,7 @@ test('a WATCH transaction rejects with UNCERTAIN if the connection drops before 
   assert.deepEqual(await client.multi().ping().exec(), [[null, 'PONG']]);
 });
 
-test('a write resent after a lost reply keeps its RAFT SESSION and is applied once', async () => {
+test('after RAFT SESSION, a write that the client resends because its reply was lost is applied only once', async () => {
   const client = cluster.client();
   await client.call('RAFT', 'SESSION', 'till', 1);
   client.stream.pause();
@@ -238,7 +238,7 @@ test('a READONLY error returned by a script reaches the caller instead of causin
   );
 });
 
-test('waitForLeader ignores a `not` option that is not a single node, with a warning', async (t) => {
+test('waitForLeader({ not }) ignores `not` and warns if it is a value such as an array instead of one node', async (t) => {
   const { mock } = t.mock.method(process, 'emitWarning', () => {});
   const { id } = await cluster.leader();
   for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader(), 'n9'])

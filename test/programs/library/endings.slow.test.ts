@@ -62,7 +62,7 @@ test('an error thrown by a listener becomes an uncaught exception, and the clust
   assert.deepEqual({ code, stdout }, { code: 0, stdout: 'as planned' });
 });
 
-test('signals terminate a program with an open cluster as usual, and the next program to start a cluster deletes the leftover data', async (t) => {
+test('if a signal kills a program with an open cluster, the next program that starts a cluster deletes the leftover data', async (t) => {
   const signals = ['SIGINT', 'SIGTERM', 'SIGKILL'] as const;
   const ends = signals.map(async (signal) => {
     const child = start(t, 'waits');

@@ -135,7 +135,7 @@ test('every wait method accepts a plain number as its timeout in milliseconds', 
   }
 });
 
-test('events() buffers events in order from the call on, even before iteration starts', async () => {
+test('events() buffers the events that occur between the call and the start of iteration', async () => {
   const events = cluster.events();
   await cluster.pause('n3');
   await cluster.resume('n3');

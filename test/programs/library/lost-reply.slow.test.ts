@@ -185,7 +185,7 @@ test('loseNextReply() drops only one reply when client() and primaryUrl send con
   }
 });
 
-test('awaiting loseNextReply() before any command is sent resolves instead of hanging, and the next reply is still lost', async (t) => {
+test('`await loseNextReply()` does not hang when no command has been sent yet', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   const client = cluster.client();
   assert.deepEqual(await cluster.loseNextReply(), []);

@@ -34,7 +34,7 @@ const start = (t: TestContext, options: StartOptions = {}) =>
   endWithTest(t, startCluster({ ...steadyTiming, name, ...options }));
 const connect = (t: TestContext) => endWithTest(t, connectCluster({ name }));
 
-test('the CLI controls a named library cluster, and `down` closes it and deletes its files', async (t) => {
+test('a cluster started with startCluster({ name }) can be controlled and shut down from the command line', async (t) => {
   const cluster = await start(t);
   const connected = await connect(t);
   assert.equal((await program.run('kill', 'n2', '--name', name)).code, 0);
@@ -82,7 +82,7 @@ test('connectCluster returns the same API as startCluster, but close() only disc
   assert.equal(await host.client().get('a'), 'b');
 });
 
-test('loseNextReply() works on a cluster started by `up -d`, and is cancelled on disconnect', async (t) => {
+test('loseNextReply() works through connectCluster() on a cluster that runs in another process', async (t) => {
   const passwordFile = join(program.home, 'password');
   await writeFile(passwordFile, 'secret\n', { mode: 0o600 });
   const flags = ['--port', '0', '--primary-port', '0', '--password-file', passwordFile];
@@ -110,7 +110,7 @@ test('a second cluster with the same name starts with a warning, and the name st
   assert.equal((await connect(t)).url, first.url);
 });
 
-test('the deprecated ControlServer.take accepts the name of a cluster that startCluster is already running', async (t) => {
+test('the deprecated ControlServer.take(name) still works after startCluster({ name }) has registered that name', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   const server = await ControlServer.take(name, () => {});
   await server.serve(cluster);
@@ -149,7 +149,7 @@ test('reset() ends a CLIENT PAUSE', async (t) => {
   assert.equal(await client.incr('count'), 1);
 });
 
-test('loseNextReply() reports a command sent while the event loop was blocked, and `ps` keeps listing a stopped cluster with the same name', async () => {
+test("loseNextReply() catches a command that another process sends while the caller's event loop is blocked", async () => {
   const flags = ['--name', 'kept', '--port', '0', '--nodes', '1'];
   await program.run('up', '-d', ...flags, '--data-dir', join(program.home, 'kept'));
   await program.run('down', '--name', 'kept');

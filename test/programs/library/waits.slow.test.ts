@@ -16,7 +16,7 @@ const otherThan = ({ id }: { id: string }) => (id === 'n1' ? 'n2' : 'n1');
 for (const engine of ['raft', 'sentinel'] as const) {
   const skip = engine === 'sentinel' && withoutRedis;
 
-  test(`${engine} engine: waitForReady waits until all nodes have the acknowledged writes, and its timeout names a lagging node`, {
+  test(`${engine} engine: waitForReady waits until every node has all acknowledged writes`, {
     skip,
   }, async (t) => {
     const cluster = await start(t, { engine, failover: 'fast' });

@@ -327,7 +327,7 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
 ];
 
 for (const [sentence, good, evidence, bad, obstacle] of cases) {
-  test(`the condition "${sentence}" is true in a cluster state that matches it and false in one that does not, with a reason each time`, () => {
+  test(`the lesson condition "${sentence}" reports whether it holds in a given cluster state, and why`, () => {
     const condition = parseCondition(sentence, () => {});
     assert.deepEqual(condition(good), { holds: true, text: evidence, wanted: sentence });
     assert.deepEqual(condition(bad), { holds: false, text: obstacle, wanted: sentence });

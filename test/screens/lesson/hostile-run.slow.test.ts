@@ -35,7 +35,7 @@ test('control characters and HTML in a lesson are escaped in the console and in 
   assertInertMarkdown(report);
 });
 
-test("--json prints a lesson's text unescaped, but no field of the printed events can inject markup into the Markdown report", async (t) => {
+test("markup in any text field of a lesson's events is escaped in the Markdown report", async (t) => {
   const lines = (await runLesson(Program.create(t), '--json')).trimEnd().split('\n');
   const events = lines.map((line): TimedLessonEvent => JSON.parse(line));
   assert.ok(events.some((event) => event.type === 'lesson' && event.title.endsWith(hostile)));

@@ -76,7 +76,7 @@ test('the card of an unfinished step shows only the latest reason why the step i
   ]);
 });
 
-test("the card of a completed step shows the answer, the cluster state that completed the step, and the next step's title", () => {
+test('a completed lesson step shows its answer, the observed result and the title of the next step', () => {
   const place = { number: 1, by: 'student', next: 'Kill' } as const;
   const done: LessonEvent = {
     type: 'evidence',
@@ -96,7 +96,7 @@ test("the card of a completed step shows the answer, the cluster state that comp
   assert.equal(end?.at(-1), 'one leader');
 });
 
-test('LessonGuide turns Enter, N, H, B and O into requests to continue, get a hint, go back or repeat, and ignores other keys', () => {
+test('in a lesson, Enter and N continue, H asks for a hint, B goes back and O repeats the step', () => {
   const guide = new LessonGuide(clusterView, null);
   assert.equal(guide.takeRequest(), null);
   assert.equal(guide.press('x'), false);

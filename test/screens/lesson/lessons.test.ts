@@ -41,7 +41,7 @@ test('the texts of each built-in lesson step are short enough to leave room for 
   assert.deepEqual(tooLong, []);
 });
 
-test('the lessons of the "core" track are listed first, run without PreVote, and have a right answer for every question', () => {
+test('the core lessons are listed first, run without PreVote, and mark a correct choice for every question', () => {
   const lessons = readLessons();
   const core = lessons.filter(({ track }) => track === 'core');
   assert.deepEqual(lessons.slice(0, core.length), core);
@@ -173,7 +173,7 @@ const laterSteps = {
 
 for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
   const version = at + 1;
-  test(`step links in the old URL format v=${version} each open a different step, whose right answer is still at the same position in the choices`, () => {
+  test(`lesson links in the old URL format v=${version} still open a step with the same correct choice number`, () => {
     const lessons = readLessons();
     const reached = new Set();
     for (const [name, released] of Object.entries(steps)) {
@@ -207,7 +207,7 @@ test("every lesson's title is a question shown on its first slide, and parsing i
   }
 });
 
-test('built-in lesson steps with a question inject no fault after asking it, except for one step of the fsync lesson', () => {
+test('built-in lesson steps inject faults before asking their question, except for one step of the fsync lesson', () => {
   const isFault = /^- do: (kill|isolate|partition|cut|pause|disk) .*/m;
   const late = Object.entries(readLessonTexts()).flatMap(([name, text]) =>
     text

@@ -73,7 +73,7 @@ test('a lesson file with a "- first:" or "- suppose:" line is rejected unless it
     assert.throws(() => parse(`- ${item}`, 3), { message: /^my\.md:11: .* - version: 4$/ });
 });
 
-test('the lesson file line "- point: majority of n1, n2" is rejected unless its step also has a "- suppose:" line', () => {
+test('a lesson step may highlight a hypothetical majority only if it states the assumption in a "- suppose:" line', () => {
   const point = '- point: majority of n1, n2';
   assert.throws(() => parse(point), { message: /^my\.md:11: .* needs an item suppose/ });
   assert.equal(parse(`${point}\n- suppose: so`).steps[0]?.cues?.after.supposition, 'so');

@@ -50,7 +50,7 @@ function open(t: TestContext) {
 const marks = (card: LessonCard | null) =>
   card?.choices.map(({ isChosen, isRight }) => [isChosen, isRight]);
 
-test('a student can change a predicted answer until the step runs, and repeating the step does not change the score', async (t) => {
+test('only the answer that a student has chosen when a step first runs counts toward the score', async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
@@ -151,7 +151,7 @@ test('a vote from a new voter is rejected beyond the voter limit, but existing v
   assert.deepEqual(votes.tally, [votersMax - 1, 0, 0, 1]);
 });
 
-test('in the terminal, a digit key picks a choice only while a question is open, and extra Enter presses do not skip the answer', () => {
+test('in the terminal, a student can pick an answer with a digit key until the step starts to run', () => {
   const guide = new LessonGuide(clusterView, null);
   const lines = () => {
     const text = guide.current();

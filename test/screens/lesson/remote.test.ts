@@ -85,7 +85,7 @@ test('holding down the Next key counts as one press, so it skips no lesson step,
   }
 });
 
-test('the guard against accidental presses of Next does not delay a press that follows the choice of an answer', async (t) => {
+test('pressing Next immediately after choosing an answer is not ignored as an accidental double press', async (t) => {
   const { desk, press, offers } = open(t, write);
   const { actions } = await offers('see what happens');
   assert.ok(actions.every(({ request }) => request !== 'hint'));
@@ -104,7 +104,7 @@ for (const [fault, words, repair] of [
   ['cut n1 n2', 'cut the link between n1 and n2', 'heal'],
   ['disk n2 full', 'broke the disk of n2', 'disk n2 ok'],
 ] as const) {
-  test(`after "${fault}", a lesson step that needs that node or link is blocked, and its question reopens once the fault is repaired`, async (t) => {
+  test(`the user's "${fault}" blocks a lesson step that needs that node or link, until the fault is repaired`, async (t) => {
     const { press, offers, act } = open(t, write);
     await offers('see what happens');
     act(fault);
@@ -119,7 +119,7 @@ for (const [fault, words, repair] of [
   });
 }
 
-test("a lesson step that cannot finish after the user kills a node names that node, even if the step's condition does not", async (t) => {
+test('if a lesson step cannot finish because the user killed a node, its message names that node', async (t) => {
   const until = 'until: `SET a 1` is in the log of 3 nodes';
   const { press, offers, act } = open(t, ['do: n1> set a 1', until, ...question]);
   await offers('see what happens');
@@ -176,7 +176,7 @@ test('the workshop, a fixed series of lessons, runs them in order and ends with 
     assert.deepEqual(fromLessonLink(link, lessons)?.bookmark, bookmark);
 });
 
-test('when the user isolates a node that a lesson step needs, the step says so even while its write is waiting for a reply', async (t) => {
+test('a lesson step that is already running warns the user who isolates a node that the step needs', async (t) => {
   const { desk, press, offers, act } = open(t, frame);
   await offers('finish the step');
   act('isolate n1');
@@ -187,7 +187,7 @@ test('when the user isolates a node that a lesson step needs, the step says so e
   await offers('next');
 });
 
-test('a lesson step still asks its question if the user killed a node that it does not need during the previous step', async (t) => {
+test('killing a node that the next lesson step does not need does not block that step', async (t) => {
   const { press, offers, act } = open(t, [], write);
   await offers('next');
   act('kill n3');

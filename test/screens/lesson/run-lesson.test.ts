@@ -110,7 +110,7 @@ test('a step completes whether the student performs it in another terminal or pr
   assert.deepEqual(shown, ['student 1: a is 1', 'program 2: b is 2']);
 });
 
-test('performing step 2 early does not complete step 1, but counts once step 2 is reached', async () => {
+test('a student who performs step 2 before step 1 does not have to repeat step 2', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const run = runLesson(lessonOf(setStep('a', '1'), setStep('b', '2')), cluster, ui, manual);
   await ui.shows('step', 1);
@@ -123,7 +123,7 @@ test('performing step 2 early does not complete step 1, but counts once step 2 i
   assert.deepEqual(cluster.sent, []);
 });
 
-test('a later step can refer to a node by a name that an earlier step remembered', async () => {
+test('a lesson step can give a node an alias that later steps use', async () => {
   const first = setStep('a', '1', { remember: { old: 'follower' } });
   const second = setStep('b', '2', { actions: parseActions('old> set b 2') });
   const ui = new FakeLessonUi(true);
@@ -145,7 +145,7 @@ test('an action that fails temporarily is reported once and retried', async () =
   assert.equal(ui.lines().filter((line) => line === 'trouble not yet').length, 1);
 });
 
-test('a "not leader" or CLUSTERDOWN reply is retried, but a second unexpected reply fails the lesson', async () => {
+test('a lesson retries a command after "not leader" or CLUSTERDOWN, but fails after two other errors', async () => {
   const cluster = settingCluster();
   const replies = ['(error) not leader', '(error) CLUSTERDOWN no leader', '(error) ERR no'];
   replies.push('(error) ERR no');
@@ -324,7 +324,7 @@ test('a step with its own cluster settings starts a new cluster, also when it is
   assert.deepEqual(cluster.sent, ['set a 1', 'set b 2']);
 });
 
-test("if a student's action does not complete the step, the runner shows the unmet condition and waits for an action that does", async () => {
+test("if a student's action does not complete a step, the lesson says what is missing and keeps waiting", async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const until = [
     ({ replies }: { replies: readonly string[] }) => ({
@@ -389,7 +389,7 @@ test("when the leader changes, the commands displayed for a step are updated wit
   assert.equal((await run).type, 'done');
 });
 
-test('a step that waits for a pending message does not miss one that appears while the lesson runner is reading the cluster state', async () => {
+test('a step that waits for a Raft message notices one that is sent while the lesson is reading the cluster state', async () => {
   const cluster = new FakeCluster();
   const node = nodeView('n3').id;
   const { term } = assertPresent(nodeView('n3').report, 'a running node reports');

@@ -75,7 +75,7 @@ function write(t: TestContext, cluster: ClusterHandle) {
 
 for (const engine of ['raft', 'sentinel', 'lab'] as const) {
   const isRedis = engine === 'sentinel';
-  test(`on a ${engine} cluster whose leader is isolated, the reported number of lost writes equals the acknowledged writes that are missing`, {
+  test(`the background writer reports exactly how many acknowledged writes a ${engine} cluster loses when its leader is isolated`, {
     skip: isRedis && skip,
   }, async (t) => {
     const cluster = await start(t, engine);

@@ -97,7 +97,7 @@ for (const isOn of [true, false]) {
   });
 }
 
-test('the summary of background writes fits in 54 characters, and reports lost writes in place of "all read back"', () => {
+test('the summary of background writes reports lost writes and fits in 54 characters', () => {
   assert.equal(tallyText(noWrites), '');
   assert.equal(
     tallyText({ ...noWrites, acknowledged: 42, lost: 7 }),
@@ -108,7 +108,7 @@ test('the summary of background writes fits in 54 characters, and reports lost w
   );
 });
 
-test('the log cell of a background write shows only its serial number, such as w#41, even when there is room for the command', () => {
+test('a log entry from the background writer is labelled with a serial number, such as w#41, instead of its command', () => {
   const world = createWorld({ nodes: 1, seed: 1 });
   world.advance(2000);
   const grid = logGrid(world.view, { narrow: 9, wide: 9 }, null);

@@ -78,7 +78,7 @@ test('the summary of a failover takes four lines of at most 64 characters in clu
   }
 });
 
-test('the summary of isolating a leader mentions its UNCERTAIN reply, and the summary of healing mentions the entry it dropped', () => {
+test('the event summaries report that an isolated leader answered UNCERTAIN to a write and later dropped the entry', () => {
   const world = after('');
   act(world, 'isolate n1', 0);
   act(world, 'write');
@@ -115,7 +115,7 @@ test('an election is not attributed to an unrelated user action', () => {
   assert.match(latest({ ...world.view, events }), /^n\d heard no leader.* Writes succeed again\.$/);
 });
 
-test("for a cluster implementation that reports no guarantees or event reasons, a failover summary omits writes and the election's cause", () => {
+test('a failover summary omits details that the cluster does not report, such as the cause of the election', () => {
   const { view } = after('kill n1');
   const events = view.events.map(({ reason, ...event }) => event);
   const text = latest({ ...view, events, supports: ['raft', 'messages'] });

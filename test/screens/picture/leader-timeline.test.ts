@@ -67,7 +67,7 @@ test('a short gap between two leaders stays visible when the timeline grows to c
   assert.ok(timeline.rates.every((rate) => !rate));
 });
 
-test('a constant write rate is drawn at a constant height, even if drawing starts late, jumps in time or lacks older events', () => {
+test('the timeline draws a constant write rate as a flat line, regardless of when it samples the cluster', () => {
   const { world, sampler, run } = start();
   run(8000);
   const { view, nowMs } = world;

@@ -50,7 +50,7 @@ const diverge = [
   ['play: hidden', 'do: timeout n2', 'until: the commit index of n3 is 2', quiet],
 ];
 
-test("a lesson's slides hide roles, terms and logs until a step reveals them, and then show them until a step hides them", async ({
+test('a lesson step can reveal or hide details such as roles and terms, and later slides keep that setting', async ({
   signal,
 }) => {
   const { slides } = await run(
@@ -72,7 +72,7 @@ test("a lesson's slides hide roles, terms and logs until a step reveals them, an
   ]);
 });
 
-test('a "- point:" line in a lesson highlights the log entries that it names, and the highlight ends when the student kills a node', async ({
+test('a slide highlights the log entries that the lesson step points to, until the student kills a node', async ({
   signal,
 }) => {
   const { slide, world, direction } = await run(signal, [
@@ -187,7 +187,7 @@ test('with --no-first-leader, all nodes start as followers in term 0', async ({ 
   assert.deepEqual(nodes, Array(3).fill('follower 0'));
 });
 
-test('a slide marks each log entry as committed or not according to its own node, even in a lesson that has not used "reveal: commits"', async ({
+test("a slide shows a node's log entry as committed only if that node has committed it", async ({
   signal,
 }) => {
   const { slide } = await run(signal, ...diverge, ['look: logs']);

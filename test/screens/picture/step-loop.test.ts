@@ -44,7 +44,7 @@ function play(acts: readonly ((world: World) => unknown)[], loops = true) {
 const step = (world: World) => world.act({ type: 'step', count: 1 });
 const kill = (world: World) => world.act({ type: 'kill', target: 'leader' });
 
-test("a lesson step's looping animation restarts from the cluster state before the step's first action, and is marked as a replay", () => {
+test('a lesson step that kills a node is replayed in a loop, starting from the state before the kill', () => {
   const { shown, frames } = play([kill, step]);
   assert.deepEqual(shown.slice(0, 7), [2, 0, 1, 2, 0, 1, 2]);
   assert.ok(frames.every(({ isReplay, direction }) => isReplay === (direction.moment === null)));

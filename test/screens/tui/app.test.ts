@@ -86,7 +86,7 @@ test('pressing r on a running node explains that only a dead node can be restart
   shown.close();
 });
 
-test('a dispatched kill command is shown as "running" until it finishes, and then as "last action"', async () => {
+test('the UI labels a command "running" while it is in progress, and "last action" once it finishes', async () => {
   const shown = await show(healthy(), usual);
   let finish = () => {};
   shown.cluster.answer = () =>
@@ -367,7 +367,7 @@ test('a panel zooms to the whole screen and back', async () => {
   shown.close();
 });
 
-test('the greeting or error message is cleared when another terminal acts on the cluster, but not by an ordinary cluster event', async () => {
+test("a command from another terminal clears the UI's greeting or error message", async () => {
   const shown = await show(healthy(), usual, paintPlain, { greeting: 'Welcome' });
   shown.cluster.become(withEvents(healthy(), makeEvent(30, 'n2', 'killed')));
   await shown.sees('killed n2');

@@ -38,7 +38,7 @@ for (const [keys, intent] of [
   });
 }
 
-test('the selected pending message stays selected when others leave the list, and the first item is selected when it leaves', () => {
+test('the selection in the messages panel stays on a message while it is pending, and then moves to the first item', () => {
   const ui = { heldEvent: '8' };
   const next = press(['Enter'], { ...stopped, held: held.slice(1) }, ui);
   assert.deepEqual(next.type === 'dispatch' && next.intent, { type: 'run', event: '8' });
@@ -46,7 +46,7 @@ test('the selected pending message stays selected when others leave the list, an
   assert.deepEqual(after.type === 'dispatch' && after.intent, { type: 'run', event: 'n1' });
 });
 
-test('Backspace drops no pending timer, and the keys that drop or delay a message do nothing when no message is selected', () => {
+test('the keys that drop or delay a message have no effect on the cluster unless a message is selected', () => {
   const lost = press(['Backspace'], { ...stopped, held: held.slice(2) });
   assert.match((lost.type === 'update' && lost.ui.note?.text) || '', /this is a timer/);
   assert.equal(press(['Backspace'], healthy()).type, 'update');

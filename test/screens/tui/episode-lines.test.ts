@@ -34,7 +34,7 @@ test("a failover summary shows the user's action, the following events with elap
   );
 });
 
-test("an event summary that is given too few rows still shows the user's action and its outcome", () => {
+test("a failover summary shortened to two lines still shows the user's action and its outcome", () => {
   const scene = afterFailover();
   assert.match(textOf(episodeLines(scene, 100, 2)), /You killed.*\n.*Writes/);
   for (let rows = 0; rows < 12; rows += 1) checkFits(episodeLines(scene, 56, rows), 56, rows);

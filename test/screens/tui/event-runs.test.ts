@@ -106,7 +106,7 @@ const typesIn = (events: readonly ClusterEvent[], filter = '') =>
 const start = [...healthy().events, makeEvent(3, null, 'ready')];
 const stop = makeEvent(1, null, 'speedChanged', { speed: 0 });
 
-test("the event list omits changes of the cluster's speed, and shows a normal first election as one line with its winner", () => {
+test("the event list hides routine events: speed changes, and the steps that lead to the first leader's election", () => {
   const events = [...start, stop, makeEvent(9, 'n4', 'started')];
   assert.deepEqual(typesIn(events), ['becameLeader', 'started']);
 });

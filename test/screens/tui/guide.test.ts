@@ -52,7 +52,7 @@ test('on a small screen, a long lesson text is split into pages to leave room fo
   ]);
 });
 
-test('the lesson guide gets keys before the panels do, except in the log panel and in a prompt', () => {
+test('a lesson handles its shortcut keys unless the log panel or a prompt has the focus', () => {
   const pressed: string[] = [];
   const guide: Guide = {
     ...noGuide,

@@ -43,7 +43,7 @@ test('with few rows, the inspector divides them among node details, keys and log
   checkPanelGolden('inspector-low', inspectorPanel, scene, 11);
 });
 
-test('with very few rows, the inspector shows log output, or stored keys during a key search', () => {
+test('an inspector panel with room for only one section shows log output, or the key search if there is one', () => {
   const textWith = (prefix: string) => {
     const filtered = { ...inspection, prefix };
     return textOf(

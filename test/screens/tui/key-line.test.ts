@@ -113,7 +113,7 @@ for (const name of ['messages', 'client'] as const) {
   });
 }
 
-test('the "Next:" line suggests restarting a dead node even while time is stopped, unless its full disk must be fixed first', () => {
+test('the hint for a dead node suggests restarting it, or fixing its disk if the disk is full', () => {
   assert.match(suggested({ ...deadLeader(), speed: 0 }), /press r /);
   const crashed = change(healthy(), 'n1', { state: 'dead', error: 'no space' });
   const disks = [{ node: nodeId('n1'), type: 'full' as const }];

@@ -14,7 +14,7 @@ test('the minimum terminal size is exactly 60x15', () => {
   assert.equal(isTooSmall({ columns: 200, rows: rowsMin - 1 }), true);
 });
 
-test('allocateRows gives panels their requested heights in request order, and a later request can enlarge a panel that already has rows', () => {
+test("panels' requests for screen rows are granted in order until the rows run out", () => {
   const heightsIn = (rows: number) => [
     ...allocateRows(rows, [
       ['a', 2],
@@ -30,7 +30,7 @@ test('allocateRows gives panels their requested heights in request order, and a 
   assert.deepEqual(heightsIn(20), [6, 5]);
 });
 
-test('allocateRows skips a panel whose requested height does not fit, and still gives rows to a later, smaller panel', () => {
+test('a panel that is too tall for the screen is skipped, and a shorter one after it is still placed', () => {
   assert.deepEqual(
     [
       ...allocateRows(5, [
@@ -42,7 +42,7 @@ test('allocateRows skips a panel whose requested height does not fit, and still 
   );
 });
 
-test('allocateRows gives the remaining rows to a panel whose requested height does not fit, provided that they reach its minimum', () => {
+test('a panel that is too tall shrinks to the available rows, but not below its minimum height', () => {
   assert.equal(allocateRows(5, [['a', 9, 3]]).get('a'), 5);
   assert.equal(allocateRows(2, [['a', 9, 3]]).size, 0);
 });

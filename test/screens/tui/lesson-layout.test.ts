@@ -92,7 +92,7 @@ test('typing a Redis command during a lesson shows its reply without hiding the 
   shown.close();
 });
 
-test('during a lesson, the nodes are listed at every terminal height, and stopping time does not change the panel layout', () => {
+test("during a lesson, stopping the cluster's clock does not change the panel layout at any terminal height", () => {
   for (const nodes of [1, 3, 5, 9]) {
     const running = healthy(nodes);
     const stopped = { ...running, speed: 0, held: [timerOf('n1', 5)] };

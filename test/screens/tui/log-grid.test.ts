@@ -50,12 +50,12 @@ test("each cell shows its entry's term, and is marked committed according to tha
   ]);
 });
 
-test('with few columns, middle entries are collapsed, but the newest entries and the index where the logs diverge stay visible', () => {
+test('a narrow log grid collapses ranges of entries, but still shows the newest ones and where the logs diverge', () => {
   assert.equal(headOf(gridOf(partitioned(), 10)), '1-6 7 8-10 11 12 13 14 15 16 17');
   assert.equal(headOf(gridOf(partitioned(), 6)), '1-10 11 12 13-15 16 17');
 });
 
-test('the log grid narrows its cells only as much as needed to show all of a short log, or the index where the logs diverge', () => {
+test('the log grid uses extra, narrower columns to show a short log in full or to show where logs diverge', () => {
   const count = (view: ClusterView) => logGrid(view, { narrow: 30, wide: 4 }, null).columns.length;
   const upTo = (last: number) =>
     change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], last, last)) });
@@ -115,7 +115,7 @@ function started(nodes: number): { readonly world: World; readonly leader: strin
   return { world, leader: leaderOf(world.view)?.id ?? '' };
 }
 
-test('the index where the logs diverge stays visible after 400 more writes, and also after healing truncates it', () => {
+test('the log grid still shows the index where the logs diverged after 400 more writes', () => {
   const { world, leader } = started(3);
   world.act({ type: 'isolate', target: leader });
   world.request(leader, 'SET doomed 1');
@@ -163,7 +163,7 @@ async function textsOf(world: World, id: string, charsSpare: number): Promise<re
   return logLabels(grid, commandsIn(view, known), charsSpare).texts[row] ?? [];
 }
 
-test('as space runs out, the commands shown in log cells are shortened and then omitted, with membership changes omitted last', async () => {
+test('when log cells run out of room for labels, membership changes keep their labels longer than other commands', async () => {
   const { world, leader } = started(3);
   world.act({ type: 'add', learner: false });
   world.advance(2000);
@@ -198,7 +198,7 @@ test('the command of an entry held only by a dead node is still fetched and show
   assert.deepEqual(await textsOf(world, leader, 100), ['no-op', 'SET x 1', '']);
 });
 
-test('a log cell whose command has not been fetched yet is as wide as the previous cell, if there is room for both', () => {
+test('a log cell reserves space for a command that is still being fetched', () => {
   const grid = gridOf(change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], 2, 1)) }));
   const commandOf = (index: number) => (index === 1 ? 'SET x 1' : null);
   assert.deepEqual(logLabels(grid, commandOf, 8).chars, [4, 4, 0]);

@@ -111,7 +111,7 @@ test('repeated messages on a link are collapsed into one line, at the position o
   ]);
 });
 
-test('collapsed heartbeat lines keep the same order, whichever message of a heartbeat round is the oldest in the list', () => {
+test('the lines that summarize heartbeats keep their order as new heartbeats replace old ones', () => {
   const kept = [0, 1, 2, 3].map((at) => noteRuns(rounds.slice(at, at + 80)));
   for (const runs of kept) assert.deepEqual(runs, kept[0]);
 });

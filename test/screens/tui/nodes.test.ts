@@ -117,7 +117,7 @@ test('selecting a node changes only the title of its card', () => {
   assert.deepEqual(cardOf('n2'), cardOf('n1'));
 });
 
-test("a dead or paused node's card shows the key that restarts or resumes it, and whether to select it first", () => {
+test("a dead or paused node's card shows which keys to press to restart or resume it", () => {
   const view = change(crash(), 'n5', { state: 'dead' });
   const hintsOf = (scene: Scene) =>
     textsOf(scene).flatMap((text) => /select, .|. res\w+/.exec(text) ?? []);
@@ -170,7 +170,7 @@ test("a node's card lists the faults of its own disk and its own links", () => {
   }
 });
 
-test("in a partition, a node's cut links are shown in red unless its side has a majority of running nodes", () => {
+test('in a partition, cut links are shown in red only for nodes that cannot reach a majority', () => {
   const links = ['n2', 'n3'].flatMap((id) => [cutLink('n1', id), cutLink(id, 'n1')]);
   const parted = { ...healthy(), links };
   const faultsOf = (view: ClusterView) => view.nodes.flatMap((node) => faultLine(view, node, 80));

@@ -29,7 +29,7 @@ test('term 0 has no colour', () => {
 
 const paint = paintFor(8, 'dark');
 
-test('bold text keeps the colour of its Raft term, but text styled as "alert" or "quiet" takes that style\'s colour instead', () => {
+test('the "alert" and "quiet" text styles override the colour of a Raft term, but bold does not', () => {
   assert.equal(
     paint([{ text: 'a', tone: 'strong', term: 1 }, { text: 'b' }]),
     '\x1b[1;38;5;75ma\x1b[22;39mb',
@@ -38,7 +38,7 @@ test('bold text keeps the colour of its Raft term, but text styled as "alert" or
   assert.equal(paint([{ text: 'a', tone: 'quiet', term: 1 }]), '\x1b[38;5;246ma\x1b[39m');
 });
 
-test('a style is not emitted again for two words separated by an unstyled space', () => {
+test('two words of the same colour with a space between them share one colour escape sequence', () => {
   const word = { text: 'a', term: 1 };
   assert.equal(paint([word, { text: ' ' }, word]), '\x1b[38;5;75ma a\x1b[39m');
 });
@@ -50,21 +50,21 @@ const cell: Line = [
   { text: ']', term: 1, fill: 'solid', standsForFill: true },
 ];
 
-test('text with a "solid" background gets a background colour, or inverse video on limited terminals, or brackets in plain text', () => {
+test('a solid background falls back to inverse video on terminals with few colours, and to brackets in plain text', () => {
   assert.equal(paint(cell), '\x1b[48;5;75m \x1b[1;38;5;233m1\x1b[22mx \x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(cell), '\x1b[94;7m \x1b[1m1\x1b[22mx \x1b[39;27m');
   assert.equal(paintFor(24, 'mono')(cell), '\x1b[7m \x1b[1m1\x1b[22mx \x1b[27m');
   assert.equal(paintPlain(cell), '[1x]');
 });
 
-test('text with a "solid" background gets a dimmed background colour when it is also styled as "quiet"', () => {
+test('the "quiet" text style dims a solid background colour', () => {
   assert.equal(
     paint([{ text: 'a', term: 1, fill: 'solid', tone: 'quiet' }]),
     '\x1b[38;5;233;48;5;67ma\x1b[39;49m',
   );
 });
 
-test('text with a "tint" background gets a background colour only in the light theme, and not when it is styled as "faint"', () => {
+test('a tinted background is drawn only in the light theme, and never behind faint text', () => {
   const span = { text: 'a', term: 1, fill: 'tint' } as const;
   const light = paintFor(8, 'light');
   assert.equal(paint([span]), '\x1b[38;5;75ma\x1b[39m');
@@ -77,7 +77,7 @@ const badge: Line = [
   { text: 'a', fill: 'soft' },
 ];
 
-test('a "soft" background is drawn as a background colour with 256 colours, and replaced by a fallback character with 16', () => {
+test('a badge has a grey background on a 256-colour terminal, and a │ separator instead on a 16-colour one', () => {
   assert.equal(paint(badge), '\x1b[48;5;238m \x1b[38;5;254ma\x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(badge), '│a');
 });

@@ -22,7 +22,7 @@ test('the newest events are shown, with the oldest of them on top', () => {
   assert.deepEqual(lines, ['03:04:03  n3 resumed', '03:04:04  n4 resumed', '03:04:05  n5 resumed']);
 });
 
-test('an event that does not fit is omitted, except the newest one, which is truncated', () => {
+test('when the events panel runs out of room, it omits older events and truncates the newest one', () => {
   const long = makeEvent(1, 'n3', 'paused');
   const short = makeEvent(2, 'n1', 'resumed');
   assert.deepEqual(textOf(linesOf(eventsPanel, sceneWith(long, short), 51, 3)).slice(1), [
@@ -63,7 +63,7 @@ test('a long cluster name is cut or left out, and the rest of the title stays', 
   assert.match(titleAt(58), /^leader n1 in term 2 +✓ accepts writes, 3 of 3 nodes *$/);
 });
 
-test('the title bar keeps showing the port that relays to the leader when a narrow terminal forces it to drop other details', () => {
+test("the title bar shows the cluster's --primary-port even on a narrow terminal", () => {
   const titleAt = (columns: number) =>
     textOf(titleLines(sceneOf({ ...healthy(), primaryPort: 6379 }), columns)).join('\n');
   assert.match(titleAt(140), /3 of 3 nodes +primary :6379$/);
@@ -137,7 +137,7 @@ test('the end of a long command stays visible', () => {
 });
 
 for (const focus of panelNames) {
-  test(`the help for the ${focus} panel lists all keys with that panel's first, and scrolls to the end`, () => {
+  test(`the help opened from the ${focus} panel lists that panel's keys before all other keys`, () => {
     const whole = textOf(linesOf(helpPanel, sceneOf(healthy(), { focus }), 60, 99));
     const inAnyPanel = whole.findIndex((line) => line.startsWith('in any panel:'));
     assert.match(whole[1] ?? '', new RegExp(`^${focus}: `));

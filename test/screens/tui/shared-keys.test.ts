@@ -23,14 +23,14 @@ test('no key is bound to two actions in the same mode, in the terminal or on the
   }
 });
 
-test("every key that acts on the cluster belongs to a section of the help, and every key's description fits in 25 columns", () => {
+test('cluster key bindings have a help section, and all key descriptions fit in 25 columns', () => {
   for (const { action, topic } of keyBindings('cluster')) assert.ok(topic, action);
   for (const { help } of modes.flatMap((mode) => keyBindings(mode))) {
     assert.ok(help.length <= 25, help);
   }
 });
 
-test('actionOf is case-sensitive, and accepts both terminal and browser key names', () => {
+test('key bindings are looked up by exact key name, including browser names such as ArrowLeft', () => {
   for (const key of ['z', 'X', 'Ctrl-X', '8', 'constructor']) {
     assert.equal(actionOf(key, 'cluster', 'terminal'), null, key);
   }

@@ -121,7 +121,7 @@ test('on a slide, only committed log entries have a filled background, and a hig
   }
 });
 
-test('"reveal: commits" adds a legend to the slide without changing any log cell', async () => {
+test('the lesson directive "reveal: commits" adds only a legend for committed entries to the slide', async () => {
   const still = await stillOf('Write');
   const [heading = '', ...rows] = linesOf(directed(still, { layers: ['commits'] }));
   const [bareHeading = '', ...bareRows] = linesOf(directed(still, { layers: [] }));

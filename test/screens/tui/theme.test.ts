@@ -51,7 +51,7 @@ for (const [theme, ground, xtermGround] of [
       }
     });
 
-    test(`the ${theme} theme's term fills are bright, and distinguishable with colour blindness, in ${depth}-bit colour`, () => {
+    test(`in the ${theme} theme with ${depth}-bit colour, the background colours of Raft terms are bright and colour-blind safe`, () => {
       const fills = terms.map(({ solid }) => colourOf(solid?.[0]));
       // The background colours of terms must be bright, because a dark amber looks brown or olive.
       for (const fill of fills) assert.ok(contrast(fill, [0, 0, 0]) >= 7, String(fill));

@@ -52,7 +52,7 @@ test('a thousand cluster changes within one frame interval notify the listener o
   assert.equal(view.current().speed, 999);
 });
 
-test('a change in each of three successive frames causes one notification per frame', (context) => {
+test('a cluster that changes during every frame notifies the UI once per frame', (context) => {
   const { timer, cluster, listener } = follow(context);
   for (let frame = 1; frame <= 3; frame += 1) {
     cluster.become({ ...changed, speed: frame });
@@ -117,7 +117,7 @@ test("the UI switches to its fast frame rate while a node's election timer is ru
   assert.equal(timer.ms, frameMs);
 });
 
-test('with a long election timeout, the UI uses its fast frame rate once the timer runs down, but not while heartbeats keep resetting it', (context) => {
+test('with a long election timeout, the UI raises its frame rate only when a follower stops receiving heartbeats', (context) => {
   const withTimer = (leftMs: number, timeoutMs: number) =>
     change(cluster.view(), 'n2', { report: makeReport({ electionTimer: { leftMs, timeoutMs } }) });
   let nowMs = 0;

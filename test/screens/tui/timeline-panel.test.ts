@@ -34,7 +34,7 @@ test('a failover is drawn as a gap between two leaders, above a gap in the write
   assert.deepEqual([...new Set(frame.lines[0]?.flatMap(({ term }) => term ?? []))], [1, 2]);
 });
 
-test("a leader's bar keeps its width regardless of its label, and a one-row timeline shows only leaders", () => {
+test("a leader's label never changes the width of its bar in the timeline", () => {
   for (let columns = 1; columns < 20; columns += 1) {
     const { lines } = draw({ runs: [led('n1', 107, columns), { columns, leader: null }] }, 1);
     assert.deepEqual(
@@ -44,7 +44,7 @@ test("a leader's bar keeps its width regardless of its label, and a one-row time
   }
 });
 
-test('the write summary counts uncertain, lost and not yet read-back writes separately, and shows an alert only for lost ones', () => {
+test('the write summary is shown as an alert for lost writes, but not for uncertain or unverified ones', () => {
   const lineOf = (writes: Partial<WriteTally>) =>
     tallyLine(sceneOf(healthy(), { writes: { ...noWrites, ...writes } }));
   assert.equal(paintPlain(lineOf({})), '');

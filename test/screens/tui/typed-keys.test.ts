@@ -42,7 +42,7 @@ test('words pasted without paste markers do not trigger key bindings', () => {
   assert.deepEqual(outcomeOf(['a\r'], true).done, []);
 });
 
-test('random pasted text never kills a node or quits, unless it is exactly a key sequence for doing so', () => {
+test('random pasted text does not accidentally kill a node or quit the UI', () => {
   const piece = fc.constantFrom(...'xLqdy:jk2/ \rac', 'kill n1', 'remove n2', 'quit');
   const text = fc.array(piece, { minLength: 2, maxLength: 5 }).map((all) => all.join(''));
   fc.assert(
@@ -68,6 +68,6 @@ test('fast typing and repeated keys that arrive in one read still work as keys',
   assert.deepEqual(outcomeOf([':', 'kill n', '2\r']).done, ['kill n2']);
 });
 
-test('after a command is typed and sent in one read, the keys j and x select the next node and kill it', () => {
+test('shortcut keys still work after a whole prompt command arrives in one chunk of input', () => {
   assert.deepEqual(outcomeOf([':set a 1\r', 'j', 'x']).done, ['kill n2', 'n1> set a 1']);
 });

@@ -106,7 +106,7 @@ test(
 );
 
 test(
-  'the user can rewind the simulation and continue differently from there, and a copied link opens that run in another tab',
+  'the user can rewind a simulation, start a new branch from there, and share the original branch as a link',
   options,
   async () => {
     const page = await openDetails(pageDocument(), '#world');
@@ -160,7 +160,7 @@ test(
 );
 
 test(
-  'a truncated log entry is still listed, and clicking its event rewinds to just before the truncation',
+  'clicking a "dropped entry" event rewinds the simulation to when the entry was still in the log',
   options,
   async () => {
     const world = createWorld({ seed: 3 });

@@ -161,7 +161,7 @@ test('when two writes and a read are sent at once, only the last write is animat
   ]);
 });
 
-test('a fault cancels the animation of an earlier write, so the write does not appear to come after it', () => {
+test("injecting a fault skips the rest of a write's animation", () => {
   const watched = new AnimatedCluster();
   watched.world.request('n1', 'SET x 8');
   watched.watch(8 * frameMs);

@@ -16,7 +16,7 @@ function whatNext(predictor: Predictor, world: World): readonly string[] | null 
   return predictor.forecastFor(world);
 }
 
-test('Predictor announces each significant event once, before it happens, until the cluster is stable', () => {
+test('the "What next?" feature announces each significant event of a failover once, before it happens', () => {
   const [world, predictor] = [settledWorld(), new Predictor()];
   world.act({ type: 'kill', target: 'leader' });
   const before = world.view.events.length;
@@ -31,13 +31,13 @@ test('Predictor announces each significant event once, before it happens, until 
   assert.match(told.join('\n'), /will vote for.*will win.*will commit/s);
 });
 
-test('for a stable cluster, Predictor stops time without advancing it and predicts nothing', () => {
+test('the "What next?" feature predicts nothing for a stable cluster, and does not advance its clock', () => {
   const world = settledWorld();
   assert.deepEqual(whatNext(new Predictor(), world), []);
   assert.deepEqual([world.nowMs, world.view.speed], [2000, 0]);
 });
 
-test('a predicted next event is discarded when the user acts on the cluster, and is not used for a copy of the simulation', () => {
+test('a "What next?" prediction no longer applies once the simulation is changed or forked', () => {
   const [world, predictor] = [settledWorld(), new Predictor()];
   world.act({ type: 'kill', target: 'leader' });
   assert.equal(whatNext(predictor, world)?.length, 1);

@@ -67,7 +67,7 @@ test(
 );
 
 test(
-  'if the student picked no choice, a slide shows the answer in the largest font and explains wrong choices only on request',
+  "a slide shows a question's answer in the largest font, and explains unpicked choices only on request",
   options,
   async (t) => {
     const page = await openLesson(t, 'short', { short });

@@ -181,7 +181,7 @@ test('reconnecting one isolated node leaves another isolated node cut off', () =
   assert.deepEqual(separatedPairs(world.view).map(String), ['n1,n2', 'n2,n3', 'n2,n4', 'n2,n5']);
 });
 
-test('the drawing of an isolated leader lists its key with a stale value first, and a dead node lists no keys', () => {
+test("when only some of a node's keys fit in its drawing, a key with a stale value is shown first", () => {
   const { world, leader } = readyWorld({ checkQuorum: false });
   for (let at = 0; at < 12; at += 1) world.request(leader, `SET key${at} ${at}`);
   run(world, leader, 'SET x old');
@@ -320,7 +320,7 @@ test('the marker of a pending message is moved aside so that it does not overlap
   assert.equal(sharesIn({ from, to }, after.get(1) ?? assert.fail()), null);
 });
 
-test("a lesson slide keeps showing the previous step's write beside a new read, but not beside a new write", () => {
+test('a write from the previous lesson step stays on the slide after a read, but is replaced by a new write', () => {
   for (const [command, expected] of [
     ['GET x', ['SET x 1', 'GET x']],
     ['SET y 2', ['SET y 2']],
