@@ -16,6 +16,7 @@ import {
 } from '../../../src/lab/harness/index.js';
 import { correctVariants } from './correct-variants.js';
 import { CountedNodes, caught } from './counted-nodes.js';
+import { plantedBugs } from './planted-bugs.js';
 import { assertBlameless, assertCaught } from './search-checks.js';
 import { electWith, setAt } from './short-steps.js';
 
@@ -28,6 +29,14 @@ test('for each Raft rule that a challenge removes, the grader finds a failing ru
   assertCaught(raftWithout['consistency-check'], 'replication', 1);
   assertCaught(raftWithout['conflict-truncation'], 'replication', 1);
   assertCaught(raftWithout['persistent-vote'], 'persistence', 1);
+});
+
+test('the grader names a wrong read as the cause even if only a later read reveals it', () => {
+  const NodeClass = plantedBugs.kv['the store is one entry ahead'];
+  const failure = NodeClass && caught(NodeClass, 'kv', 1)?.failure;
+  assert.ok(failure?.cause);
+  assert.equal(failure.cause.text, 'n1 answered GET x with 2, but by its log the answer is 1.');
+  assert.ok(failure.cause.step < failure.harm.step);
 });
 
 test('random runs report no failure or warning for any correct variant of Raft', () => {

@@ -13,7 +13,7 @@ import { RunMemory } from './rules/run-memory.js';
 import { earlierTermRule, serverRules } from './rules/server-rules.js';
 import { snapshotRules } from './rules/snapshot-rules.js';
 import { stateMachineRules } from './rules/state-machine-rules.js';
-import { wrongValueIn } from './rules/wrong-value.js';
+import { lastWrongValueIn } from './rules/wrong-value.js';
 
 const roleRules = [...electionRules, ...followerRules, ...leaderRules];
 const paperRules = [
@@ -72,8 +72,7 @@ export function departuresOf(records: readonly StepRecord[]): LikelyCause[] {
 /** Returns the first departure that is linked to the harm. It too needs the original `records`. */
 export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyCause | null {
   const untilHarm = records.slice(0, harm.step + 1);
-  const last = untilHarm.at(-1);
-  const memory = new RunMemory(untilHarm, last && wrongValueIn(last));
+  const memory = new RunMemory(untilHarm, lastWrongValueIn(untilHarm));
   if (hasRenamedMessages(memory)) return null;
   const links = harmLinks(untilHarm, harm);
   const isLinked = ({ leadsTo }: PaperRule, turn: LabTurn) => leadsTo.some((to) => links[to](turn));

@@ -45,7 +45,7 @@ export class RunMemory {
   /** The nodes' states at the end of the run. */
   readonly end: readonly LabNodeState[];
   readonly sentTypes = new Set<string>();
-  /** The wrong value with which a failing run ends, if there is one. */
+  /** The last wrong value that a node showed in a failing run, if there is one. */
   readonly wrongValue: WrongValue | null;
   /** The follower's `matched` after each turn in which it got AppendEntries. */
   readonly #matchedIn = new Map<LabTurn, number>();

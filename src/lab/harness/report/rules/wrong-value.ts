@@ -1,4 +1,4 @@
-/** Finds the value in which a node's state machine was seen to differ from its log, at the end of a failing run. */
+/** Finds the value in which a node's state machine was seen to differ from its log during a failing run. */
 
 import type { LabCommand } from '../../cluster/protocol.js';
 import { snapshotIndexOf } from '../../cluster/snapshots.js';
@@ -16,7 +16,19 @@ export interface WrongValue extends WrongKey {
   readonly read: LabCommand | null;
 }
 
-export function wrongValueIn({ turns, after }: StepRecord): WrongValue | null {
+/**
+ * The wrong value need not be in the last step. A read that returns an uncommitted write breaks linearizability only
+ * when that write is lost, and a later, correct read shows the loss.
+ */
+export function lastWrongValueIn(records: readonly StepRecord[]): WrongValue | null {
+  for (const record of [...records].reverse()) {
+    const wrong = wrongValueIn(record);
+    if (wrong) return wrong;
+  }
+  return null;
+}
+
+function wrongValueIn({ turns, after }: StepRecord): WrongValue | null {
   const commands = new Map(after.calls.map(({ command }) => [command.client, command]));
   for (const turn of turns) {
     const wrong = inSnapshot(turn) ?? inReplies(turn, commands);
