@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { connect } from 'node:tls';
 import { Authority } from '../../helpers/certificates.js';
-import { LetoNodes } from '../../helpers/leto.js';
+import { LetoNodes, LetoProcess } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
@@ -76,5 +76,28 @@ test('SIGHUP reloads certificates, password and log level without dropping conne
   );
   assert.equal(await open.auth('second'), 'OK');
   assert.ok(!node.log.includes(await readFile(at('password'), 'utf8')), 'the log has the password');
+  assert.equal(await node.end('SIGTERM'), 0);
+});
+
+test('SIGHUP keeps the settings that came from a pipe, and reloads the password file that they name', {
+  skip: missing('bash'),
+}, async (t) => {
+  const nodes = await LetoNodes.create(t);
+  const put = (text: string) => writeFile(join(nodes.folder, 'password'), text, { mode: 0o600 });
+  await put('first');
+  const ports = ['-listen', `:${nodes.respPort(1)}`, '-raftbind', `:${nodes.raftPort(1)}`];
+  const node = new LetoProcess(t, ['-id', 'id1', '-raftdir', 'data', ...ports], {
+    cwd: nodes.folder,
+    within: ['bash', '-c', 'exec "$@" -config <(echo password-file password)', 'bash'],
+  });
+  await node.waitForLog(/id1 is running/);
+  const client = connectTo(t, nodes.respPort(1), { password: 'first' });
+  await client.connect();
+
+  await put('second');
+  node.signal('SIGHUP');
+  await node.waitForLog(/id1 has read its certificates, password and log level again/);
+  await assert.rejects(client.auth('first'), /WRONGPASS/);
+  assert.equal(await client.auth('second'), 'OK');
   assert.equal(await node.end('SIGTERM'), 0);
 });

@@ -7,7 +7,7 @@ import { ignoreLostErrors, onOutputLost, print, printError, reportError } from '
 import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.js';
 import { backUp, restore } from './backup.js';
 import { withConfigFile } from './config-file.js';
-import { type FlagValues, parseFlags, usage } from './flags.js';
+import { parseFlags, usage } from './flags.js';
 import { initCluster } from './init-cluster.js';
 import { LetoNode } from './leto-node.js';
 import { humanLine, LetoLog } from './log.js';
@@ -21,7 +21,7 @@ import {
   planVerify,
   readStoredId,
 } from './plan.js';
-import { readAgain } from './read-again.js';
+import { readAgain, type StartSettings } from './read-again.js';
 
 const privateMask = 0o077;
 
@@ -70,11 +70,12 @@ async function chooseAction(args: readonly string[]): Promise<() => Promise<void
   if (restoreFile === undefined && isCheck) return () => verify(planVerify(flags, storedId));
   const plan = planLeto(flags, storedId);
   if (isInit) return async () => print(await initCluster(plan, restoreFile));
-  if (restoreFile === undefined) return () => runNode(plan, given, warnings);
+  const run = () => runNode({ given, flags, plan }, warnings);
+  if (restoreFile === undefined) return run;
   checkRestore(plan);
   return async () => {
     print(await restore(plan, restoreFile));
-    await (isCheck ? verify(plan) : runNode(plan, given, warnings));
+    await (isCheck ? verify(plan) : run());
   };
 }
 
@@ -82,8 +83,9 @@ async function verify({ id, folder }: Pick<LetoPlan, 'id' | 'folder'>): Promise<
   print((await describeData(id, folder)).join('\n'));
 }
 
-/** Runs the node until shutdown. The command-line flags in `given` are needed to reload the settings on SIGHUP. */
-async function runNode(plan: LetoPlan, given: FlagValues, warnings: string[]): Promise<void> {
+/** Runs the node until shutdown. */
+async function runNode(started: StartSettings, warnings: string[]): Promise<void> {
+  const { plan } = started;
   const { stderr } = process;
   const write = (line: string) => stderr.write(stderr.isTTY ? humanLine(line) : line);
   const log = new LetoLog(plan.id, plan.level, write);
@@ -91,7 +93,7 @@ async function runNode(plan: LetoPlan, given: FlagValues, warnings: string[]): P
   const node = new LetoNode(plan, log, shutdown.signal);
   process.on('uncaughtException', (error) => node.crash(error));
   shutdown.setTarget(node);
-  if (reloadSignal) process.on(reloadSignal, () => readAgain(given, plan, node, log));
+  if (reloadSignal) process.on(reloadSignal, () => readAgain(started, node, log));
   for (const warning of [...warnings, ...plan.warnings]) log.warn(`WARNING: ${warning}`);
   try {
     await Promise.race([node.start(), node.failed]);

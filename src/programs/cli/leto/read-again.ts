@@ -1,6 +1,8 @@
 /** Handles SIGHUP in a running `leto`: reloads the certificates, the password and the log level. */
 
-import { toErrorData } from '../../../core/base/index.js';
+import { statSync } from 'node:fs';
+import { badOption, toErrorData } from '../../../core/base/index.js';
+import { formatAddress, isLoopback } from '../../../core/control/index.js';
 import { holdsNodeData } from '../../../node/runtime/index.js';
 import { withConfigFile } from './config-file.js';
 import type { FlagValues } from './flags.js';
@@ -8,32 +10,64 @@ import type { LetoNode } from './leto-node.js';
 import type { LetoLog } from './log.js';
 import { type LetoPlan, planLeto } from './plan.js';
 
+/** The settings with which the node was started. */
+export interface StartSettings {
+  /** The flags of the command line. */
+  readonly given: FlagValues;
+  /** Those flags together with the settings of the -config file. */
+  readonly flags: FlagValues;
+  readonly plan: LetoPlan;
+}
+
 /**
  * Reloads the settings and applies those that can change at run time. If any setting is invalid, nothing changes and
  * the reason is logged.
- * @param given The flags of the command line.
- * @param started The settings with which the node was started.
  */
 export function readAgain(
-  given: FlagValues,
-  started: LetoPlan,
-  node: LetoNode,
+  started: StartSettings,
+  node: Pick<LetoNode, 'protect'>,
   log: LetoLog,
 ): void {
-  const { id } = started;
+  const { id } = started.plan;
   try {
     const warn = (warning: string) => log.warn(`WARNING: ${warning}`);
-    const plan = planLeto(withConfigFile(given, { warn, isInUse: holdsNodeData }), id);
+    const flags = currentFlags(started, warn);
+    const plan = planLeto(flags, id);
+    if (plan.protection.password === null && !flags.get('insecure'))
+      checkPasswordRemoval(started.plan);
     const { protection, level, warnings } = plan;
     for (const warning of warnings) warn(warning);
     log.setLevel(level);
     node.protect(protection);
     log.notice(`${id} has read its certificates, password and log level again`);
-    const fixed = fixedChanges(started, plan);
+    const fixed = fixedChanges(started.plan, plan);
     if (fixed.length > 0) log.warn(`${id} must be restarted to change ${fixed.join(', ')}`);
   } catch (error) {
     log.warn(`${id} keeps its settings: ${toErrorData(error).message}`);
   }
+}
+
+/** Reads the -config file again. A pipe is empty once it has been read, so its settings from the start still apply. */
+function currentFlags(started: StartSettings, warn: (warning: string) => void): FlagValues {
+  const flags = withConfigFile(started.given, { warn, isInUse: holdsNodeData });
+  const file = flags.get('config');
+  const addsNothing = flags.size === started.given.size;
+  return file !== undefined && addsNothing && statSync(file).isFIFO() ? started.flags : flags;
+}
+
+/**
+ * Checks the ports that are in use. The new settings may be safe without a password because they turn TLS on or name
+ * loopback addresses, but those changes need a restart.
+ * @throws {LetoError} LETO_BAD_OPTION if only the password protects a port that other machines can reach
+ */
+function checkPasswordRemoval({ listen, http, protection }: LetoPlan): void {
+  if (protection.password === null || protection.tls !== null) return;
+  const exposed = [listen, http].find((address) => address && !isLoopback(address));
+  if (!exposed) return;
+  throw badOption(
+    `the new settings have no password, but other machines can still reach ${formatAddress(exposed)}; ` +
+      'put password-file back, or restart the node',
+  );
 }
 
 /** Returns the names of the changed settings that only take effect after a restart. */
