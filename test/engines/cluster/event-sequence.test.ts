@@ -21,7 +21,7 @@ test('later events are not delivered before an earlier event, even if that event
   assert.deepEqual(released, [1, 2, 3, 4]);
 });
 
-test('when a thread dies, the events that it may have lost are skipped after 250 ms', async (t) => {
+test('when a thread dies, later events wait only 250 ms for the events that it never sent', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 5]) sequence.add({ order });
   sequence.threadEnded(3);

@@ -54,7 +54,7 @@ test('undo skips the kill of a node that is running again, and reverts the actio
   assert.deepEqual(cluster.view().links, links);
 });
 
-test('the status shows a requested split vote as pending until it is undone or the leader is killed', async (t) => {
+test('after align() sets up a split vote for the next election, undo or killing the leader clears that fault from the status', async (t) => {
   const cluster = await readyCluster(t);
 
   await cluster.align();

@@ -63,7 +63,7 @@ for (const [code, advice] of Object.entries({
 }
 
 for (const codes of [['ENOENT'], ['ECONNREFUSED'], ['ECONNRESET', 'ENOENT']]) {
-  test(`when connecting to a cluster's control socket fails with ${codes.join(' and ')}, the cluster counts as stopped and its name can be reused`, async (t) => {
+  test(`when connecting to a cluster's control socket fails with ${codes.join(' and then ')}, the cluster counts as stopped and its name can be reused`, async (t) => {
     const path = failingSocket(t, ...codes);
     await assert.rejects(endWithTest(t, ControlClient.connect('demo')), {
       code: 'LETO_NO_SUCH_CLUSTER',
@@ -77,7 +77,7 @@ test('connectToPipe rejects with EPERM when the pipe denies access', async (t) =
   await assert.rejects(connectToPipe(failingSocket(t, 'EPERM')), { code: 'EPERM' });
 });
 
-test('knownClusterNames rejects for an unreadable home folder instead of returning no names', async (t) => {
+test('listing the clusters fails if LETO_CLUSTER_HOME is unreadable, instead of returning an empty list', async (t) => {
   process.env.LETO_CLUSTER_HOME = `${failingSocket(t, 'EACCES')}-hidden`;
   assert.deepEqual(await knownClusterNames(), []);
   failCalls(t, { call: 'readdir', code: 'EACCES', path: /-hidden$/ });

@@ -27,7 +27,9 @@ type Step =
  * command instead of running the scenario.
  */
 const scenarios: Record<string, readonly Step[]> = {
-  'an unknown node is refused': [['transfer n9', /there is no node n9; the nodes are/]],
+  'transferring leadership to an unknown node is rejected': [
+    ['transfer n9', /there is no node n9; the nodes are/],
+  ],
   'killing a dead node is rejected, and `restart all` skips running nodes': [
     ['kill N2', 'n2', 'n2 dead'],
     ['kill n2', /n2 is already dead/],
@@ -101,7 +103,7 @@ async function play(subject: Subject, steps: readonly Step[]) {
 
 for (const [name, start] of Object.entries(engines)) {
   const skip = name === 'sentinel' && missing('redis-server');
-  test(`the ${name} engine handles kill, pause, undo and other user actions like every other engine`, {
+  test(`the "${name}" cluster engine handles kill, pause, undo and other user actions like every other engine`, {
     skip,
   }, async (t) => {
     const subject = await start(t);

@@ -143,7 +143,7 @@ test("a recording preserves the cluster's clock even if it differs from the wall
   assert.equal(recording.clockMsAt(300), clockMs);
 });
 
-test('when the disk is slow, Raft message reports are dropped first, and the recording notes the gap', async () => {
+test('when the disk is slow, a recording omits Raft messages but keeps state changes, and counts what it omitted', async () => {
   const { source, disk, warnings, recorder } = record();
   disk.slow();
   source.emit(largeTraffic(messagesQueuedCharsMax));

@@ -107,7 +107,7 @@ const damages: readonly { why: string; text: string; says: RegExp; code: string 
     code: 'LETO_DATA_FOREIGN',
   },
   {
-    why: 'of another program',
+    why: 'written by another program',
     text: 'hello\nworld\n',
     says: /line 1: not a recording/,
     code: 'LETO_DATA_FOREIGN',
@@ -119,7 +119,7 @@ const damages: readonly { why: string; text: string; says: RegExp; code: string 
     code: 'LETO_DATA_FOREIGN',
   },
   {
-    why: 'of a newer version',
+    why: 'in a newer format version',
     text: `${JSON.stringify({ format: head.format, version: 3 })}\n`,
     says: /is for a newer leto-cluster: its format has version 3, .* up to 2; upgrade/,
     code: 'LETO_DATA_FOREIGN',
@@ -131,7 +131,7 @@ const damages: readonly { why: string; text: string; says: RegExp; code: string 
     code: 'LETO_DATA_DAMAGED',
   },
   {
-    why: 'with an unknown change',
+    why: 'with an unknown type of state change',
     text: `${good}{"t":9,"telemetry":{"type":"toString"}}\n`,
     says: /line 3: this is not a line of a recording/,
     code: 'LETO_DATA_DAMAGED',
@@ -155,7 +155,7 @@ const damages: readonly { why: string; text: string; says: RegExp; code: string 
     code: 'LETO_DATA_DAMAGED',
   },
   {
-    why: 'that does not begin with a full view',
+    why: 'that does not begin with the full cluster state',
     text: textOf([eventLine(3, 'n1', 'killed')]),
     says: /line 2: a recording must begin with a full view/,
     code: 'LETO_DATA_DAMAGED',

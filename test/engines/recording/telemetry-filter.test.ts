@@ -74,7 +74,7 @@ test('a Raft message of a new type, or one that was lost, is recorded immediatel
   assert.ok(filter.filter(200, traffic(note({ isLost: true }))));
 });
 
-test('a report that a node has stopped sending messages is recorded immediately', () => {
+test('when a node stops sending Raft messages, the drop in its traffic is recorded immediately', () => {
   const filter = new TelemetryFilter();
   const silent: Telemetry = {
     type: 'traffic',
@@ -85,7 +85,7 @@ test('a report that a node has stopped sending messages is recorded immediately'
   assert.ok(filter.filter(100, silent));
 });
 
-test('when a node reports many sent messages at once, only the latest are recorded', () => {
+test('when a node sends a burst of Raft messages, only the latest are recorded', () => {
   const notes = Array.from({ length: 32 }, (_, at) => note({ details: `match ${at}` }));
   const kept = new TelemetryFilter().filter(0, traffic(...notes));
   assert.ok(kept?.type === 'traffic');

@@ -132,7 +132,7 @@ test('a loaded script survives a failover on the Raft engine, but EVALSHA return
   }
 });
 
-test('a subscriber is resubscribed in time for the first message after a failover', {
+test('a Pub/Sub client is subscribed again before the first PUBLISH after a failover', {
   skip,
 }, async (t) => {
   const cluster = await start(t);

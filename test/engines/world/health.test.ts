@@ -112,7 +112,7 @@ test('a voter can be removed from the cluster while its own disk hangs', () => {
 
 for (const type of ['stop', 'remove'] as const)
   for (const deadMs of [0, 5000])
-    test(`a leader that gets a "${type}" command does not transfer leadership to a follower that died ${deadMs} ms ago`, () => {
+    test(`running "${type}" on the leader ${deadMs} ms after a follower dies transfers leadership to a running follower`, () => {
       const world = worldLedByN1({ nodes: 5 });
       world.act({ type: 'kill', target: 'n2' });
       world.advance(deadMs);

@@ -40,7 +40,7 @@ for (const preVote of [true, false]) {
     [0, 0, 0, 900, 5000],
     Array(9).fill(2000),
   ]) {
-    test(`a leader is elected with disk delays of ${delaysMs} ms and preVote ${preVote}`, () => {
+    test(`with PreVote ${preVote ? 'on' : 'off'}, a new leader is elected when the nodes' disk delays are [${delaysMs.join(', ')}] ms`, () => {
       for (let seed = 1; seed <= 3; seed += 1) {
         const world = worldWithSlowDisks(delaysMs, { preVote, seed });
         world.act({ type: 'kill', target: 'n1' });

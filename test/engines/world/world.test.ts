@@ -137,7 +137,7 @@ test('changing the speed or stepping through time does not change the events of 
   assert.deepEqual(textsOf(slow), textsOf(plain));
 });
 
-test('a fork from an earlier time is unaffected by later actions in the original simulation', () => {
+test('a simulation forked from a time before the leader was killed keeps that leader', () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   world.act({ type: 'kill', target: 'leader' });
@@ -295,7 +295,7 @@ test('a node crashes when it finds that a committed entry was replaced, while th
   assert.notEqual(leaderIn(world), honest);
 });
 
-test('a write retried with the same session and serial number takes effect once, and a local read on an isolated node is stale', () => {
+test('a simulated request can opt in to deduplication of retried writes, or to local reads that may be stale', () => {
   const world = readyWorld();
   const session = { id: 'shop', serial: 1 };
   const writes = [1, 2].map(() => world.request('leader', 'INCR orders', { session }));

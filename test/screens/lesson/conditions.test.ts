@@ -327,7 +327,7 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
 ];
 
 for (const [sentence, good, evidence, bad, obstacle] of cases) {
-  test(`the lesson condition "${sentence}" reports whether it holds in a given cluster state, and why`, () => {
+  test(`the lesson condition "${sentence}" is true or false depending on the cluster state, and gives the reason`, () => {
     const condition = parseCondition(sentence, () => {});
     assert.deepEqual(condition(good), { holds: true, text: evidence, wanted: sentence });
     assert.deepEqual(condition(bad), { holds: false, text: obstacle, wanted: sentence });

@@ -46,7 +46,7 @@ function texts(...more: readonly LessonEvent[]) {
 const keysOf = (card: LessonCard | null) =>
   card?.actions.map(({ key, text }) => `${key} ${text}`) ?? [];
 
-test("a step's card shows the instructions, the question, and the commands as typed in the terminal UI", () => {
+test('a lesson step shows its instructions, its question and the commands to type in the terminal UI', () => {
   const card = lessonCard(begin, clusterView(), 'Enter');
   assert.deepEqual([card?.title, card?.step], ['What happens?', '1/2 Write']);
   assert.deepEqual(keysOf(card).slice(0, 2), ['Enter do it for me', 'H hint']);
@@ -60,7 +60,7 @@ test("a step's card shows the instructions, the question, and the commands as ty
   assert.equal(lessonCard(begin.slice(0, 1), clusterView(), 'Enter'), null);
 });
 
-test('the card of an unfinished step shows only the latest reason why the step is not complete', () => {
+test('an unfinished lesson step shows only the latest reason why it is not complete', () => {
   const news = texts(
     { type: 'commands', commands: ['leto-cluster restart all'] },
     { type: 'hint', text: 'Restart it.' },

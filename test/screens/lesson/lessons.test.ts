@@ -173,7 +173,7 @@ const laterSteps = {
 
 for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
   const version = at + 1;
-  test(`lesson links in the old URL format v=${version} still open a step with the same correct choice number`, () => {
+  test(`lesson links in the old URL format v=${version} still open a step whose correct answer is in the same position`, () => {
     const lessons = readLessons();
     const reached = new Set();
     for (const [name, released] of Object.entries(steps)) {

@@ -142,7 +142,7 @@ const evidence: LessonEvent = {
   next: null,
 };
 
-test('a vote from a new voter is rejected beyond the voter limit, but existing voters can change theirs', () => {
+test('once 1000 students have voted on a question, no other student can vote, but existing votes can be changed', () => {
   const votes = new ClassVotes();
   votes.follow(step);
   for (let voter = 0; voter < votersMax; voter += 1) votes.cast(String(voter), 0);

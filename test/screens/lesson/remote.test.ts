@@ -104,7 +104,7 @@ for (const [fault, words, repair] of [
   ['cut n1 n2', 'cut the link between n1 and n2', 'heal'],
   ['disk n2 full', 'broke the disk of n2', 'disk n2 ok'],
 ] as const) {
-  test(`the user's "${fault}" blocks a lesson step that needs that node or link, until the fault is repaired`, async (t) => {
+  test(`after the user runs "${fault}", a lesson step that needs that node or link is blocked until the user runs "${repair}"`, async (t) => {
     const { press, offers, act } = open(t, write);
     await offers('see what happens');
     act(fault);
@@ -148,7 +148,7 @@ for (const [verb, step] of [
   ['kill n1', ['do: kill leader', 'until: there is a new leader', ...question]],
   ['pause n1', ['do: kill n1', 'until: there is a new leader', ...question]],
 ] as const) {
-  test(`the user's "${verb}" does not block a lesson step whose first action is "${step[0]}"`, async (t) => {
+  test(`a lesson step that starts with "${step[0]}" still completes if the user has run "${verb}"`, async (t) => {
     const { desk, press, offers, act } = open(t, step);
     await offers('see what happens');
     act(verb);

@@ -268,7 +268,7 @@ test('a step whose commands need a leader is not shown until there is one', asyn
   assert.equal(ui.lines()[1], 'step 1: redis-cli -p 5381 set a 1');
 });
 
-test('runLesson rejects with an error that cannot be retried, such as a closed cluster', async () => {
+test('if an action fails because the cluster is closing, the lesson ends with that error', async () => {
   const cluster = settingCluster();
   cluster.onDispatch = () => {
     throw new LetoError('LETO_CLUSTER_GONE', 'the cluster is closing');

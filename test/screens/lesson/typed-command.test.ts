@@ -103,7 +103,7 @@ test('displayed commands with repeat counts, semicolons, size placeholders or qu
   assert.equal(typeAll(parseLesson(text, 'mine.md', 'mine')), lines.length);
 });
 
-test('readClientLine rejects an unknown node, an empty command and an invalid repeat count', () => {
+test('a typed Redis command is rejected if it is empty, names an unknown node or has an invalid repeat count', () => {
   const read = (line: string) => () => readClientLine(line, 'n1', real);
   assert.throws(read('n9> get a'), /there is no node n9; the nodes are n1, /);
   assert.throws(read('n2>'), /give a Redis command/);

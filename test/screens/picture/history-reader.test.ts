@@ -4,7 +4,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { HistoryReader } from '../../../src/screens/picture/history-reader.js';
 import { FakeCluster, healthy } from '../tui/fixtures.js';
 
-test('HistoryReader fetches the history of the selected log entry once a second, and stops when no entry is selected', async (t) => {
+test('the history of a Raft log entry is fetched once a second, and only while the entry is selected', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const { ask, questions } = new FakeCluster(healthy());
   const read = new Set<number>();

@@ -135,7 +135,7 @@ test('slides of the AppendEntries consistency check show prevLog, the compared e
   );
 });
 
-test('slides of a vote compare the last log entries, and show each vote only after its reply arrives', async ({
+test("a lesson's slides of an election compare the nodes' last log entries, and show each vote only after it reaches the candidate", async ({
   signal,
 }) => {
   const vote = 'point: vote for n3';

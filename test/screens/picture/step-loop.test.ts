@@ -51,7 +51,7 @@ test('a lesson step that kills a node is replayed in a loop, starting from the s
   assert.ok(Number(frames.at(-1)?.jumps) >= 2);
 });
 
-test('a step that is one round of heartbeats loops seamlessly and is not marked as a replay', () => {
+test('the animation of one round of heartbeats loops without a jump, and is not labelled as a replay', () => {
   const { shown, frames } = play([step, step, step]);
   assert.deepEqual(shown.slice(0, 6), [3, 0, 1, 2, 3, 0]);
   assert.ok(frames.every(({ jumps, isReplay }) => jumps === 0 && !isReplay));

@@ -37,7 +37,7 @@ for (const [keys, seen] of [
   ['jjk', '▸n2'],
   [`${down}${down}${up}`, '▸n2'],
 ] as const) {
-  test(`the keys ${JSON.stringify(keys)} move the node selection marker so that the screen shows ${seen}`, async () => {
+  test(`pressing ${[...keys.replaceAll(up, '↑').replaceAll(down, '↓').replaceAll('\x1b[C', '→').replaceAll('\x1b[D', '←')].join(' ')} selects ${seen.slice(1)}`, async () => {
     const shown = await show(healthy(), { columns: columnsMin, rows: rowsMin });
     const screen = await after(shown, keys, seen);
     assert.deepEqual(screen.split('\n')[1]?.match(/▸n./g), [seen]);
@@ -146,7 +146,7 @@ test('keys do not kill or select nodes while the help is open', async () => {
 });
 
 for (const key of ['q', '\x03']) {
-  test(`the key ${JSON.stringify(key)} quits, even while the help is open or the terminal is too small`, async () => {
+  test(`pressing ${key === 'q' ? key : 'Ctrl-C'} quits, even while the help is open or the terminal is too small`, async () => {
     const shown = await show(healthy(), usual);
     shown.press(key);
     assert.equal(shown.asked.quits, 1);
@@ -224,7 +224,7 @@ test('the screen updates when the cluster view changes', async () => {
   shown.close();
 });
 
-test('an unchanged view or a key without effect does not redraw the screen', async () => {
+test('the screen is not redrawn for an unchanged cluster state, or for a key press that has no effect', async () => {
   const shown = await show(healthy(), usual);
   const frames = shown.frames();
   shown.cluster.become(shown.cluster.view());

@@ -42,7 +42,7 @@ function checkBands(scene: Scene, size: Size): void {
 }
 
 for (const focus of panelNames) {
-  test(`the panel ${focus} is shown exactly once when it has the focus, at any size`, () => {
+  test(`the ${focus} panel is shown exactly once when it has the focus, at any terminal size`, () => {
     const opened = ['client', 'links', 'inspector', 'messages', 'events'] as const;
     for (const size of sizes) {
       for (const view of views) {

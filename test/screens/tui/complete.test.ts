@@ -29,7 +29,7 @@ for (const [text, completed] of [
   ['set a', 'set a'],
   ['', ''],
 ] as const) {
-  test(`Tab completes "${text}" to "${completed}"`, () => {
+  test(`at the prompt, Tab ${text === completed ? `leaves "${text}" unchanged` : `completes "${text}" to "${completed}"`}`, () => {
     assert.equal(complete(text, view), completed);
   });
 }

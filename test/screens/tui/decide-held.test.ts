@@ -38,7 +38,7 @@ for (const [keys, intent] of [
   });
 }
 
-test('the selection in the messages panel stays on a message while it is pending, and then moves to the first item', () => {
+test('when the selected Raft message is no longer pending, Enter acts on the first pending message or timer', () => {
   const ui = { heldEvent: '8' };
   const next = press(['Enter'], { ...stopped, held: held.slice(1) }, ui);
   assert.deepEqual(next.type === 'dispatch' && next.intent, { type: 'run', event: '8' });

@@ -140,7 +140,7 @@ test('pressing R while recording stops the recording', () => {
   assert.deepEqual(intentAfter(['R'], {}, view), { type: 'record', isOn: false });
 });
 
-test('prompt input that is not a cluster command goes to the selected node, and a > prefix forces this', () => {
+test('prompt input is sent to the selected node as a Redis command if it starts with > or is not a cluster command', () => {
   const commandOf = (...keys: readonly string[]) => {
     const decision = press([...keys, 'Enter'], { selected: n2 });
     return decision.type === 'sendCommand' && decision.line.text;
@@ -272,7 +272,7 @@ test('Enter opens the history of the selected log entry, or of the last dropped 
 });
 
 for (const panel of panelNames.filter((name) => name !== 'log')) {
-  test(`scrolling the panel ${panel} stays within its bounds`, () => {
+  test(`scrolling the ${panel} panel up and then past the bottom leaves its scroll offset at 0`, () => {
     const ui = uiAfter(['g', 'PageUp', 'G', 'PageDown'], { focus: panel as PanelName });
     assert.equal(ui.scroll[panel], 0);
   });

@@ -43,7 +43,7 @@ test('with few rows, the inspector divides them among node details, keys and log
   checkPanelGolden('inspector-low', inspectorPanel, scene, 11);
 });
 
-test('an inspector panel with room for only one section shows log output, or the key search if there is one', () => {
+test("a short inspector panel shows the node's log output, unless the user is searching the stored keys", () => {
   const textWith = (prefix: string) => {
     const filtered = { ...inspection, prefix };
     return textOf(

@@ -16,7 +16,7 @@ for (const [sequences, name] of [
   [['\x1b[3~'], 'Backspace'],
   [['\x1b[15~', '\x1b[I', '\x1b[?1;2u'], null],
 ] as const) {
-  test(`keyOfSequence maps the escape sequences of different terminals to ${name ?? 'null for unsupported keys'}`, () => {
+  test(`terminal escape sequences for ${name ? `the ${name} key are recognized` : 'unsupported keys are not mapped to any key'}`, () => {
     for (const sequence of sequences) assert.equal(keyOfSequence(sequence), name, sequence);
   });
 }

@@ -14,7 +14,7 @@ test('the minimum terminal size is exactly 60x15', () => {
   assert.equal(isTooSmall({ columns: 200, rows: rowsMin - 1 }), true);
 });
 
-test("panels' requests for screen rows are granted in order until the rows run out", () => {
+test('screen rows are allocated to panels in priority order until none are left', () => {
   const heightsIn = (rows: number) => [
     ...allocateRows(rows, [
       ['a', 2],

@@ -40,7 +40,7 @@ test('the link matrix of nine nodes leaves room to show faults', () => {
   checkPanelGolden('links-nine', linksPanel, sceneOf({ ...healthy(9), rates, links: faults }), 13);
 });
 
-test('a link cut in both directions counts once', () => {
+test('the links panel counts a link that is cut in both directions as one fault', () => {
   checkPanelGolden('links-partitioned', linksPanel, sceneOf({ ...partitioned(), rates }), 11);
 });
 

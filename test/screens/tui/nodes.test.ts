@@ -48,7 +48,7 @@ function withFaults(view: ClusterView): ClusterView {
 }
 
 for (let count = 1; count <= 9; count += 1) {
-  test(`in a cluster of ${count}, each node shows its role, term, indexes and port, also under faults`, () => {
+  test(`in a ${count}-node cluster, each node shows its role, term, indexes and port, with or without faults`, () => {
     for (const [view, roles] of [
       [healthy(count), ['LEADER']],
       [withFaults(healthy(count)), ['LEADER', 'CRASHED', 'PAUSED']],

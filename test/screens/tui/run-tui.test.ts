@@ -54,7 +54,7 @@ function assertRestored({ terminal, cluster }: Running): void {
 }
 
 for (const key of ['q', '\x03']) {
-  test(`the key ${JSON.stringify(key)} quits the UI and restores the terminal`, async () => {
+  test(`pressing ${key === 'q' ? key : 'Ctrl-C'} quits the UI and restores the terminal`, async () => {
     const running = await start();
     running.terminal.press(key);
     await running.ended;
@@ -164,7 +164,7 @@ for (const [ending, code] of [
   ['exception', 1],
   ['exit', 3],
 ] as const) {
-  test(`an ${ending} anywhere in the process restores the terminal`, async (t) => {
+  test(`the terminal is restored when ${ending === 'exit' ? 'process.exit()' : 'an uncaught exception'} ends the process`, async (t) => {
     const script = fileURLToPath(new URL('./process-that-ends.js', import.meta.url));
     const child = endWithTest(t, spawn(process.execPath, [script, ending]));
     const written: string[] = [];

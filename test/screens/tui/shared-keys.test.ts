@@ -23,7 +23,7 @@ test('no key is bound to two actions in the same mode, in the terminal or on the
   }
 });
 
-test('cluster key bindings have a help section, and all key descriptions fit in 25 columns', () => {
+test('every keyboard shortcut for the cluster belongs to a help section, and every shortcut description fits in 25 columns', () => {
   for (const { action, topic } of keyBindings('cluster')) assert.ok(topic, action);
   for (const { help } of modes.flatMap((mode) => keyBindings(mode))) {
     assert.ok(help.length <= 25, help);

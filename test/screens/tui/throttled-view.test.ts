@@ -42,7 +42,7 @@ function follow(context: TestContext) {
 
 const changed = withEvents(healthy(), makeEvent(20, 'n2', 'killed'));
 
-test('a thousand cluster changes within one frame interval notify the listener once, with the latest cluster state', (context) => {
+test('a thousand cluster changes within one frame cause a single UI update, with the latest cluster state', (context) => {
   const { timer, cluster, view, listener } = follow(context);
   for (let speed = 0; speed < 1000; speed += 1) cluster.become({ ...changed, speed });
   assert.equal(listener.mock.callCount(), 0);
@@ -62,7 +62,7 @@ test('a cluster that changes during every frame notifies the UI once per frame',
   }
 });
 
-test('while the cluster is idle, the listener is still notified, at a reduced frame rate', (context) => {
+test('while the cluster is idle, the UI keeps updating at a reduced frame rate', (context) => {
   const { timer, view, listener } = follow(context);
   for (let frame = 1; frame <= 3; frame += 1) {
     const before = view.current();
@@ -73,7 +73,7 @@ test('while the cluster is idle, the listener is still notified, at a reduced fr
   }
 });
 
-test('a cluster change between the construction of a ThrottledView and its subscribe() call is not missed', (context) => {
+test('the UI receives a cluster change that happened just before it subscribed to updates', (context) => {
   const timer = new FakeTimer(context);
   const cluster = new FakeCluster(healthy());
   const view = new ThrottledView(cluster);

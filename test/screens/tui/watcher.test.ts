@@ -8,7 +8,7 @@ import { healthy } from './fixtures.js';
 const changing =
   /kill|restart|pause|leadership|snapshot|add a|promote|remove|cut|partition|\blose|isolate|heal|undo|disk|time|timer|recording|writes|verb|command|event/;
 
-test('in watch mode, display keys work and every key that would change the cluster is rejected', () => {
+test('a read-only UI rejects only the keyboard shortcuts that would change the cluster', () => {
   for (const { keys, help } of keyBindings('cluster', 'terminal')) {
     for (const key of keys) {
       const decision = decideAsWatcher(key === 'space' ? ' ' : key, initialUi, healthy());
@@ -20,7 +20,7 @@ test('in watch mode, display keys work and every key that would change the clust
   }
 });
 
-test('in watch mode, the filter prompt opens but the command prompt does not', () => {
+test('a read-only UI opens the filter prompt but not the command prompt', () => {
   const filter = decideAsWatcher('/', initialUi, healthy());
   assert.equal(filter.type === 'update' && filter.ui.prompt?.type, 'filter');
   const command = decideAsWatcher(':', initialUi, healthy());

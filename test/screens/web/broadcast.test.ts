@@ -42,7 +42,7 @@ test('a page with a full send buffer is sent no updates, and gets the complete c
   assert.deepEqual(slow.sent, ['view', 'view']);
 });
 
-test('Broadcast subscribes to the cluster only while a page is connected', async () => {
+test('the web server subscribes to cluster updates only while a page is connected', async () => {
   const source = new FakeSource();
   const broadcast = new Broadcast(source);
   assert.equal(source.isWatched, false);
