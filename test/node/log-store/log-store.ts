@@ -49,7 +49,7 @@ function* scenarios(): Generator<[fact: string, writes: readonly Write[]]> {
     ],
   ];
   yield [
-    'a write without hard state keeps term and vote',
+    'a write that sets no term or vote keeps the stored term and vote',
     [
       { hardState: vote(2, 'n3'), entries: [] },
       { hardState: null, entries: run(1, 2, 2) },

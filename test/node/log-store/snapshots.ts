@@ -38,7 +38,10 @@ export function* snapshotTests(): Generator<SnapshotTest> {
   }
   yield ['a write may hold a chunk together with term, vote and entries', checkChunkWithEntries];
   yield ['a write may hold several chunks', checkSeveralChunks];
-  yield ['chunk 0 begins a new snapshot and discards the staged chunks', checkRestartAtChunkZero];
+  yield [
+    'writing the first chunk of a snapshot discards any partly written snapshot',
+    checkRestartAtChunkZero,
+  ];
   yield [
     'each of several consecutive snapshots replaces the previous one',
     checkConsecutiveSnapshots,
@@ -245,7 +248,7 @@ function* refusals(): Generator<[fact: string, refused: Persist]> {
   yield ['a chunk without bytes is refused', chunkWrite({ data: '', checksum: 0 }, null)];
   yield ['a chunk with a wrong checksum is refused', chunkWrite({ checksum: 17 }, null)];
   yield [
-    'a last chunk that does not install its snapshot is rejected',
+    'a write that holds the last chunk of a snapshot but does not install the snapshot is rejected',
     chunkWrite({ isLast: true }, null),
   ];
   yield ['installing a snapshot before its last chunk is rejected', chunkWrite({}, good)];
@@ -256,11 +259,11 @@ function* refusals(): Generator<[fact: string, refused: Persist]> {
     ['compacting the log beyond the snapshot index is rejected', { ...good, base: point(6, 1) }],
     ['moving the compaction point backwards is rejected', { ...good, base: point(1, 1) }],
     [
-      'keeping a log that ends before the new snapshot is rejected',
+      'a snapshot beyond the last log entry is rejected if the write asks to keep the log',
       { ...good, snapshot: point(10, 1) },
     ],
     [
-      'discarding the log with a compaction point below the snapshot index is rejected',
+      'a snapshot that replaces the whole log is rejected if the new log would start before the snapshot ends',
       { ...good, keepsLog: false },
     ],
     [

@@ -116,7 +116,7 @@ test('a key query returns the first keys with the prefix in sorted order, and th
   });
 });
 
-test('the search of a large store yields to the event loop', async () => {
+test('a prefix search through 300,000 keys yields to the event loop', async () => {
   const store = new Keyspace().database(0);
   for (let number = 300_000; number > 0; number -= 1) store.set(`key:${number}`, '');
   let turns = 0;

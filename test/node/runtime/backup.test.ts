@@ -89,7 +89,7 @@ const badBackups = {
   },
 };
 for (const [title, { reason, ...chunk }] of Object.entries(badBackups))
-  test(`writing a backup that ${title} fails and leaves the existing file unchanged`, async (t) => {
+  test(`if a new backup ${title}, it is rejected and the existing backup file is unchanged`, async (t) => {
     const folder = temporaryFolder(t);
     const file = join(folder, 'monday');
     writeFileSync(file, 'good');

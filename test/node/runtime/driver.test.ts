@@ -287,7 +287,7 @@ test('forcing an election timeout is reported to the other nodes as a clock chan
   assert.ok(other.hasNews);
 });
 
-test('a node configured to trust its clock is not warned when the clock is manipulated', (t) => {
+test('a clock change tells a node to drop its leader lease, unless the node is configured to trust its clock', (t) => {
   const { clock } = drive(t, [n1, n2]);
   const heard = [false, true].map((isTrusted) => {
     const reader = new ClockReader(clock, Date.now, isTrusted);

@@ -23,7 +23,7 @@ test('messages queued at different nodes while time is stopped are numbered in o
   assert.equal(a.first(1)[0]?.message.term, 1);
 });
 
-test('HeldMessages.take removes one queued message by its number, and takeAll returns the rest in order', () => {
+test('removing one Raft message from the queue of held messages leaves the others in order', () => {
   const held = new HeldMessages(countUp());
   for (const term of [1, 2, 3]) held.add(vote(term));
   assert.deepEqual(held.take(2), vote(2));

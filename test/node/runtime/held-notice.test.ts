@@ -10,7 +10,7 @@ function newNotice(t: TestContext) {
   return { posts, notice: new HeldNotice((message) => posts.push(message)) };
 }
 
-test('many messages queued while time is stopped cause a single heldChanged notification', (t) => {
+test('while time is stopped, a burst of queued Raft messages causes only one notification that the queue changed', (t) => {
   const { posts, notice } = newNotice(t);
   for (let message = 0; message < 20; message += 1) notice.messageHeld();
   mock.timers.tick(1000);
@@ -29,7 +29,7 @@ test("while time is stopped, a node sends a notification about its next timer on
   assert.equal(posts.length, 2);
 });
 
-test('stop() cancels a pending notification that a message was queued while time is stopped', (t) => {
+test('a pending notification about queued Raft messages is cancelled on shutdown', (t) => {
   const { posts, notice } = newNotice(t);
   notice.messageHeld();
   notice.stop();

@@ -44,7 +44,7 @@ test('log lines about connections are forwarded in batches every 100 ms', (t) =>
   ]);
 });
 
-test('an event is forwarded immediately, after any pending log lines', (t) => {
+test('a node event such as a warning is logged immediately, after any buffered lines about connections', (t) => {
   const { posts, forwarder } = start(t);
   forwarder.observe({ type: 'clientDisconnected', client: 1 });
   forwarder.forwardEvents({ type: 'paused', number: 1, order: 1 });
@@ -70,6 +70,6 @@ test('connection log lines beyond the rate limit are counted and omitted, but ev
   assert.deepEqual(posts[2], ["n1's client 5002 disconnected"]);
 });
 
-test('LogForwarder does not subscribe to client commands', (t) => {
+test('logging of client commands is off in the diagnostic log that a node forwards', (t) => {
   assert.equal(start(t).forwarder.wantsCommands, false);
 });

@@ -46,7 +46,7 @@ for (const [level, count] of [
   ['changes', 10],
   ['heartbeats', 100],
 ] as const) {
-  test(`when a UI subscribes to "${level}", an idle node wakes up to report ${count} times in ten seconds`, (t) => {
+  test(`an idle node samples its state ${count} times in ten seconds when the UI's level of detail is "${level}"`, (t) => {
     const { telemetry, wakeUpsIn } = watchIdle(t, level);
     assert.equal(wakeUpsIn(10_000), count);
     telemetry.stop();

@@ -15,7 +15,7 @@ function reportsOf(cluster: Cluster): string[] {
   );
 }
 
-test("RaftChanges detects every change of Raft state that would alter a node's status report", () => {
+test("every change of Raft state that would alter a node's status report is detected", () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const changes = cluster.members.map(() => new RaftChanges());
   let reports = cluster.members.map(() => '');
@@ -50,7 +50,7 @@ test("RaftChanges detects every change of Raft state that would alter a node's s
   assert.ok(changedReports > steps.length, `only ${changedReports} reports changed`);
 });
 
-test('RaftChanges reports no change for heartbeats alone', () => {
+test('heartbeats alone do not count as a change of Raft state', () => {
   const cluster = clusterWith([{}, {}, {}]);
   cluster.elect(n1);
   cluster.advance(100);

@@ -20,9 +20,9 @@ function largeValue(): string {
 }
 
 const excerpts: Record<string, (value: string) => unknown> = {
-  'a command in the slow log': (value) => shownWords(['set', 'key', value], false),
+  'a SLOWLOG entry': (value) => shownWords(['set', 'key', value], false),
   'the printable start of a value': (value) => printable(value, 100),
-  'a part of a command in the log': (value) =>
+  'one of the Raft log entries that a large command is split into': (value) =>
     encodePart(new CommandSplitter([value], 1000).take(0)),
 };
 
@@ -35,7 +35,7 @@ for (const [what, excerptOf] of Object.entries(excerpts)) {
   });
 }
 
-test('IdleCollector frees unreferenced memory on an idle thread', {
+test('an idle thread runs the garbage collector to free a large unused value', {
   timeout: 30_000,
 }, async (t) => {
   const before = usedHeapBytes();

@@ -63,7 +63,7 @@ test('an unchanged node sends no report', (t) => {
   assert.equal(posts.length, 1);
 });
 
-test('a state report is scheduled only on request', (t) => {
+test('a node schedules its next state report only when asked to, not periodically', (t) => {
   const { reporter } = newReporter(t);
   reporter.start();
   assert.ok(!reporter.isReportDue);
@@ -85,7 +85,7 @@ test('events are sent immediately, followed by the current state', (t) => {
   ]);
 });
 
-test('Reporter sends an event without a state report if the state is unchanged, and sends nothing for an empty event list', (t) => {
+test('a node whose state is unchanged sends an event without a state report', (t) => {
   const { posts, reporter } = newReporter(t);
   reporter.start();
   posts.length = 0;
@@ -94,7 +94,7 @@ test('Reporter sends an event without a state report if the state is unchanged, 
   assert.deepEqual(posts, [{ type: 'events', events: [warned], order: 1, atMs: 5 }]);
 });
 
-test('Reporter sends nothing after stop() is called', (t) => {
+test('a node sends no state report after reporting is stopped, even if one was scheduled', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   reporter.reportSoon();

@@ -38,11 +38,11 @@ test('the client limit is derived from the open file limit and capped at 10,000'
   assert.equal(clientsWithin(Number.POSITIVE_INFINITY, 59), 10_000);
 });
 
-test('the shell fallback for systems without /proc reports the same open file limit', () => {
+test('asking the shell for the open file limit gives the same result as the default method', () => {
   assert.equal(askShellForLimit(), readDescriptorsMax());
 });
 
-test('a server closes an idle connection that uses a file descriptor reserved for disks and peers', async (t) => {
+test('a server closes a new connection if only the file descriptors reserved for storage and peers are left', async (t) => {
   const server = endWithTest(t, createServer());
   keepReserve(server, 1);
   await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -26,7 +26,7 @@ const faults: readonly [bytes: string, error: string][] = [
 ];
 
 for (const [bytes, error] of faults) {
-  test(`${JSON.stringify(bytes.slice(0, 20))} is a protocol error and closes the connection`, async (t) => {
+  test(`a request that starts with ${JSON.stringify(bytes.slice(0, 20))} closes the connection with the protocol error "${error}"`, async (t) => {
     const [node, client] = await connected(t);
     client.write(`${setA}${bytes}\r\n${encodeRequest(['set', 'a', 'after'])}`);
     assert.equal(await client.closed(), `+OK\r\n-ERR Protocol error: ${error}\r\n`);
@@ -54,7 +54,7 @@ const attacks = [
 ];
 
 for (const attack of attacks) {
-  test(`${JSON.stringify(attack)} closes the connection without a reply, and nothing is run`, async (t) => {
+  test(`the HTTP line ${JSON.stringify(attack)} on the RESP port closes the connection without a reply, and no command runs`, async (t) => {
     const [node, client] = await connected(t);
     client.write(`${attack}\r\nSET a b\r\n${setA}`);
     assert.equal(await client.closed(), '');

@@ -40,7 +40,7 @@ test('an out-of-memory outcome is reported with the OOM message of Redis', () =>
   assert.equal(textOf({ type: 'outOfMemory' }), text);
 });
 
-test("replyTo returns a command's outcome unchanged if it is already a Redis reply", () => {
+test("a command's outcome is passed on unchanged if it is already a Redis reply", () => {
   const reply = { type: 'bulk', bytes: 'value' } as const;
   assert.equal(
     replyTo(reply, () => assert.fail()),

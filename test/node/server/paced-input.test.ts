@@ -57,7 +57,7 @@ test('new data is put back into the socket while earlier input still waits to be
   assert.ok(!socket.isFlowing);
 });
 
-test('flush parses all pending input immediately', () => {
+test('client input that waits for a later event loop turn is parsed immediately when it is flushed', () => {
   const socket = new FakeSocket();
   const parsed: Buffer[] = [];
   socket.on('data', (chunk: Buffer) => parsed.push(chunk));

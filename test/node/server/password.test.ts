@@ -36,7 +36,7 @@ const ways: readonly [line: string, reply: string | RegExp, isIn: boolean][] = [
 ];
 
 for (const [line, reply, isIn] of ways) {
-  test(`${line} ${isIn ? 'authenticates the client' : 'is refused'}`, async (t) => {
+  test(`with the password "sesame" configured, "${line}" ${isIn ? 'authenticates the client' : 'is refused'}`, async (t) => {
     const client = await (await withPassword(t)).connect(t);
     assert.equal(await client.ask(line), reply);
     assert.equal(await client.ask('ping'), isIn ? '+PONG' : noAuth);

@@ -89,7 +89,7 @@ const cases: readonly [line: string, reply: Value][] = [
 ];
 
 for (const [line, reply] of cases) {
-  test(`${line} returns ${reply}`, async (t) => {
+  test(`"${line}" returns ${JSON.stringify(reply)}`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     assert.deepEqual(await client.ask(line), reply);
   });
@@ -367,7 +367,7 @@ test('the uptime does not become negative when the system clock is set back', as
   assert.match((await info(client)).get('uptime_in_seconds') ?? '', /^\d$/);
 });
 
-test('the SLOWLOG buffer is flushed at the end of an event loop turn, even with no clients connected', async (t) => {
+test('SLOWLOG is updated at the end of an event loop turn, even with no clients connected', async (t) => {
   const { service } = await startLeader(t);
   const settle = t.mock.method(service.statistics.slowLog, 'settle').mock;
   service.turnEnded();

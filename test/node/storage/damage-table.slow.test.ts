@@ -57,7 +57,7 @@ const secondRun = [...appends(6, 7), ...snapshotAt(8), logWrite(hardState(2, 'n3
 const ends = [
   { how: 'a clean stop', isKilled: false, hasMark: true, last: [] },
   {
-    how: 'a clean stop of an older release that writes no synced mark',
+    how: 'a clean stop of an older release that writes no synced.mark file',
     isKilled: false,
     hasMark: false,
     last: [],

@@ -26,7 +26,7 @@ async function nextRequest(disk: MessagePort): Promise<DiskRequest> {
   return request;
 }
 
-test('a second persist call before the first is confirmed throws', async (t) => {
+test('starting a disk write throws if the previous write is not yet confirmed', async (t) => {
   const { client } = connect(t);
   client.persist(logWrite(hardState(1), []), () => assert.fail());
   const again = () => client.persist(logWrite(hardState(2), []), () => assert.fail());
@@ -107,7 +107,7 @@ test('a snapshot chunk is sent to the disk thread as a string instead of a buffe
   assert.deepEqual(request.snapshot, write.snapshot);
 });
 
-test('DiskClient throws an assertion error on a snapshot chunk read when 32 reads are already pending', (t) => {
+test('reading a snapshot chunk throws an assertion error when 32 reads are already pending', (t) => {
   const { client } = connect(t);
   for (let number = 0; number < 32; number += 1) {
     void client.readSnapshotChunk(1 as LogIndex, number);

@@ -115,7 +115,7 @@ test('pending writes from before a node restart never land after writes of the r
   }
 });
 
-test('when a restarted node attaches to a disk thread, the previous DiskClient fails and its writes are not confirmed', async (t) => {
+test('once a restarted node reconnects to its disk thread, a write on the old connection fails', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const failures: LetoError[] = [];
   const client = disk.attachClient((error) => failures.push(error));

@@ -65,7 +65,7 @@ function reportLowSpaceOnce(t: TestContext): void {
 const failures: Record<string, (t: TestContext, store: DiskStore) => unknown> = {
   'running low on disk space': reportLowSpaceOnce,
   'a failed write': (t) => failCalls(t, { call: 'writeSync', code: 'EIO', path: /./, times: 1 }),
-  'an injected fault': (_, store) => store.setFault({ type: 'failing' }),
+  'a simulated disk failure': (_, store) => store.setFault({ type: 'failing' }),
 };
 
 for (const [what, fail] of Object.entries(failures)) {

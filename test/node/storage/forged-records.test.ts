@@ -94,7 +94,7 @@ for (const [part, from] of [
   ['header', 0],
   ['entries', 4096],
 ] as const) {
-  test(`user values that look like log records are not loaded as records when their write is torn in its ${part}`, async (t) => {
+  test(`user values that look like log records are not loaded when a torn write damages the ${part} of the enclosing record`, async (t) => {
     const killed = await killedAfter(t, async (store, folder) => {
       const interrupt = beforeWrite(folder);
       await append(store, forgedValue(store, 20_000));

@@ -121,15 +121,15 @@ const versionChanges: Record<
     setJsonVersion(join(folder, 'node.json'), hasValidChecksum);
     renameSync(join(folder, 'raft-log'), join(folder, 'elsewhere'));
   },
-  'a meta record in the write-ahead log': (folder, hasValidChecksum) =>
+  'the metadata record in the LevelDB write-ahead log': (folder, hasValidChecksum) =>
     setMetaVersion(folder, hasValidChecksum, false),
-  'a meta record in a table': (folder, hasValidChecksum) =>
+  'the metadata record in a LevelDB table': (folder, hasValidChecksum) =>
     setMetaVersion(folder, hasValidChecksum, true),
   'a segment of the log': (folder, hasValidChecksum) =>
     setFileVersion(segmentIn(folder, 1), hasValidChecksum),
-  'a spare segment': (folder, hasValidChecksum) =>
+  'an unused log segment': (folder, hasValidChecksum) =>
     setFileVersion(segmentIn(folder, 2), hasValidChecksum),
-  'the synced mark file': (folder, hasValidChecksum) =>
+  'the file that counts synced writes': (folder, hasValidChecksum) =>
     setFileVersion(markIn(folder), hasValidChecksum),
   'the chunk file of the snapshot': (folder, hasValidChecksum) =>
     setFileVersion(join(folder, 'raft-log', 'snapshot-1.chunks'), hasValidChecksum),
@@ -141,7 +141,7 @@ const newer = { code: 'LETO_DATA_FOREIGN', message: /^(?!.*damaged).*\b99\b.*new
 const damaged = { code: 'LETO_DATA_DAMAGED', message: / is damaged: / };
 
 for (const [what, setVersion] of Object.entries(versionChanges)) {
-  test(`${what} with a newer format version is reported as newer and left unchanged`, async (t) => {
+  test(`if ${what} has a newer format version, the data folder is rejected as too new and left unchanged`, async (t) => {
     const folder = await writeData(t);
     await setVersion(folder, true);
     const before = fileListing(folder);
@@ -149,7 +149,7 @@ for (const [what, setVersion] of Object.entries(versionChanges)) {
     assert.deepEqual(fileListing(folder), before);
   });
 
-  test(`${what} with a corrupted version field is reported as damaged`, async (t) => {
+  test(`if ${what} has a corrupted version field, the data folder is rejected as damaged`, async (t) => {
     const folder = await writeData(t);
     await setVersion(folder, false);
     for (const read of readers) await assert.rejects(read(t, folder), damaged);
@@ -180,7 +180,7 @@ const backups: Record<
 > = {
   'of a newer version': [emptySnapshot, (path) => setJsonVersion(path, true), newerBackup],
   'with a snapshot of a newer version': [newerSnapshot, () => {}, newerBackup],
-  'with a damaged version': [emptySnapshot, (path) => setJsonVersion(path, false), damaged],
+  'with a corrupted version field': [emptySnapshot, (path) => setJsonVersion(path, false), damaged],
 };
 
 for (const [what, [snapshot, setVersion, error]] of Object.entries(backups)) {

@@ -58,7 +58,7 @@ const refusedWrites: Record<string, (store: DiskStore) => Promise<unknown>> = {
 };
 
 for (const [how, replace] of Object.entries(replacements)) {
-  test(`replacing open data with a copy (${how}) is detected, and closing leaves the copy intact`, async (t) => {
+  test(`if an open data folder is replaced with a copy (${how}), the store detects this and leaves the copy intact`, async (t) => {
     const { folder, data, putBack } = await openWithCopy(t, replace);
     await data.store.persist(logWrite(hardState(2), []));
     const image = putBack();
@@ -69,7 +69,7 @@ for (const [how, replace] of Object.entries(replacements)) {
   });
 
   for (const [what, write] of Object.entries(refusedWrites)) {
-    test(`writing ${what} fails after open data is replaced with a copy (${how})`, async (t) => {
+    test(`if an open data folder is replaced with a copy (${how}), writing ${what} fails`, async (t) => {
       const { folder, data, putBack } = await openWithCopy(t, replace);
       await data.store.persist(logWrite(hardState(2), []));
       const image = putBack();

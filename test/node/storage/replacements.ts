@@ -16,7 +16,7 @@ export const replacements: Record<string, (copy: string, folder: string) => void
     renameSync(folder, `${folder}.old`);
     renameSync(copy, folder);
   },
-  'copied after a deletion': (copy, folder) => {
+  'copied into place after deleting the original': (copy, folder) => {
     rmSync(folder, { recursive: true });
     cpSync(copy, folder, { recursive: true });
   },

@@ -204,7 +204,7 @@ const damages: readonly [what: string, words: RegExp, damage: (db: Database) => 
     },
   ],
   [
-    'with a record under an unknown key',
+    'with an unknown LevelDB record',
     /unknown record/,
     (db) => db.put(Uint8Array.of(3, 2, 0, 0, 0, 0), Buffer.from('one')),
   ],

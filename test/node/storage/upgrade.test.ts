@@ -95,7 +95,7 @@ const interruptions: readonly [after: string, interrupt: (folder: string) => Pro
   ],
   ['the whole log is copied', interruptBeforeBatch],
   [
-    'the copied log is committed',
+    'the database is converted but before node.json is updated',
     async (folder) => {
       const identity = readFileSync(join(folder, 'node.json'));
       await withData(dataOptions(folder), async () => {});

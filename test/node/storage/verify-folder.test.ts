@@ -59,16 +59,20 @@ const damages: readonly [what: string, damage: (folder: string) => void, message
     /n1 is damaged: its database raft-log is missing/,
   ],
   [
-    'with a wrong byte in a table',
+    'with a wrong byte in a LevelDB table',
     (folder) => flip(folder, '.ldb'),
     /\.ldb is damaged: .*checksum/,
   ],
   [
-    'with an older database',
+    'whose database holds fewer writes than node.json records',
     (folder) => replaceFields(join(folder, 'node.json'), { writes: 1000 }),
     /^\S+raft-log is damaged: it holds only \d+ of its 1000 writes: .*; this node stays down/,
   ],
-  ['with a missing table', (folder) => rmSync(fileOf(folder, '.ldb')), /raft-log is damaged: /],
+  [
+    'with a missing LevelDB table',
+    (folder) => rmSync(fileOf(folder, '.ldb')),
+    /raft-log is damaged: /,
+  ],
   [
     'with a missing segment',
     (folder) => rmSync(segmentIn(folder, 1)),
@@ -77,7 +81,7 @@ const damages: readonly [what: string, damage: (folder: string) => void, message
 ];
 
 for (const [what, damage, message] of damages) {
-  test(`verifyFolder reports a folder ${what} as damaged and leaves it unchanged`, async (t) => {
+  test(`a data folder ${what} fails verification and is left unchanged`, async (t) => {
     const folder = await writeData(t);
     damage(folder);
     const before = fileListing(folder);

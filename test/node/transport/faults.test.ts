@@ -247,7 +247,7 @@ test('closing drops the delayed messages and closes the wrapped transport', asyn
   assert.ok(wire.isClosed);
 });
 
-test('FaultyTransport calls its listener once per message, when the message is delivered or lost', (t) => {
+test('a link with injected faults notifies its listener once per message, when the message is delivered or lost', (t) => {
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
   const clock = { nowMs: 0, speed: 1 };

@@ -77,7 +77,7 @@ for (const [who, says] of strangers) {
 const faults: readonly [what: string, frame: Buffer][] = [
   ['fails its checksum', damaged(voteFrame(7))],
   ['is too long', encodeFrame(Buffer.alloc(4)).fill(0xff)],
-  ['holds no message', framed(nobody)],
+  ['holds a message of an unknown type', framed(nobody)],
   ['holds a truncated message', framed(Uint8Array.from([5, 1, 1]))],
 ];
 

@@ -118,10 +118,13 @@ for (const [what, tamper] of tamperings) {
 const introductions: readonly [who: string, says: readonly Buffer[]][] = [
   ['has no secret', [helloFrame(), framed(frameOf(vote(9)))]],
   [
-    'guesses the proof',
+    'sends a random proof of the shared secret',
     [helloFrame({}, makeNonce()), framed(makeNonce()), framed(frameOf(vote(9)))],
   ],
-  ['sends a message instead of a proof', [helloFrame({}, makeNonce()), framed(frameOf(vote(9)))]],
+  [
+    'sends a Raft message without proving that it knows the secret',
+    [helloFrame({}, makeNonce()), framed(frameOf(vote(9)))],
+  ],
 ];
 
 for (const [who, says] of introductions) {

@@ -101,19 +101,27 @@ test('decoding a message of an unknown type throws LETO_DATA_DAMAGED', () => {
 
 const flags = [
   {
-    what: 'isTransfer',
+    what: 'the leadership transfer flag of RequestVote',
     message: raft.requestVote(sender, receiver, 1, [1, 1]),
     at: 4,
   },
-  { what: 'voteGranted', message: raft.requestVoteReply(sender, receiver, 1, false), at: 2 },
-  { what: 'the ReadIndex proof', message: raft.readIndex(sender, receiver, 1, 5), at: 3 },
   {
-    what: 'the optional index of ReadIndexReply',
+    what: 'the voteGranted flag of RequestVoteReply',
+    message: raft.requestVoteReply(sender, receiver, 1, false),
+    at: 2,
+  },
+  {
+    what: 'the byte that selects a lease or a heartbeat round in ReadIndex',
+    message: raft.readIndex(sender, receiver, 1, 5),
+    at: 3,
+  },
+  {
+    what: 'the byte that says whether ReadIndexReply holds an index',
     message: raft.readIndexReply(sender, receiver, 1, 5, null),
     at: 3,
   },
   {
-    what: 'the rejection of AppendEntriesReply',
+    what: 'the byte that marks AppendEntriesReply as a rejection',
     message: raft.appendEntriesReply(sender, receiver, 1, {
       rejection: raft.rejection(6, { term: null, index: 4 }),
     }),
@@ -122,7 +130,7 @@ const flags = [
 ];
 
 for (const { what, message, at } of flags) {
-  test(`an invalid tag byte for ${what} throws LETO_DATA_DAMAGED`, () => {
+  test(`decoding throws LETO_DATA_DAMAGED if ${what} has an invalid value`, () => {
     const frame = frameOf(message);
     assert.deepEqual(read(frame), [message]);
     frame[at] = 7;
