@@ -178,7 +178,7 @@ test("the grader's output limit lets a node send a client reply for every entry 
   assert.equal(reader.take(replies), null);
 });
 
-test('PacedClock advances at the configured speed, and waits for nodes that fall behind', () => {
+test("a lab cluster's clock advances at the configured speed, and waits for nodes that fall behind", () => {
   const clock = new PacedClock();
   clock.set(0, 0.5, 1000);
   assert.equal(clock.waitMs(50, 1000), 100);

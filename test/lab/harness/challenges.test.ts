@@ -97,7 +97,7 @@ test('random moves in the random-timeouts challenge never stall elections if the
   }
 });
 
-test('every kind of challenge step round-trips through stepsOfText and stepsAsText', () => {
+test('every kind of challenge step round-trips through the text format used in challenge URLs', () => {
   const text = 't1-h2-k3-r1-s1_x_12-g2_calm-cl-cw-cr-x12VRp0-d21AR-d13Am2oe1c-d32Vp11';
   assert.equal(stepsAsText(stepsOfText(text)), text);
 });

@@ -76,7 +76,7 @@ const cases = [
 ] as const;
 
 for (const [at, { node, steps, expected }] of cases.entries()) {
-  test(`case ${at + 1}: the checker reports a violation of ${expected[0]} for a buggy node, and none for a correct one`, () => {
+  test(`the grader reports a violation of ${expected[0]} and its cause for a buggy node, and none for a correct one (case ${at + 1})`, () => {
     const { harms, records } = runSteps(steps, node);
     const [harm] = harms;
     assert.ok(harm);

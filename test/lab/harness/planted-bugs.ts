@@ -75,7 +75,7 @@ const electionBugs: Bugs = {
       super.onRequestVoteReply(from, { ...reply, term: Math.max(reply.term, this.currentTerm) });
     }
   },
-  'votes are kept for the next election': class extends PaperRaft {
+  'a candidate carries the votes that it received over to its next election': class extends PaperRaft {
     readonly #voters = new Set<string>();
     override countVote(voter: string): void {
       this.votes = this.#voters;
@@ -121,13 +121,13 @@ const electionBugs: Bugs = {
       if (role === 'leader') this.role = role;
     }
   },
-  'a majority is one too few': class extends PaperRaft {
+  'the quorum size is one less than a majority': class extends PaperRaft {
     override readonly majority = this.peers.length / 2;
   },
   'half of the nodes are a majority': class extends PaperRaft {
     override readonly majority = Math.ceil((this.peers.length + 1) / 2);
   },
-  'a majority is one too many': class extends PaperRaft {
+  'the quorum size is one more than a majority': class extends PaperRaft {
     override readonly majority = this.peers.length / 2 + 2;
   },
   'a heartbeat does not reset the timer': class extends PaperRaft {
@@ -151,13 +151,14 @@ const electionBugs: Bugs = {
 };
 
 const replicationBugs: Bugs = {
-  'no vote restriction': raftWithout['vote-restriction'],
-  'the longer log wins the vote': class extends PaperRaft {
+  "a node votes without checking that the candidate's log is up to date":
+    raftWithout['vote-restriction'],
+  'a voter compares log lengths but ignores last terms': class extends PaperRaft {
     override isUpToDate({ lastLogIndex }: RequestVoteBody): boolean {
       return lastLogIndex >= this.lastLogIndex;
     }
   },
-  'a later term or a longer log wins the vote': class extends PaperRaft {
+  "a node votes for a candidate with a longer log even if that log's last term is older": class extends PaperRaft {
     override isUpToDate(request: RequestVoteBody): boolean {
       return super.isUpToDate(request) || request.lastLogIndex >= this.lastLogIndex;
     }
@@ -189,15 +190,16 @@ const replicationBugs: Bugs = {
       return true;
     }
   },
-  'no consistency check': raftWithout['consistency-check'],
+  'a follower skips the AppendEntries consistency check': raftWithout['consistency-check'],
   'a heartbeat skips the consistency check': class extends EmptyHeartbeatRaft {
     override hasPreviousEntry(request: AppendEntriesBody): boolean {
       const isHeartbeat = request.entries.length === 0 && request.prevLogIndex <= this.lastLogIndex;
       return isHeartbeat || super.hasPreviousEntry(request);
     }
   },
-  'every AppendEntries truncates': raftWithout['conflict-truncation'],
-  'a conflict does not truncate': class extends PaperRaft {
+  'a follower truncates its log on every AppendEntries, even without a conflict':
+    raftWithout['conflict-truncation'],
+  "a follower keeps entries that conflict with the leader's": class extends PaperRaft {
     override storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
       this.log.push(...entries.slice(this.lastLogIndex - prevLogIndex));
       this.persist('log');
@@ -223,12 +225,13 @@ const replicationBugs: Bugs = {
       this.applyCommitted();
     }
   },
-  'commitIndex is bounded by the whole log': committingWholeLog(PaperRaft),
-  'commitIndex is bounded by the whole log, with empty heartbeats':
+  'a follower caps commitIndex at the end of its log instead of at the last new entry':
+    committingWholeLog(PaperRaft),
+  'a follower caps commitIndex at the end of its log instead of at the last new entry (with empty heartbeats)':
     committingWholeLog(EmptyHeartbeatRaft),
-  'commitIndex is bounded by the whole log, with fast backtracking':
+  'a follower caps commitIndex at the end of its log instead of at the last new entry (with fast backtracking)':
     committingWholeLog(NoOpBacktrackingRaft),
-  'a conflict replaces one entry, and keeps the rest': class extends PaperRaft {
+  'a follower overwrites conflicting entries but keeps the entries after them': class extends PaperRaft {
     override storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
       this.log.splice(prevLogIndex + 1, entries.length, ...entries);
       this.persist('log');
@@ -259,7 +262,7 @@ const replicationBugs: Bugs = {
       super.send(dest, isAccepted ? { ...body, matchIndex: this.lastLogIndex } : body);
     }
   },
-  'a reply of an old term is used': class extends PaperRaft {
+  'a leader accepts an AppendEntries reply from an old term': class extends PaperRaft {
     override onAppendEntriesReply(from: string, reply: AppendEntriesReplyBody): void {
       super.onAppendEntriesReply(from, { ...reply, term: Math.max(reply.term, this.currentTerm) });
     }
@@ -319,7 +322,7 @@ const persistenceBugs: Bugs = {
       this.persist('votedFor');
     }
   },
-  'a vote in a known term is not persisted': class extends PaperRaft {
+  'a vote is persisted only if the RequestVote also raises the term': class extends PaperRaft {
     override onRequestVote(from: string, request: RequestVoteBody): void {
       const { persistVote } = this;
       if (request.term === this.currentTerm) this.persistVote = () => undefined;
@@ -347,13 +350,13 @@ const persistenceBugs: Bugs = {
 };
 
 const kvBugs: Bugs = {
-  'the store is updated when a leader appends': class extends StoreRaft {
+  'a leader applies a write before it is committed': class extends StoreRaft {
     override onClientRequest(command: LabCommand): void {
       super.onClientRequest(command);
       if (this.role === 'leader') this.updateStore(this.lastLogIndex);
     }
   },
-  'the store is read from the whole log': class extends StoreRaft {
+  'reads return values from uncommitted entries': class extends StoreRaft {
     override read(key: string): string | null {
       const sets = this.log.flatMap(({ command }) => (command?.op === 'set' ? command : []));
       return sets.findLast((command) => command.key === key)?.value ?? null;
@@ -365,12 +368,12 @@ const kvBugs: Bugs = {
       super.updateStore(index + 1);
     }
   },
-  'the store misses the first entry of a batch': class extends StoreRaft {
+  'when several entries commit together, the first is not applied': class extends StoreRaft {
     override updateStore(index: number): void {
       if (index > this.lastApplied + 1 || index === this.commitIndex) super.updateStore(index);
     }
   },
-  'the store gets a batch in reverse order': class extends StoreRaft {
+  'entries that commit together are applied in reverse order': class extends StoreRaft {
     override indexesToApply(): number[] {
       return super.indexesToApply().reverse();
     }
@@ -386,13 +389,13 @@ const kvBugs: Bugs = {
       if (index > this.#indexAtStart) super.updateStore(index);
     }
   },
-  'the store is rebuilt from the whole log': class extends StoreRaft {
+  'a restarted node applies its uncommitted entries': class extends StoreRaft {
     override onStart(): void {
       super.onStart();
       for (const index of this.log.keys()) this.updateStore(index);
     }
   },
-  'the store keeps an entry that was truncated': class extends StoreRaft {
+  'a follower applies the entries that it truncates from its log': class extends StoreRaft {
     override storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
       const logBefore = [...this.log];
       super.storeEntries(prevLogIndex, entries);
@@ -427,7 +430,7 @@ const kvBugs: Bugs = {
       return true;
     }
   },
-  'a read does not wait for a commit in its term': class extends ReadIndexRaft {
+  'a new leader serves reads before it has committed an entry of its own term': class extends ReadIndexRaft {
     override knowsAllCommits(): boolean {
       return true;
     }

@@ -209,7 +209,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'a voter with an emptied log has last term 0': [
+  "a node whose whole log is compacted treats every candidate's log as up to date": [
     /at least as up to date/,
     class extends SnapshotRaft {
       override isUpToDate(request: RequestVoteBody): boolean {
@@ -249,7 +249,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'the leader sends its current keys as the snapshot': [
+  'the leader sends a snapshot that includes writes made after its lastIncludedIndex': [
     /is a copy/,
     class extends SnapshotRaft {
       override sendSnapshot(peer: string): void {
@@ -264,7 +264,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       override onInstallSnapshotReply(): void {}
     },
   ],
-  "the reply to a snapshot confirms the leader's whole log": [
+  'after an InstallSnapshot reply, the leader sets matchIndex to the end of its own log': [
     /matchIndex starts at 0/,
     class extends SnapshotRaft {
       override onInstallSnapshotReply(from: string, reply: InstallSnapshotReply): void {

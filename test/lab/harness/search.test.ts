@@ -96,7 +96,7 @@ test('a failing run in which a node hangs is replayed only once and is not shrun
   assert.deepEqual([failure?.trace.steps, hangs], [steps, 1]);
 });
 
-test('explainTrace returns null for a run that violates no Raft guarantee', () => {
+test('replaying a run that violates no Raft guarantee produces no failure report', () => {
   const trace = { nodes: 3, seed: 1, steps: electWith('n1', 'n2') };
   assert.equal(nodesOfClass(PaperRaft)(explainTrace(trace)), null);
 });

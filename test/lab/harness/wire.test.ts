@@ -25,7 +25,7 @@ function faultText(result: WireResult | null): string {
   return result.text;
 }
 
-test('AnswerReader accepts output split into pieces, with a BOM, CRLF, blank lines, nulls and extra fields', () => {
+test("the grader accepts a node's output in pieces, and with a BOM, CRLF, blank lines, nulls or extra fields", () => {
   const own = { ...granted, hint: { at: 3 } };
   const last = done({ log: null, persist: null, electionTimerMs: null, votedFor: undefined });
   const output = `\ufeff${line('n2', own)}\n${sent(null)}${sent([{ term: 1 }])}${last}`;
@@ -110,7 +110,7 @@ test("each way in which a node's output can violate the lab's protocol produces 
   }
 });
 
-test('for incomplete output, AnswerReader reports whether a flush, a newline or the Done line is missing', () => {
+test("when a node's output is incomplete, the grader says whether a stdout flush, a newline or the Done line is missing", () => {
   const shortfallAfter = (output: string) => {
     const reader = newReader();
     assert.equal(reader.take(output), null);

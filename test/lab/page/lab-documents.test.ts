@@ -43,7 +43,7 @@ test('the steps of a failure can be read back from its HTML file even if their v
   assert.equal(html.match(/<\/script>/g)?.length, 3);
 });
 
-test('traceOfFailureDocument returns null for an unrelated or damaged file', () => {
+test('an unrelated or damaged HTML file is not loaded as a saved failure', () => {
   const html = failureDocument(lostWriteFailure(), '');
   const cut = html.slice(0, html.indexOf('"steps":['));
   const changes = [html.replace('"nodes":3', '"nodes":1e9'), html.replace('"timeout"', '"eval"')];

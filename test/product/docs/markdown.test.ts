@@ -40,7 +40,7 @@ test('the Markdown parser returns each code block with its language, line number
   );
 });
 
-test('commandsOf pairs each command with its output lines and strips trailing comments', () => {
+test('a shell block is parsed into commands and their output lines, without trailing comments', () => {
   const [walk] = blocksOf('a.md', document);
   assert.ok(walk);
   assert.deepEqual(commandsOf(walk), [
@@ -49,7 +49,7 @@ test('commandsOf pairs each command with its output lines and strips trailing co
   ]);
 });
 
-test('blocksOf throws an error with the line number for an unclosed code block', () => {
+test('the Markdown parser rejects an unclosed code block and gives its line number', () => {
   assert.throws(
     () => blocksOf('a.md', 'text\n```ts\nconst a = 1;'),
     /a\.md:2: the block has no end/,

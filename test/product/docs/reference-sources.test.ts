@@ -25,7 +25,7 @@ test('the reference docs list every environment variable that the source code re
   assert.deepEqual(missing, [], 'add it to tools/reference/environment.ts');
 });
 
-test('variablesIn finds environment reads by property, index, destructuring and tmpdir()', () => {
+test('the scan for environment variables in source code detects property access, indexing, destructuring and tmpdir()', () => {
   const source = `const key = 'B'; process.env.A; process.env[key]; process.env['C']; tmpdir();
     spawn({ ...process.env }); const { D } = process.env;`;
   assert.deepEqual(variablesIn(source), ['A', 'B', 'C', 'process.env', 'TMPDIR']);

@@ -83,7 +83,7 @@ const usageErrors: readonly (readonly [args: string[], code: number, says: RegEx
 ];
 
 for (const [args, expected, says] of usageErrors) {
-  test(`check prints one error line and exits with ${expected}: ${args.join(' ')}`, async () => {
+  test(`"leto-cluster check ${args.join(' ')}" exits with code ${expected} and a one-line error`, async () => {
     const { code, stdout, stderr } = await program.run('check', ...args);
     assert.equal(code, expected, stderr);
     assert.match(stderr, says);

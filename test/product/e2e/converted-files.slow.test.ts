@@ -95,17 +95,20 @@ test('input files with converted line endings or encoding still load if they are
     writeFileSync(at(name), bytes, { mode: 0o600 });
 
   for (const [name, reader] of Object.entries(readersIn(program.home, run))) {
-    await t.test(name, async () => {
-      const read = async () => reader(at(name));
-      const [original, expected] = [readFileSync(at(name), 'latin1'), await read()];
-      assert.ok(expected);
-      for (const [convert, cause] of conversions) {
-        writeFileSync(at(name), convert(original), 'latin1');
-        if (binaryFile.test(name) && convert(original) !== original)
-          await assert.rejects(read, cause);
-        else assert.deepEqual(await read(), expected, `${convert}`);
-      }
-      writeFileSync(at(name), original, 'latin1');
-    });
+    await t.test(
+      `the file "${name}" ${binaryFile.test(name) ? 'is rejected' : 'still loads'} after its line endings or encoding are converted`,
+      async () => {
+        const read = async () => reader(at(name));
+        const [original, expected] = [readFileSync(at(name), 'latin1'), await read()];
+        assert.ok(expected);
+        for (const [convert, cause] of conversions) {
+          writeFileSync(at(name), convert(original), 'latin1');
+          if (binaryFile.test(name) && convert(original) !== original)
+            await assert.rejects(read, cause);
+          else assert.deepEqual(await read(), expected, `${convert}`);
+        }
+        writeFileSync(at(name), original, 'latin1');
+      },
+    );
   }
 });

@@ -60,10 +60,10 @@ for (const [options, expected] of [
 }
 
 for (const line of ['up --headless --port 0 -n 1 --flush', 'bench', 'check', 'stress'])
-  test(`leto-cluster ${line} flushes log batches, files and folders to disk`, (t) =>
+  test(`"leto-cluster ${line}" flushes its Raft log, files and folders to disk`, (t) =>
     assertFlushes(t, programFile, ...line.split(' ')));
 
-test('leto flushes log batches, files and folders to disk', async (t) => {
+test('leto flushes its Raft log, files and folders to disk', async (t) => {
   const port = await reservePorts(2);
   const node = ['-id', 'n1', '-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
   await assertFlushes(t, fileOf('bin/leto.js'), ...node, '-raftdir', 'kept');

@@ -60,7 +60,7 @@ test('floods of pipelined commands and idle connections cause no election and no
       assert.deepEqual([load.tally.unknown, load.tally.refused], [unknown, refused]);
     });
   for (const [name, command] of Object.entries(pipelines)) {
-    await t.test(name, async () => {
+    await t.test(`a flood of ${name} causes no election and no failed write`, async () => {
       const pipeline = command.repeat(pipelineLength);
       await assertUndisturbedBy(greedyClients, async (sockets) => {
         const sent = sockets.map((socket) => sendPipeline(socket, pipeline, `end of ${name}`));

@@ -174,7 +174,7 @@ test('an output file can be /dev/stdout, but backup refuses to write to a named 
   assert.ok(statSync(pipe).isFIFO());
 });
 
-test('renamePath retries an EPERM error 10 times, and then rejects with it', async (t) => {
+test('a file rename that keeps failing with EPERM is retried 10 times before the error is thrown', async (t) => {
   const failing = failCalls(t, { call: 'renameSync', code: 'EPERM', path: /^from$/ });
   await assert.rejects(renamePath('from', 'to'), { code: 'EPERM' });
   assert.equal(failing.count, 11);

@@ -193,7 +193,7 @@ test('a node that restarts before it learns of its promotion catches up as a vot
   assert.doesNotMatch(joiner.log, /has left/);
 });
 
-test('a node joins even though its log shows the removal of an earlier node with the same id', async (t) => {
+test('a node joins even though the Raft log contains the removal of an earlier node with the same id', async (t) => {
   const { nodes, get, viaFirst } = await startVoters(t, 2);
   await nodes.command(1, 'leave', 'id2');
   await get(2).end('SIGKILL');

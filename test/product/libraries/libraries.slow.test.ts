@@ -124,7 +124,7 @@ for (const [does, those, skip, runAll] of servers) {
       outcomes = await runAll();
     });
     for (const name of Object.keys(those)) {
-      test(`${name} ${does}`, () => {
+      test(`a program that uses ${name} ${does}`, () => {
         const outcome = outcomes.get(name);
         if (outcome?.status === 'rejected') throw outcome.reason;
       });

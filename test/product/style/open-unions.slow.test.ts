@@ -19,7 +19,7 @@ test('every switch and if chain over a union type ends with an unreachable() exh
   assert.deepEqual(places, [], 'end it in `default: return unreachable(value);`');
 });
 
-test('findOpenUnions reports non-exhaustive switches and if chains, but not exhaustive ones', () => {
+test('the style check reports non-exhaustive switches and if chains, but not exhaustive ones', () => {
   const fixture = join(root, 'test/product/style/fixtures/open-unions.ts');
   const program = ts.createProgram([fixture], { strict: true, target: ts.ScriptTarget.ES2022 });
   const found = findOpenUnions(program, (file) => file === fixture);

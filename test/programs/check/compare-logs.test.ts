@@ -41,7 +41,7 @@ const differing: readonly (readonly [what: string, LoggedEntry[], expected: stri
 ];
 
 for (const [what, others, expected] of differing) {
-  test(`a difference in ${what} is reported with its index`, () => {
+  test(`when two Raft logs differ in ${what}, the index of the differing entry is reported`, () => {
     const slices = [sliceOf('n1', entries(1, [1, 1, 2])), sliceOf('n2', others)];
     assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [expected]);
   });

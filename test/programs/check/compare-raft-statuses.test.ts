@@ -42,7 +42,7 @@ const differing: readonly (readonly [Partial<RaftStatus>, expected: readonly str
 ];
 
 for (const [change, expected] of differing) {
-  test(`a node with ${JSON.stringify(change)} is reported as different`, () => {
+  test(`a mismatch is reported when one of two equal Raft statuses is changed to have ${JSON.stringify(change)}`, () => {
     assert.deepEqual(compareRaftStatuses([raftStatus('n1'), raftStatus('n2', change)]), expected);
   });
 }

@@ -8,14 +8,14 @@ import { compareSizes, compareValues, Differences } from '../../../src/programs/
 const entries = stressEntries(7, 10);
 const values = entries.map(({ value }) => value);
 
-test('stressEntries generates unique, deterministic keys and values', () => {
+test('the keys and values that a stress run writes are unique and deterministic', () => {
   const many = stressEntries(0, 2000);
   assert.equal(new Set(many.map(({ key }) => key)).size, 2000);
   assert.equal(new Set(many.map(({ value }) => value)).size, 2000);
   assert.deepEqual(many.slice(7, 10), entries);
 });
 
-test('compareValues finds no differences when all values match', () => {
+test('no difference is reported for a node that holds every expected value', () => {
   assert.deepEqual(compareValues('n2', values, entries), []);
 });
 

@@ -113,7 +113,7 @@ test('running all fault types together emits no Node process warning', async (t)
 });
 
 for (const name of faultNames) {
-  test(`the ${name} fault is injected and then undone`, async () => {
+  test(`the fault type "${name}" performs only its expected cluster actions, and leaves no fault active`, async () => {
     const cluster = new FakeCluster();
     await runFaults(cluster, [name], 100);
     const types = new Set(cluster.intents.map(({ type }) => type));

@@ -54,7 +54,7 @@ const damaged = [
 ];
 
 for (const text of damaged) {
-  test(`readHistory rejects a line that is not a valid operation, and gives its line number: ${text}`, () => {
+  test(`an invalid operation in a history file is rejected with its line number: ${text}`, () => {
     assert.throws(() => readHistory(`${line}\n\n${text}\n`), {
       code: 'LETO_BAD_OPTION',
       message: /^line 3 of the history is not an operation/,

@@ -24,7 +24,7 @@ function assertComplete(member: FakeMember): void {
   }
 }
 
-test('insertEntries writes each key once, in batches, and reports progress after each batch', async () => {
+test('a stress run writes each key once, and reports progress after each batch of writes', async () => {
   const member = new FakeMember('n1');
   await using node = await member.listen();
   const done: number[] = [];
@@ -55,7 +55,7 @@ const failures: readonly (readonly [what: string, Reaction])[] = [
 ];
 
 for (const [what, reaction] of failures) {
-  test(`insertEntries resends writes after ${what}, so that no key is missing`, async () => {
+  test(`a stress run resends writes after ${what}, so that no key is missing`, async () => {
     const member = new FakeMember('n1');
     let count = 0;
     const react = (args: string[]): Reaction => {

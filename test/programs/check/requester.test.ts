@@ -100,7 +100,7 @@ const unclearReactions: readonly Reaction[] = [
 ];
 
 for (const reaction of unclearReactions) {
-  test(`a write is recorded with an unknown outcome after: ${typeof reaction === 'string' ? reaction : JSON.stringify(reaction)}`, async () => {
+  test(`a write's outcome is recorded as unknown if the node's response is ${JSON.stringify(reaction)}`, async () => {
     const { operation } = await perform(reaction, 'set', 'v');
     assert.equal(operation?.ok, null);
   });

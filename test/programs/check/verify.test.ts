@@ -40,7 +40,7 @@ async function verifyWith(
   }
 }
 
-test('equal nodes have no differences in any key or entry', async () => {
+test('verifying identical nodes compares all keys and Raft log entries, and reports no differences', async () => {
   const steps = new Set<string>();
   const found = await verifyWith(filled('n2'), undefined, ({ step }) => steps.add(step));
   assert.deepEqual(found, {

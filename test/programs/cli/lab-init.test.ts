@@ -89,7 +89,7 @@ test("lab init --upgrade replaces the support files, backs up the old ones, and 
   assert.deepEqual(JSON.parse((await upgrade()).stdout).files, []);
 });
 
-test('writeNewFiles leaves no files or folders behind when a write fails', async () => {
+test("if one of a starter's files cannot be written, no new files or folders are left behind", async () => {
   const files = new Map(['a/b/first', 'second', 'a/../second'].map((name) => [name, '']));
   await assert.rejects(
     writeNewFiles(join(program.home, 'half/done'), files),
@@ -115,7 +115,7 @@ test("each starter's README covers every stage, and mentions only identifiers th
   }
 });
 
-test('shellWord quotes an argument for a Unix or Windows shell when needed', () => {
+test('an argument of a printed command is quoted for a Unix or Windows shell only when needed', () => {
   assert.equal(shellWord('über/raft-1', false), 'über/raft-1');
   assert.equal(shellWord("it's $HOME", false), "'it'\\''s $HOME'");
   assert.equal(shellWord('C:\\raft', true), 'C:\\raft');

@@ -51,7 +51,7 @@ const introduction = `*6\r\n${bulks('voters')}*1\r\n${bulks('id1')}${bulks('lear
 const noCluster = `*4\r\n${bulks('voters')}*0\r\n${bulks('learners')}*0\r\n`;
 const supervised = `*2\r\n${bulks('voters')}*1\r\n${bulks('n1')}`;
 
-test('askForCluster returns the cluster id that the member reports', async (t) => {
+test('a joining node learns the cluster id from the member that it contacts', async (t) => {
   const { address } = await member(t, introduction);
   assert.equal(await askForCluster(address, limits), 'c1');
 });
@@ -65,7 +65,7 @@ test('a joining node asks a member for the member list only after that member ha
   assert.deepEqual(asked, [read, read, `*2\r\n${bulks('raft', 'status')}`]);
 });
 
-test('askForCluster retries if the member has no cluster yet, disconnects or speaks an unknown protocol', async (t) => {
+test('a joining node retries if the contacted server has no cluster yet, disconnects or speaks an unknown protocol', async (t) => {
   // There are two disconnects, because after the first the node connects again to find out whether this is a Raft port.
   const { address } = await member(t, noCluster, null, null, 'SSH-2.0\r\n', introduction);
   const reasons: string[] = [];
@@ -84,14 +84,14 @@ function httpAnswer(status: number, body: string): string {
   return `HTTP/1.1 ${status} X\r\ncontent-length: ${body.length}\r\n\r\n${body}`;
 }
 
-test("given an HTTP address, askForCluster looks up the node's Redis port and uses that", async (t) => {
+test("given a member's HTTP address, a joining node looks up the member's Redis port and connects to it", async (t) => {
   const resp = await member(t, introduction);
   const status = httpAnswer(200, JSON.stringify({ respPort: resp.address.port }));
   const { address } = await member(t, badRequest, httpAnswer(503, ''), badRequest, status);
   assert.equal(await askForCluster(address, limits), 'c1');
 });
 
-test('askForCluster gives up on an HTTP server that is not a leto node or requires a password', async (t) => {
+test('a joining node gives up on an HTTP server that requires a password or is not a leto node', async (t) => {
   const notNode = /is an HTTP server, but not a leto node/;
   for (const [answer, message] of [
     [httpAnswer(404, ''), notNode],
@@ -119,7 +119,7 @@ test('an address lookup trusts the Raft address that a member reports for itself
   assert.equal(await askForAddresses(address, 'c2', signal), null, 'it is of another cluster');
 });
 
-test("askToJoin sends JOIN with the node's Raft address and id, and retries until it succeeds", async (t) => {
+test('a joining node sends JOIN with its Raft address and id, and retries until the command succeeds', async (t) => {
   const { address, asked } = await member(t, '-CLUSTERDOWN no leader\r\n', null, '+OK\r\n');
   await askToJoin(address, joiner, limits);
   assert.equal(asked.length, 3);
@@ -145,7 +145,7 @@ for (const [what, answer, message] of refusals) {
   });
 }
 
-test('askToJoin sends AUTH before JOIN when it has a password', async (t) => {
+test('a joining node with a password sends AUTH before JOIN', async (t) => {
   const { address, asked } = await member(t, '+OK\r\n');
   await askToJoin({ ...address, password: 'sesåme' }, joiner, limits);
   assert.equal(asked[0], '*2\r\n$4\r\nauth\r\n$7\r\nsesåme\r\n');
@@ -186,7 +186,7 @@ test('a join that keeps failing times out with exit code 4 and the last error', 
   });
 });
 
-test('aborting askToJoin rejects without another retry or waiting for a reply', async (t) => {
+test('an aborted join fails with AbortError instead of retrying or waiting for a reply', async (t) => {
   for (const answer of [null, '']) {
     const stop = new AbortController();
     const { address } = await member(t, answer);
@@ -196,7 +196,7 @@ test('aborting askToJoin rejects without another retry or waiting for a reply', 
   }
 });
 
-test('askToJoin times out when the member never replies', async (t) => {
+test('a join times out when the contacted member never replies', async (t) => {
   const { address } = await member(t, '');
   const asking = askToJoin(address, joiner, { retryMsMax: 200, signal });
   await assert.rejects(asking, { code: 'LETO_TIMED_OUT' });

@@ -42,7 +42,7 @@ for (const flag of ['listen', 'http']) {
   });
 }
 
-test('a reload cannot replace the password of a public port with TLS, because TLS needs a restart', {
+test('a public port keeps its password if the reloaded settings rely on TLS instead, because enabling TLS needs a restart', {
   skip: missing('openssl'),
 }, async (t) => {
   const { cert, key, ca } = await (await Authority.create(t)).sign('node');

@@ -10,7 +10,7 @@ import { OutputFile } from '../../../src/programs/cli/shell/output-file.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import { cannotMount, mount } from '../../helpers/small-disk.js';
 
-test('when the disk is full, OutputFile keeps the old file and leaves no partial one', {
+test('overwriting an output file on a full disk keeps the old file and leaves no partial one', {
   skip: cannotMount(),
 }, async (t) => {
   const disk = temporaryFolder(t, 'disk');
@@ -28,7 +28,7 @@ test('when the disk is full, OutputFile keeps the old file and leaves no partial
   assert.deepEqual(readdirSync(disk), ['history']);
 });
 
-test('writeWhole writes through a symlink, and can write to /dev/null', async (t) => {
+test('an output file can be written through a symlink or to /dev/null', async (t) => {
   const folder = temporaryFolder(t, 'links');
   const [path, link] = [join(folder, 'file'), join(folder, 'link')];
   writeFileSync(path, 'old');

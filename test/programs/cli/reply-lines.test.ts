@@ -32,7 +32,7 @@ for (const [reply, lines] of shown) {
   });
 }
 
-test('isFailure is true for an error reply, and false for a null reply', () => {
+test('an error reply counts as a failed command, and a null reply does not', () => {
   assert.ok(isFailure({ type: 'error', text: 'ERR no' }));
   assert.ok(!isFailure({ type: 'null' }));
 });

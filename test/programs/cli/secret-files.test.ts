@@ -21,7 +21,7 @@ async function fileWith(t: TestContext, text: string | Buffer, mode = 0o600): Pr
 const secret = 'sixteen letters.';
 
 for (const text of [secret, `${secret}\n`, `\n  ${secret}\r\n\n`]) {
-  test(`readSecret trims the whitespace around the secret in ${JSON.stringify(text)}`, async (t) => {
+  test(`a secret file that contains ${JSON.stringify(text)} is read without surrounding whitespace`, async (t) => {
     for (const mode of [0o600, 0o400]) {
       assert.equal(readSecret(await fileWith(t, text, mode), '-secret-file').value, secret);
     }
@@ -64,7 +64,7 @@ test("a missing secret file, or a folder in its place, is reported with the flag
   }
 });
 
-test('readPassword returns the first line untrimmed, and rejects an empty first line', async (t) => {
+test('the password is the untrimmed first line of the password file, and must not be empty', async (t) => {
   assert.equal(readPassword(await fileWith(t, ' päss \r\nmore'), '-password-file').value, ' päss ');
   const empty = await fileWith(t, '\nmore');
   const message = `-password-file ${empty} has no password on its first line`;

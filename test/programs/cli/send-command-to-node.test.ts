@@ -46,7 +46,7 @@ test("with a password, AUTH is sent first, and only the command's reply is retur
   assert.match(node.received.join(''), /^\*2\r\n\$4\r\nAUTH\r\n\$7\r\nsécret\r\n/);
 });
 
-test("sendCommandToNode rejects with the node's id if the node disconnects or has no port", async (t) => {
+test('sending a command to a node that disconnects or has no port fails with an error that names the node', async (t) => {
   const node = await nodeThatReplies(t, '');
   const failure = { code: 'LETO_NODE_STATE', message: /^n1 does not answer: / };
   await assert.rejects(sendCommandToNode(node.cluster, get, {}), failure);

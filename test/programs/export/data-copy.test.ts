@@ -18,7 +18,7 @@ import { KeyReader } from '../../../src/programs/export/key-reader.js';
 import { KeyTally } from '../../../src/programs/export/key-tally.js';
 import type { CopyStep } from '../../../src/programs/export/steps.js';
 
-test('readUrlOrFile tells Redis URLs from file paths, and rejects malformed URLs without printing passwords', () => {
+test('import and export distinguish Redis URLs from file paths, and reject invalid URLs without printing passwords', () => {
   const address = { host: '::1', port: 6379, usesTls: true, user: 'a@b' };
   assert.deepEqual(readUrlOrFile('rediss://a%40b@[::1]/0'), address);
   for (const file of ['data.resp', 'C:\\data.resp', './host:6379', 'redis'])

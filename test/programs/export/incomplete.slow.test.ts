@@ -50,11 +50,11 @@ interface Case {
 
 const otherDatabase = 'MOVE a 3';
 const cases: Record<string, Case> = {
-  'succeeds without a warning when the source only runs SAVE meanwhile': {
+  'gives no warning when the source runs SAVE during the copy but no data changes': {
     meanwhile: 'SAVE',
     says: exact,
   },
-  'warns when the source is written to and saved meanwhile': {
+  'warns about a concurrent write to the source even if SAVE follows the write': {
     meanwhile: 'SET a 2; SAVE',
     says: changed,
   },
@@ -119,7 +119,7 @@ const cases: Record<string, Case> = {
     source: 'DEBUG SET-ACTIVE-EXPIRE 0; SET c 1 PX 1; DEBUG SLEEP 0.01',
     says: exact,
   },
-  'fails when the run_id of the source changes meanwhile': {
+  'fails when a new run_id shows that the source restarted during the copy': {
     proxy: (line) => (line === 'INFO' ? ['ECHO', `run_id:${process.hrtime.bigint()}`] : null),
     says: refused('restarted'),
   },

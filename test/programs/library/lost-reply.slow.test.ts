@@ -86,7 +86,7 @@ check(
 );
 
 check(
-  'loseNextReply({ key }) matches the key of a script, but not an equal value',
+  "loseNextReply({ key }) matches an EVAL on that key, but not a command that has the key's name as a value",
   async (open, cluster) => {
     const redis = open();
     const lost = cluster.loseNextReply({ key: 'count' });

@@ -17,7 +17,7 @@ const refused: readonly (readonly [options: unknown, message: string])[] = [
 ];
 
 for (const [options, message] of refused) {
-  test(`checkOptions rejects ${JSON.stringify(options)} with a helpful message`, () => {
+  test(`the startCluster options ${JSON.stringify(options)} are rejected with an error that says what is wrong`, () => {
     assert.throws(() => checkOptions(options as StartOptions), {
       code: 'LETO_BAD_OPTION',
       message,
@@ -25,18 +25,18 @@ for (const [options, message] of refused) {
   });
 }
 
-test('checkOptions drops options whose value is undefined', () => {
+test('a startCluster option whose value is undefined is ignored', () => {
   assert.deepEqual(checkOptions({ nodes: 5, port: undefined } as unknown as StartOptions), {
     nodes: 5,
   });
 });
 
-test('checkOptions treats a null httpPort, dataDir or password as not set', () => {
+test('a null httpPort, dataDir or password option is treated as not set', () => {
   const options = { httpPort: null, dataDir: null, password: null };
   assert.deepEqual(checkOptions(options as unknown as StartOptions), {});
 });
 
-test('inLibraryWords rewrites CLI flags and subcommands in messages as library options and methods', () => {
+test("the library's error messages name its options and methods in place of CLI flags and subcommands", () => {
   assert.equal(inLibraryWords('choose another --data-dir'), 'choose another `dataDir`');
   assert.equal(inLibraryWords('clear them: leto-cluster heal'), 'clear them: cluster.heal()');
   assert.equal(
