@@ -21,7 +21,7 @@ test('a thrown value that is not a LetoError gets the code LETO_UNEXPECTED', () 
   assert.deepEqual(toErrorData(undefined), unexpected('undefined'));
 });
 
-test('insist does nothing for a true condition, and throws with the given values for a false one', () => {
+test('the assertion helper insist() throws only for a false condition, and lists its extra arguments in the error', () => {
   insist(true, 'fine', 1);
   assert.throws(() => insist(false, 'broken'), { code: 'LETO_ASSERTION', message: 'broken' });
   assert.throws(() => insist(0, 'broken', 1, 'b', null), {

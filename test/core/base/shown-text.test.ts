@@ -10,7 +10,7 @@ import {
   withVisibleControls,
 } from '../../../src/core/base/index.js';
 
-test('shortened leaves short text unchanged, and replaces the middle of long text with an ellipsis', () => {
+test('shortened() leaves short text unchanged, and replaces the middle of long text with an ellipsis', () => {
   assert.equal(shortened('abcdefghi', 9), 'abcdefghi');
   assert.equal(shortened('abcdefghijkl', 9), 'abc...jkl');
   assert.equal(shortened('😀'.repeat(20), 9), '😀...😀');

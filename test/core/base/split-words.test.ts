@@ -26,7 +26,7 @@ for (const [line, words] of [
 }
 
 for (const line of ['set a "b', "set a 'b", 'set a "b"c', '"']) {
-  test(`${line} is rejected for its unbalanced quotes`, () => {
+  test(`a command line with an unclosed or misplaced quote is rejected: ${line}`, () => {
     assert.equal(splitWords(Buffer.from(line).toString('latin1')), null);
   });
 }

@@ -21,7 +21,7 @@ for (const [text, host, port] of good) {
 const bad = ['', '5379', 'a', 'a:', ':0', ':65536', ':-1', '::1:5379', 'a b:1', 'a:1 ', '[]:1'];
 
 for (const text of [...bad, `${'a'.repeat(254)}:1`]) {
-  test(`"${text.slice(0, 20)}" is not an address`, () => {
+  test(`"${text.length > 20 ? '<overlong host>:1' : text}" is rejected as a host:port address`, () => {
     assert.equal(parseAddress(text), null);
   });
 }

@@ -238,7 +238,7 @@ const cases: { readonly [T in RawEvent['type']]: readonly Case[] } = {
 
 for (const [type, examples] of Object.entries(cases)) {
   for (const [details, text] of examples) {
-    test(`the event ${type} is described as: ${text}`, () => {
+    test(`the "${type}" event is described as: ${text}`, () => {
       const event = exampleEvent(type as RawEvent['type'], details);
       const { reason, text: described } = toClusterEvent(place, event);
       assert.equal(described, text);

@@ -62,18 +62,18 @@ const impossible: Readonly<Record<string, ClusterView>> = {
 };
 
 for (const [name, view] of Object.entries(possible)) {
-  test(`findImpossible accepts a displayed cluster state in which ${name}`, () => {
+  test(`a displayed cluster state passes the consistency check when ${name}`, () => {
     assert.equal(findImpossible(view), null);
   });
 }
 
 for (const [found, view] of Object.entries(impossible)) {
-  test(`findImpossible reports a displayed cluster state that Raft cannot reach: ${found}`, () => {
+  test(`a displayed cluster state that Raft cannot reach fails the consistency check with the error "${found}"`, () => {
     assert.equal(findImpossible(view), found);
   });
 }
 
-test('findImpossible reports a displayed cluster state whose list of events is out of order', () => {
+test('a displayed cluster state fails the consistency check when its events are out of order', () => {
   const view = withEvents([...campaigned], [...won]);
   const events = [...view.events].reverse();
   assert.equal(findImpossible({ ...view, events }), 'event 1 stands after 2');

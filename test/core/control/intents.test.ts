@@ -45,7 +45,7 @@ const refusals = [
     message: 'there is no node n7; the nodes are n1, n2, n3',
   },
   {
-    what: 'an unknown node in upper case',
+    what: 'an unknown node name in upper case',
     view,
     intent: kill('N7'),
     message: 'there is no node N7; the nodes are n1, n2, n3',
@@ -63,19 +63,19 @@ const refusals = [
     message: 'there is no leader now; name a node, or try again',
   },
   {
-    what: '`restart leader`, because a leader is not dead,',
+    what: '`restart leader`, because a dead node is never the leader',
     view,
     intent: restart('leader'),
     message: 'there is no node leader; the nodes are n1, n2, n3',
   },
   {
-    what: '`resume leader`, because a paused node is not the leader,',
+    what: '`resume leader`, because a paused node is never the leader',
     view,
     intent: resume('leader'),
     message: 'there is no node leader; the nodes are n1, n2, n3',
   },
   {
-    what: '`disk leader ok`, because a disk belongs to a node and not to a role,',
+    what: '`disk leader ok`, because a disk belongs to a node and not to a role',
     view,
     intent: disk({ type: 'ok' }, 'leader'),
     message: 'there is no node leader; the nodes are n1, n2, n3',
@@ -89,7 +89,7 @@ const refusals = [
 ];
 
 for (const { what, view: current, intent, message } of refusals) {
-  test(`as the target of a control command, ${what} is rejected with LETO_NO_SUCH_NODE`, () => {
+  test(`a control command fails with LETO_NO_SUCH_NODE for ${what}`, () => {
     assert.throws(() => resolveTarget(current, intent), {
       name: 'LetoError',
       code: 'LETO_NO_SUCH_NODE',

@@ -34,7 +34,7 @@ test('an event recorded for log entries 5 to 900 is found for entries 5 and 900,
   assert.deepEqual(ledger.read(901).marks, []);
 });
 
-test('two Ledgers that share memory return the same client and reply for a log entry', () => {
+test('the client and reply recorded in the history of a log entry can be read through shared memory', () => {
   const ledger = new Ledger();
   const other = new Ledger(ledger.memory);
   other.mark('proposed', 1, 2, 1, 1);
@@ -45,7 +45,7 @@ test('two Ledgers that share memory return the same client and reply for a log e
   assert.equal(ledger.read(1).client, null);
 });
 
-test('a Ledger forgets which client wrote a log entry after 16,384 newer entries', () => {
+test('a node forgets which client wrote a log entry after 16,384 newer entries', () => {
   const ledger = new Ledger();
   const places = 2 ** 14;
   ledger.setClient(places - 1, 1);
@@ -63,7 +63,7 @@ test('a Ledger forgets which client wrote a log entry after 16,384 newer entries
   assert.equal(ledger.read(5).client, null);
 });
 
-test('a Ledger remembers the command and client of a log entry after another entry has replaced it', () => {
+test('a node remembers the command and client of a log entry after another entry has replaced it', () => {
   const ledger = new Ledger();
   ledger.setClient(7, 50_000);
   ledger.keepDropped(7, 1, 'SET k v');

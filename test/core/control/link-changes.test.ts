@@ -219,7 +219,7 @@ const refusals: readonly (readonly [what: string, LinkIntent, code: string, mess
 ];
 
 for (const [what, intent, code, message] of refusals) {
-  test(`a link change is rejected for ${what}`, () => {
+  test(`a network fault is rejected if it specifies ${what}`, () => {
     const expected = { name: 'LetoError', code: `LETO_${code}`, message };
     assert.throws(() => faultyLinksAfter(clusterView(), intent), expected);
   });

@@ -12,7 +12,7 @@ for (const question of [
   { type: 'lines', node: 'n1' },
   { ...keys, max: keysAskedMax },
 ] satisfies Question[]) {
-  test(`checkQuestion accepts the query ${JSON.stringify(question)}`, () =>
+  test(`a valid request to inspect a node is accepted: ${JSON.stringify(question)}`, () =>
     checkQuestion(question));
 }
 
@@ -23,7 +23,7 @@ for (const question of [
   { ...keys, max: 0 },
   { ...keys, max: keysAskedMax + 1 },
 ] satisfies Question[]) {
-  test(`checkQuestion rejects the query ${JSON.stringify(question)}`, () => {
+  test(`a request to inspect a node is rejected for an invalid range or limit: ${JSON.stringify(question)}`, () => {
     assert.throws(() => checkQuestion(question), { code: 'LETO_BAD_OPTION' });
   });
 }

@@ -4,7 +4,7 @@ import { toUtf8 } from '../../../src/core/base/index.js';
 import { readSendLine, writeSendLine } from '../../../src/core/control/verbs/send-line.js';
 import { fc } from '../../helpers/fast-check.js';
 
-test('readSendLine parses semicolon-separated commands, quoted words and <N bytes> placeholders', () => {
+test('the `send` subcommand accepts semicolon-separated Redis commands, quoted words and <N bytes> placeholders', () => {
   assert.deepEqual(readSendLine(`set a 'b; c';get "a" ; set z <3 bytes>;`), [
     ['set', 'a', 'b; c'],
     ['get', 'a'],
@@ -22,7 +22,7 @@ test('quoted words support the escape sequences of redis-cli', () => {
   assert.throws(() => readSendLine(String.raw`set a "b\"`), /a quote is not closed/);
 });
 
-test('the output of writeSendLine parses back, and has no character that a shell expands in double quotes', () => {
+test('Redis commands formatted for the `send` subcommand parse back unchanged, and are safe inside double quotes in a shell', () => {
   const unit = fc.oneof(fc.constantFrom(...'$`"\'\\%!;&|<>^u0“'), fc.string({ unit: 'binary' }));
   const word = fc.string({ unit, minLength: 1 }).filter((text) => text !== '');
   const commands = fc.array(fc.array(word, { minLength: 1, maxLength: 3 }), { minLength: 1 });

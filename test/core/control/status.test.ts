@@ -99,7 +99,7 @@ test('the status of a starting node shows term 0 and an empty log until the node
   });
 });
 
-test('a learner is not a voter', () => {
+test('the status of a learner shows that it is not a voter', () => {
   const report = leaderReport({ role: 'learner', voter: false });
   const { node } = statusOf('running', { report });
   assert.equal(node.role, 'learner');

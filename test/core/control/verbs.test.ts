@@ -36,7 +36,7 @@ test('the usage examples of each CLI subcommand that acts on the cluster parse, 
   }
 });
 
-test('verbLineOf and parseVerbLine round-trip arguments that contain quotes and special characters', () => {
+test('CLI arguments with quotes and special characters are unchanged after being formatted and parsed again', () => {
   const text = fc.string({ unit: fc.constantFrom(...`a1 -'"\\$;=é\n`), minLength: 1 });
   fc.assert(
     fc.property(text, fc.boolean(), (word, oneWay) => {

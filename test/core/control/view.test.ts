@@ -97,7 +97,7 @@ test('leaderOf prefers a running leader to a paused leader with a higher term', 
   assert.equal(leaderOf(view)?.id, 'n3');
 });
 
-test('a node that has not sent a report does not count as the leader', () => {
+test('a node that has not reported its status does not count as the leader', () => {
   assert.equal(leaderOf(clusterView(nodeView('n1', { report: null }))), null);
 });
 
@@ -141,7 +141,7 @@ const reasons = [
   { why: 'a node is starting', node: nodeView('n2', { state: 'starting' }) },
   { why: 'a node is paused', node: nodeView('n2', { state: 'paused' }) },
   { why: 'a node is dead', node: nodeView('n2', { state: 'dead' }) },
-  { why: 'a node has not sent a report', node: nodeView('n2', { report: null }) },
+  { why: 'a node has not reported its status', node: nodeView('n2', { report: null }) },
 ];
 
 for (const { why, node } of reasons) {

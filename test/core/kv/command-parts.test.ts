@@ -50,7 +50,7 @@ test('a command split across log entries has its full effect once all parts are 
   );
 });
 
-test('the pieces from encodeInPieces concatenate to the output of encodeCommand', () => {
+test('encoding a command in pieces gives the same bytes as encoding it whole', () => {
   for (const args of [[], ['k'], ['k', 'v'.repeat(300), '', 'x']]) {
     const command = { spec, args };
     for (const session of [null, { id: 'me', serial: 300 }]) {

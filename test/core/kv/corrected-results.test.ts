@@ -72,7 +72,7 @@ for (const [what, commands, before, after] of [
   ['XTRIM MINID ~', `${additions(115, wide)}, xtrim s minid ~ 50`, 115, 77],
   ['XTRIM MAXLEN ~', `${additions(115, wide)}, xtrim s maxlen ~ 30`, 115, 39],
   ['XTRIM LIMIT', `${additions(115, wide)}, xtrim s maxlen ~ 0 limit 40`, 115, 77],
-  ['an entry larger than a node', additions(9, `a ${'x'.repeat(5000)}`, 'maxlen ~ 2 '), 9, 2],
+  ['entries larger than a block', additions(9, `a ${'x'.repeat(5000)}`, 'maxlen ~ 2 '), 9, 2],
   ['small entries', additions(250, 'a 1', 'maxlen ~ 20 '), 50, 50],
 ] as const)
   test(`trimming a stream with ~ removes whole blocks of 100 entries or 4 KiB (since version 4 of the command rules): ${what}`, () => {

@@ -52,7 +52,7 @@ const differences = [
 ];
 
 for (const commands of differences) {
-  test(`the state digest differs depending on whether ? is 1 or 2 in: ${commands.slice(0, 90)}`, () => {
+  test(`the state digest detects a one-character difference, at the position marked "?": ${commands.slice(0, 90)}`, () => {
     const digestWith = (digit: string) => machineAfter(commands.replace('?', digit)).digest();
     assert.equal(digestWith('1'), digestWith('1'));
     assert.notEqual(digestWith('1'), digestWith('2'));

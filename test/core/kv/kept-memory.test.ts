@@ -42,7 +42,7 @@ const keeping = {
 };
 
 for (const [what, body] of Object.entries(keeping)) {
-  test(`${what} take at most 16 MiB more heap than the store reports as used`, () => {
+  test(`the store underreports its memory use by less than 16 MiB when it holds ${what}`, () => {
     const before = usedHeapBytes();
     const machine = machineWith([script(body)]);
     assert.ok(usedHeapBytes() - before < machine.keyspace.usedBytes + 16 * mebibyte);

@@ -145,7 +145,7 @@ const globs: readonly [pattern: string, text: string, matches: boolean][] = [
 ];
 
 for (const [pattern, text, matches] of globs) {
-  test(`the pattern ${pattern} ${matches ? 'matches' : 'does not match'} ${text.slice(0, 9)}`, () => {
+  test(`the glob pattern "${pattern}" ${matches ? 'matches' : 'does not match'} "${text.slice(0, 9)}"`, () => {
     assert.equal(matchesGlob(pattern, text), matches);
   });
 }

@@ -111,7 +111,7 @@ test('a snapshot with malformed or inconsistent fields is rejected', () => {
   for (const data of wrong) assert.throws(() => restore([data]), damaged, JSON.stringify(data));
 });
 
-test('cached session replies of every type survive a snapshot', () => {
+test('status, integer, error, bulk and nil replies that are cached for retries survive a snapshot', () => {
   const machine = new StateMachine();
   machine.store.set('word', 'w\u0000\u00ff');
   const commands = ['set a 1', 'incr a', 'del a', 'incr word', 'set word x get', 'set b 1 xx'];

@@ -56,8 +56,12 @@ const charges: Record<string, readonly [readonly Words[], Words, number]> = {
   'a long element of PFADD': [[], ['pfadd', 'h', megabyte], 150_000],
   'a long member in ZADD': [[], ['zadd', 'z', '1', megabyte], 500_000],
   'a long value in SET': [[], ['set', 'k', megabyte], 50_000],
-  'the registers of many HyperLogLogs': [[['pfadd', 'h']], ['pfcount', ...times(50, 'h')], 100_000],
-  'the size of the table that LCS computes': [
+  'merging many HyperLogLogs in PFCOUNT': [
+    [['pfadd', 'h']],
+    ['pfcount', ...times(50, 'h')],
+    100_000,
+  ],
+  'comparing two long strings with LCS': [
     [['set', 'k', 'x'.repeat(1000)]],
     ['lcs', 'k', 'k', 'len'],
     100_000,
@@ -65,7 +69,7 @@ const charges: Record<string, readonly [readonly Words[], Words, number]> = {
   'a high offset in SETBIT': [[], ['setbit', 'b', '100000000', '1'], 100_000],
   'the digits of a huge number in INCRBYFLOAT': [[], ['incrbyfloat', 'k', '1e4900'], 2000],
   'long members in a union': [[['sadd', 's', megabyte]], ['sunion', 's'], 60_000],
-  'the consumers of a renamed stream': [consumers, ['rename', 'x', 'y'], 50_000],
+  'renaming a stream that has many consumers': [consumers, ['rename', 'x', 'y'], 50_000],
   'the consumers that XINFO GROUPS counts': [consumers, ['xinfo', 'groups', 'x'], 50_000],
   'the members that SRANDMEMBER returns': [
     [['sadd', 's', 'a']],
@@ -130,7 +134,7 @@ test("checking a long key against ACL patterns counts toward a script's step lim
 });
 
 const refusals: Record<string, readonly [readonly Words[], Words]> = {
-  'BITOP that pads thousands of sources': [
+  'BITOP over a large string and thousands of missing keys': [
     [['set', 'k', megabyte]],
     ['bitop', 'or', 'd', 'k', ...numbers(2000)],
   ],
@@ -142,7 +146,7 @@ const refusals: Record<string, readonly [readonly Words[], Words]> = {
     [['set', 'k', megabyte]],
     inTransaction(times<Words>(5000, ['setrange', 'k', '5', 'y'])),
   ],
-  'a transaction of LPOS calls whose second MAXLEN lifts the first': [
+  'a transaction of LPOS calls that override MAXLEN 1 with MAXLEN 0 (unlimited)': [
     [['rpush', 'l', ...numbers(5000)]],
     inTransaction(times<Words>(1000, 'lpos l a maxlen 1 maxlen 0'.split(' '))),
   ],

@@ -81,7 +81,7 @@ test('a snapshot holds the state from the moment it began, even if an earlier sn
   );
 });
 
-test('an empty machine can be snapshotted', () => {
+test('an empty state machine can be restored from its snapshot', () => {
   const slices = slicesOf(new StateMachine().beginSnapshot(), 1000);
   assert.equal(slices.length, 1);
   assert.deepEqual(stateOf(restore(slices)), stateOf(new StateMachine()));
@@ -98,7 +98,7 @@ test('starting a snapshot while another is in progress throws, as does reading f
   assert.throws(() => other.take(1000), { code: 'LETO_ASSERTION' });
 });
 
-test('FLUSHALL in the middle of a snapshot empties the machine but not the snapshot', () => {
+test('FLUSHALL in the middle of a snapshot empties the state machine but not the snapshot', () => {
   const machine = new StateMachine();
   for (let at = 0; at < 1000; at += 1) run(machine, ['set', `key ${at}`, `value ${at}`]);
   const expected = stateOf(machine);

@@ -32,7 +32,7 @@ const entries = fc.array(write, { maxLength: 60 }).map((writes) =>
   }),
 );
 
-test('machines that apply the same entries have equal states and replies', () => {
+test('state machines that apply the same entries have equal states and replies', () => {
   fc.assert(
     fc.property(entries, (log) => {
       const machines = [new StateMachine(), new StateMachine()];

@@ -56,7 +56,7 @@ test('a stored value does not keep the rest of its command in memory', () => {
   assert.ok(heapUsed < 10 * large, `${heapUsed} bytes are used for ${machine.store.usedBytes}`);
 });
 
-test('when 5,000 keys expire together, the key count drops by only 1,000 until they are removed from memory', () => {
+test('the key count excludes at most 1,000 of the expired keys that are still in memory', () => {
   const keyspace = new Keyspace();
   const store = keyspace.database(0);
   for (let at = 0; at < 5000; at += 1) store.set(`key ${at}`, '', 1);

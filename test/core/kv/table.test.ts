@@ -26,7 +26,7 @@ test("a command's arity includes its name, and a negative arity is a minimum", (
   assert.ok(!hasRightArity(-3, 1));
 });
 
-test('every command has a unique lower-case name, a summary, and an arity that covers its first key', () => {
+test('every command has a unique lower-case name, a summary, and enough required arguments to include its first key', () => {
   const names = [...allCommands()].map((spec) => spec.name);
   assert.equal(new Set(names).size, names.length);
   for (const { name, summary, arity, keys } of allCommands()) {

@@ -114,13 +114,13 @@ test('mayGrowMemory is true for a transaction only if one of its commands may gr
   assert.equal(mayGrowMemory(transactionOf('del a', 'append b 1')), true);
 });
 
-test('a transaction is encoded in one entry', () => {
+test('a transaction is encoded as a single log entry', () => {
   const { spec, args } = transactionOf('set a 1', 'del b c');
   const decoded = decodeCommand(encodeCommand({ spec, args }, plain));
   assert.deepEqual([decoded.spec.name, decoded.args], [spec.name, args]);
 });
 
-test("a session caches a transaction's reply with all its nested reply types", () => {
+test('a retried transaction gets the same reply as its first attempt, including nested replies', () => {
   const machine = new StateMachine();
   const words = 'transaction 0 3 set a 7 2 get a 2 get b 2 mget a 3 set c never!'.split(' ');
   const session = { logTimeMs: 0, session: { id: 'one', serial: 1 } };

@@ -99,7 +99,7 @@ test('restoring a user from ACL text drops the permissions listed after a rule t
   assert.deepEqual(user?.selectors, []);
 });
 
-test('an ACL denial of TIME outside a script is not reused when a script calls TIME', () => {
+test('an ACL user with only +@connection can call TIME in a script, even after being denied TIME outside a script', () => {
   const machine = machineWith('ann', ['on', '+@connection']);
   const user = machine.keyspace.users.get('ann');
   assert.ok(user && denialOf(user, { name: 'time', kind: null, group: 'server', keys: null }, []));

@@ -34,7 +34,7 @@ for (const words of [
   ['xread', 'streams', ...times(repeated, ['x']), ...times(repeated, ['0'])],
   ['sort', 's', 'by', 'nosort', ...times(repeated, ['get', '#'])],
 ])
-  test(`${words[0]} is rejected when it would scan a large key hundreds of times`, () => {
+  test(`the "${words[0]}" command is rejected when it would scan a large key hundreds of times`, () => {
     const reply = show(client.run(words));
     assert.match(reply, /looks at more than \d+ elements/);
   });

@@ -108,7 +108,7 @@ const impossible: readonly [
     /a write has a term above currentTerm/,
   ],
   [
-    'a follower has leader state',
+    'a follower holds the replication state of a leader',
     follower,
     (state) => {
       state.leadership = leader().leadership;
@@ -116,7 +116,7 @@ const impossible: readonly [
     /leadership does not match the role/,
   ],
   [
-    'a leader has no leader state',
+    'a leader has no replication state for its peers',
     leader,
     (state) => {
       state.leadership = null;
@@ -156,7 +156,7 @@ const impossible: readonly [
     /a candidate did not vote for itself/,
   ],
   [
-    'a follower knows its leader but has no follower state',
+    'a follower knows its leader but has no replication state for that leader',
     follower,
     (state) => {
       state.following = null;
@@ -164,7 +164,7 @@ const impossible: readonly [
     /following does not match the role/,
   ],
   [
-    'a pre-candidate still has follower state',
+    'a pre-candidate still holds the replication state of a follower',
     follower,
     (state) => {
       state.role = 'preCandidate';

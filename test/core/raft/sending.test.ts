@@ -33,7 +33,7 @@ test('a leader sends a backlog to its peers in round-robin order', () => {
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test('each drainReady() call returns entries to send only up to sendBytesPerTurnMax, and leaves the rest for the next call', () => {
+test('a leader sends a backlog of entries in batches limited by sendBytesPerTurnMax', () => {
   const node = streaming({ appendBytesMax: 100, sendBytesPerTurnMax: 200 });
   for (let at = 0; at < 3; at += 1) node.raft.propose('x'.repeat(80));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);

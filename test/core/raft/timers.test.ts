@@ -26,7 +26,7 @@ test("a follower's next deadline is the end of its election timeout (3.4)", () =
   assert.ok(node.raft.nextDeadlineMs > nextDeadlineMs);
 });
 
-test('a node configured to campaign first skips its election timeout in a new cluster, but not after a restart', () => {
+test('a node chosen as the initial leader (campaignsFirst) skips its election timeout in a new cluster, but not after a restart', () => {
   const options = { campaignsFirst: true };
   const fresh = new Node({ options });
   fresh.wait(0);
@@ -36,7 +36,7 @@ test('a node configured to campaign first skips its election timeout in a new cl
   assert.equal(restarted.state.role, 'follower');
 });
 
-test('a leader configured to campaign first announces its first commit without waiting for a heartbeat', () => {
+test('a node chosen as the initial leader (campaignsFirst) sends its first commit index without waiting for a heartbeat', () => {
   const commitsAfterReplies = (campaignsFirst: boolean) => {
     const node = new Node({ options: { campaignsFirst } });
     makeLeader(node);

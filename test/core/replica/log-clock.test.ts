@@ -83,10 +83,13 @@ function writeFor(cluster: Replicas, ms: number, line = 'incr n'): void {
 }
 
 const logs: Record<string, [Partial<ReplicaOptions>, string]> = {
-  'a plain log': [{}, 'incr n'],
+  'a log and no snapshot': [{}, 'incr n'],
   'a log that was evicted from memory': [{ evictLogBytesMin: 0, shownBytesMin: 0 }, 'incr n'],
   'a snapshot and a log': [{ snapshotLogEntriesMin: 18 }, 'incr n'],
-  'a log of large commands': [{ commandBytesPerEntryMax: 20 }, `set k ${'v'.repeat(50)}`],
+  'commands that are split across log entries': [
+    { commandBytesPerEntryMax: 20 },
+    `set k ${'v'.repeat(50)}`,
+  ],
 };
 
 for (const [name, [options, line]] of Object.entries(logs)) {

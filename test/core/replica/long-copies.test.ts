@@ -27,7 +27,7 @@ test('copying a large value is estimated to be slow enough that a node must warn
   assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.foreseenUsMax);
 });
 
-test('a node warns its peers of a pause only for the first partial read after a large string changes', () => {
+test('after APPEND to a large string, only the first GETRANGE or GETBIT makes a node warn its peers of a pause', () => {
   const node = oneReplica(options);
   assert.equal(announcementsFor(node, `set a ${value}`), 1);
   for (const line of ['getrange a 1 2', 'getbit a 1', 'transaction_ro 0 4 getrange a 1 2']) {

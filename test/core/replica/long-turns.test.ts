@@ -74,16 +74,16 @@ const counting = `local\tn=redis.call('incr','n')\t${loop}return\tn`;
 for (const [title, line, isAnnounced] of [
   ['a short script', "eval redis.call('incr','n') 0", false],
   ['a short script in a transaction', "transaction 0 3 eval redis.call('incr','n') 0", false],
-  ['a long script', `eval ${counting} 0`, true],
-  ['a long script in a transaction', `transaction 0 2 incr n 3 eval ${loop} 0`, true],
+  ['a long-running script', `eval ${counting} 0`, true],
+  ['a long-running script in a transaction', `transaction 0 2 incr n 3 eval ${loop} 0`, true],
   [
     'a script in a transaction that cannot be rolled back',
     'transaction 0 3 swapdb 1 2 2 incr n 3 eval return 0',
     true,
   ],
-  ['a long script that only reads', `eval_ro ${loop} 0`, true],
+  ['a long-running script that only reads', `eval_ro ${loop} 0`, true],
 ] as const)
-  test(`${title} takes effect once, and the leader ${isAnnounced ? 'warns' : 'does not warn'} its followers of a pause`, () => {
+  test(`a leader ${isAnnounced ? 'warns' : 'does not warn'} its followers of a pause for ${title}`, () => {
     const cluster = threeReplicas();
     cluster.leader.send(connection(), line);
     let before: string | undefined;

@@ -155,7 +155,7 @@ test('a ReadIndex whose answer is lost is sent again (6.4)', () => {
   assert.deepEqual(follower.outcome(read), missing);
 });
 
-test('a read whose ReadIndex is sent and answered twice is answered once (6.4)', () => {
+test('a client gets one reply to its read, even if the follower had to resend the ReadIndex request (6.4)', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   const read = follower.send(connection(), 'get k');

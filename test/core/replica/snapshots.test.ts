@@ -57,7 +57,7 @@ for (const [snapshotLogEntriesPerKey, writes] of [
   [undefined, 100],
   [5, 500],
 ] as const) {
-  test(`when the snapshot threshold in log entries per key is ${snapshotLogEntriesPerKey ?? 'unset'}, the first snapshot is at index ${writes}`, () => {
+  test(`a node takes its first snapshot after ${writes} log entries when snapshotLogEntriesMin is 100 and snapshotLogEntriesPerKey is ${snapshotLogEntriesPerKey ?? 'unset'}`, () => {
     const node = oneReplica({
       snapshotLogEntriesMin: 100,
       ...(snapshotLogEntriesPerKey && { snapshotLogEntriesPerKey }),

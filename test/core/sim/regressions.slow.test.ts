@@ -17,7 +17,7 @@ const regressions: readonly Regression[] = [
   { seed: 100040945, reason: 'the checker did not count a wiped disk as lost entries' },
   {
     seed: 31337383,
-    reason: 'the simulator forced an election timer that a waiting heartbeat had just reset',
+    reason: 'the simulator fired an election timer that a queued heartbeat had just reset',
   },
   {
     seed: 10385605,
@@ -40,7 +40,7 @@ const regressions: readonly Regression[] = [
   },
   {
     seed: 9406885,
-    reason: 'a node whose election timer was forced voted or campaigned while a lease was valid',
+    reason: 'after a forced election timeout, a node voted or campaigned while a lease was valid',
   },
   {
     seed: 9511703,
@@ -87,7 +87,8 @@ const regressions: readonly Regression[] = [
   { seed: 1, reason: 'the number of reads waiting for heartbeat replies was unbounded' },
   {
     seed: 331105,
-    reason: 'a checker allowed too few events for a long log that is sent entry by entry',
+    reason:
+      'a checker allowed too few simulation events to replicate a long log one entry at a time',
   },
   { seed: 131787, reason: "a checker's time limit ignored a long uncommitted log" },
   { seed: 74272, reason: 'a checker relied on a copy of an entry that no quorum had counted' },
@@ -176,7 +177,7 @@ const regressions: readonly Regression[] = [
   },
   {
     seed: 80006477,
-    reason: 'a checker applied the entry that upgrades the command limits under the old limits',
+    reason: 'a checker used the old command rules for the log entry that upgrades those rules',
   },
   { seed: 90043890, reason: "a checker's time limit ignored a backlog that grew under load" },
   {

@@ -30,7 +30,7 @@ test('an entryCommitted event names the committed entry and the voters that stor
   ]);
 });
 
-test('CommitSampler emits no entryCommitted event on a follower, or on a leader that has committed nothing new', () => {
+test('no entryCommitted event is emitted by a follower, or by a leader that has committed nothing new', () => {
   const { cluster, leader, sampler, commit } = newCluster();
   commit(0);
   assert.deepEqual(sampler.take(leader.state, assert.fail), []);

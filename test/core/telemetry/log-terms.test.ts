@@ -4,7 +4,7 @@ import { LogTerms, logTermsOf } from '../../../src/core/telemetry/log-terms.js';
 import { appendEntries } from '../raft/messages.js';
 import { entriesOf, Node, n1, n2 } from '../raft/node.js';
 
-test('LogTerms tracks where each term starts while the log grows and is truncated', () => {
+test('the cached first index of each term stays correct as the Raft log grows and is truncated', () => {
   const node = new Node({ log: [1, 1, 2] });
   const terms = new LogTerms();
   const steps: [prev: [number, number], terms: number[], leaderTerm: number][] = [

@@ -54,7 +54,7 @@ const details: readonly (readonly [Message, string])[] = [
 ];
 
 for (const [message, text] of details) {
-  test(`${message.type} is summarized as "${text}"`, () => {
+  test(`the Raft message ${message.type} is displayed with the summary "${text}"`, () => {
     const { type } = message;
     const note = { from: 'n1', to: 'n2', type, term: 3, details: text, isLost: false };
     const { fields: _, ...others } = toMessageNote(message, false);

@@ -12,7 +12,7 @@ test('repeated PreVote refusals for one candidate, term and reason produce only 
   for (const nowMs of [400, 4000, 8000]) assert.deepEqual(filter.filter([later], nowMs), []);
 });
 
-test('a vote refusal is reported unless it repeats a recent one', () => {
+test('a vote refusal produces an event if it differs from the previous refusal, or comes 6 seconds later', () => {
   const filter = new RefusalFilter();
   const news = [
     refusal,

@@ -246,7 +246,7 @@ export const clientMutants: readonly Mutant[] = [
   ),
   plant('applies an entry twice', AppliesTwice, 'state-machine-safety', 'core-assertion'),
   plant(
-    'changes its state without the log',
+    'applies a command that is not in its Raft log',
     AppliesUnloggedCommand,
     'state-machine-safety',
     'snapshot-consistent',
@@ -268,7 +268,7 @@ export const clientMutants: readonly Mutant[] = [
     'failed-not-logged',
   ),
   plant(
-    'reports hasEffects as false after every AppendEntriesReply',
+    'claims to have no pending work after every AppendEntriesReply',
     HidesEffects,
     'announced-effects',
   ),
@@ -281,11 +281,15 @@ export const clientMutants: readonly Mutant[] = [
   plant('acknowledges a write before it is committed', AnswersEarly, 'acknowledged-once'),
   plant('proposes a write twice', ProposesTwice, 'acknowledged-once'),
   plant(
-    'gives a different reply when a client retries a write of a session',
+    'gives a different reply when a client retries a write with the same serial number',
     ForgetsReplies,
     'exactly-once',
   ),
-  plant('runs a retried write of a session twice', IgnoresSessions, 'state-machine-safety'),
+  plant(
+    'runs a write again when a client retries it with the same serial number',
+    IgnoresSessions,
+    'state-machine-safety',
+  ),
   plant('leaves requests unanswered', ForgetsRequests, 'bounds', 'convergence'),
   plantAtStart(
     'ignores its limit of inflight messages',

@@ -96,7 +96,7 @@ class BelievesLateRejections extends MisdatesMatches {
 }
 
 export const durabilityMutants: readonly Mutant[] = [
-  plant('reports a disk write as complete without making it', WritesNothing, 'durable-before-sent'),
+  plant('skips a disk write but treats it as complete', WritesNothing, 'durable-before-sent'),
   plant(
     'does not wait for its disk writes to complete',
     AwaitsNoWrite,

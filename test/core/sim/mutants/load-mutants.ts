@@ -59,7 +59,7 @@ export const loadMutants: readonly Mutant[] = [
   under(
     ['heal'],
     plant(
-      'sends one peer no entries while clients keep writing',
+      'stops replicating to one peer while clients keep writing',
       NeglectsAPeer,
       'convergence',
       'slow-disks',

@@ -57,10 +57,10 @@ export const slowDiskMutants: readonly Mutant[] = [
     'slow-disks',
   ),
   plant(
-    'counts PreVote replies as delayed real votes',
+    'mistakes PreVote replies for real votes that arrived late',
     CountsPreVotesAsLateVotes,
     'election-safety',
   ),
   plant('keeps leading with a hung disk', LeadsWithHungDisk, 'slow-disks'),
-  plant('transfers leadership to a peer whose disk hangs too', TrustsAllDisks, 'slow-disks'),
+  plant('transfers leadership to a peer with a hung disk', TrustsAllDisks, 'slow-disks'),
 ];

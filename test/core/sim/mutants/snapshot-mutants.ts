@@ -232,8 +232,12 @@ class RestartsSnapshotTransfers extends HookedReplica {
 }
 
 export const snapshotMutants: readonly Mutant[] = [
-  plant('leaves sessions out of its snapshots', SnapshotsNoSessions, 'snapshot-consistent'),
-  plant('leaves deadlines out of its snapshots', SnapshotsNoDeadlines, 'snapshot-consistent'),
+  plant('leaves client sessions out of its snapshots', SnapshotsNoSessions, 'snapshot-consistent'),
+  plant(
+    'leaves key expiry times out of its snapshots',
+    SnapshotsNoDeadlines,
+    'snapshot-consistent',
+  ),
   plant(
     'leaves scripts, functions and users out of its snapshots',
     SnapshotsKeysAlone,
@@ -296,7 +300,7 @@ export const snapshotMutants: readonly Mutant[] = [
     'snapshot-progress',
   ),
   plantAtStart(
-    'forgets its sessions when it restarts',
+    'forgets its client sessions when it restarts',
     (options, durable, nowMs, machine) => [options, durable, nowMs, withoutSessions(machine)],
     'snapshot-consistent',
   ),

@@ -200,7 +200,7 @@ export const timeMutants: readonly Mutant[] = [
     plant('keeps its lease when it resumes after a pause', KeepsLeasesInPauses, 'lease-reads'),
   ),
   plant(
-    "sets the cluster's clock back to its last applied entry when it is elected",
+    "sets the cluster's clock back to the timestamp of its last applied entry when it is elected",
     BeginsAtAppliedTime,
     'log-time',
     'dates',
