@@ -13,30 +13,35 @@ import { Authority } from '../../helpers/certificates.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 
-/** Starts with a password and the settings `before`, and then reloads a file that has only the settings `after`. */
-function reload(t: TestContext, before: string, after: string) {
+/** Starts with the first settings, and reloads each of the others in turn. A line `password` names a password file. */
+function reload(t: TestContext, first: string, ...later: string[]) {
   const folder = temporaryFolder(t);
   const [config, passwordFile] = [join(folder, 'leto.conf'), join(folder, 'password')];
+  const save = (text: string) =>
+    writeFileSync(config, text.replace(/^password$/m, `password-file ${passwordFile}`));
   writeFileSync(passwordFile, 'sesame', { mode: 0o600 });
-  writeFileSync(config, `password-file ${passwordFile}\n${before}`);
+  save(first);
   const given = new Map(Object.entries({ id: 'id1', config }));
   const flags = withConfigFile(given);
   const plan = planLeto(flags);
-  const result = { password: plan.protection.password, log: '' };
-  const protect = ({ password }: LetoProtection) => {
-    result.password = password;
+  const node = {
+    protection: plan.protection,
+    protect({ password }: LetoProtection) {
+      this.protection = { ...this.protection, password };
+    },
   };
-  const log = new LetoLog(plan.id, 'quiet', (line) => {
-    result.log += line;
-  });
-  writeFileSync(config, after);
-  readAgain({ given, flags, plan }, { protect }, log);
-  return result;
+  const lines: string[] = [];
+  const log = new LetoLog(plan.id, 'quiet', (line) => lines.push(line));
+  for (const text of later) {
+    save(text);
+    readAgain({ given, flags, plan }, node, log);
+  }
+  return { password: node.protection.password, log: lines.join('') };
 }
 
 for (const flag of ['listen', 'http']) {
   test(`reloading an emptied settings file keeps the password if other machines can reach the -${flag} port`, (t) => {
-    const { password, log } = reload(t, `${flag} 0.0.0.0:4001`, '');
+    const { password, log } = reload(t, `password\n${flag} 0.0.0.0:4001`, '');
     assert.equal(password, 'sesame');
     assert.match(log, /keeps its settings: .*0\.0\.0\.0:4001.*restart the node/);
   });
@@ -47,11 +52,19 @@ test('a public port keeps its password if the reloaded settings rely on TLS inst
 }, async (t) => {
   const { cert, key, ca } = await (await Authority.create(t)).sign('node');
   const withTls = `listen 0.0.0.0:4001\ntls-cert ${cert}\ntls-key ${key}\ntls-ca ${ca}`;
-  assert.equal(reload(t, 'listen 0.0.0.0:4001', withTls).password, 'sesame');
-  assert.equal(reload(t, withTls, withTls).password, null);
+  assert.equal(reload(t, 'password\nlisten 0.0.0.0:4001', withTls).password, 'sesame');
+  assert.equal(reload(t, `password\n${withTls}`, withTls).password, null);
 });
 
 test('a reload may remove the password on loopback, or with -insecure', (t) => {
-  assert.equal(reload(t, 'listen 127.0.0.1:4001', '').password, null);
-  assert.equal(reload(t, 'listen 0.0.0.0:4001', 'listen 0.0.0.0:4001\ninsecure').password, null);
+  assert.equal(reload(t, 'password\nlisten 127.0.0.1:4001', '').password, null);
+  assert.equal(
+    reload(t, 'password\nlisten 0.0.0.0:4001', 'listen 0.0.0.0:4001\ninsecure').password,
+    null,
+  );
+});
+
+test('a public port keeps a password that an earlier reload added', (t) => {
+  const listen = 'listen 0.0.0.0:4001';
+  assert.equal(reload(t, `${listen}\ninsecure`, `${listen}\npassword`, '').password, 'sesame');
 });

@@ -104,6 +104,11 @@ export class LetoNode implements Closable {
     return this.#started;
   }
 
+  /** The password, secret and certificates that are in use. */
+  get protection(): LetoProtection {
+    return this.#plan.protection;
+  }
+
   /** Switches to a new password and new certificates. The peer secret, and whether TLS is on, cannot change. */
   protect({ password, passwordAlias, tls }: LetoProtection): void {
     const { protection } = this.#plan;

@@ -25,7 +25,7 @@ export interface StartSettings {
  */
 export function readAgain(
   started: StartSettings,
-  node: Pick<LetoNode, 'protect'>,
+  node: Pick<LetoNode, 'protection' | 'protect'>,
   log: LetoLog,
 ): void {
   const { id } = started.plan;
@@ -34,7 +34,7 @@ export function readAgain(
     const flags = currentFlags(started, warn);
     const plan = planLeto(flags, id);
     if (plan.protection.password === null && !flags.get('insecure'))
-      checkPasswordRemoval(started.plan);
+      checkPasswordRemoval({ ...started.plan, protection: node.protection });
     const { protection, level, warnings } = plan;
     for (const warning of warnings) warn(warning);
     log.setLevel(level);
