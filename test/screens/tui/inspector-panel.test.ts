@@ -52,7 +52,7 @@ test("a short inspector panel shows the node's log output, unless the user is se
   };
   assert.match(textWith(''), /logs n2/);
   assert.doesNotMatch(textWith(''), /keys ─/);
-  assert.match(textWith('user:'), /user:\n?/);
+  assert.match(textWith('user:'), /user:0/);
   assert.doesNotMatch(textWith('user:'), /logs n2/);
 });
 
