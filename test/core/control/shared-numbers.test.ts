@@ -9,7 +9,7 @@ function numbersOf(count: number) {
   return { memory, numbers: new SharedNumbers(memory, 8, count), into: new Float64Array(count) };
 }
 
-test('numbers in shared memory are read back as written, and each write changes their version counter', () => {
+test('a shared-memory array returns the numbers last written to it, and gets a new version with each write', () => {
   const { numbers, into } = numbersOf(3);
   const versions = [[1, 2, 3], [0.5, -2, 2 ** 53 - 1], [7]].map((written) => {
     numbers.write(written);
@@ -29,7 +29,7 @@ const writerCode = `
   });
 `;
 
-test('a reader never sees a partial write, even if the writing thread is terminated mid-write', async (t) => {
+test('a reader of shared memory never sees a partial write, even if the writing thread is terminated', async (t) => {
   const count = 50;
   const { memory, numbers, into } = numbersOf(count);
   const url = new URL('../../../src/core/control/shared/shared-numbers.js', import.meta.url).href;

@@ -62,13 +62,13 @@ test('a huge error reply is truncated before it is cached for retries', () => {
   assert.ok(slicesOf(machine.beginSnapshot(), 65_536).join('').length < 10_000);
 });
 
-test('a snapshot from an older version that cached a huge error reply can be restored', () => {
+test('a snapshot can be restored even if a client session in it holds an oversized error reply', () => {
   const error = `-NOGROUP ${'g'.repeat(valueBytesMax)}`;
   const { sessions } = restore(snapshotOf(1, 5, 1, 'me', 1, 5, error, 0));
   assert.equal(sessions.has('me'), true);
 });
 
-test('a reply that consists of ten huge errors is not cached for retries', () => {
+test('a retried command gets a "too long to keep" error if its original reply held ten huge errors', () => {
   const failing = ['xclaim', 'x', 'g'.repeat(60_000_000), 'c', '0', '1'];
   const { sessions } = new StateMachine();
   const error = run(new StateMachine(), failing);

@@ -51,7 +51,7 @@ function script(text: string): readonly string[] {
   return ['eval', text, '0'];
 }
 
-test('commands in log entries reply like Redis 7.0 under version 2 of the command rules, and like Redis 7.2 under version 3', () => {
+test("a log entry's version number determines whether its command replies like Redis 7.0 or Redis 7.2", () => {
   const machine = new StateMachine();
   const library =
     "#!lua name=l\nlocal v = redis.REDIS_VERSION redis.register_function('version', function() return v end)";

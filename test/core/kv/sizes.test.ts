@@ -102,14 +102,14 @@ const charges: Record<string, readonly [readonly Words[], Words, number]> = {
 };
 
 for (const [what, [stored, words, stepsMin]] of Object.entries(charges))
-  test(`a script's step count, which limits its run time, includes the cost of ${what}`, () => {
+  test(`a Lua script's estimated CPU cost includes ${what}`, () => {
     const steps = stepsOf(machineWith(stored), inScript(words));
     // Passing the arguments to a script has a cost of its own, so measure that with an empty script and subtract it.
     const passing = stepsOf(machineWith([]), ['eval', '', '1', '1', ...words]);
     assert.ok(steps - passing >= stepsMin, `${steps - passing} steps`);
   });
 
-test("small arguments and values add nothing to a command's estimated cost", () => {
+test("small arguments and values add nothing to a command's estimated CPU cost", () => {
   const lines = [
     'hset h a 1',
     'expire h 5',
@@ -162,7 +162,7 @@ for (const [what, [stored, words]] of Object.entries(refusals))
   });
 
 for (const { number } of allRuleSets)
-  test(`a command that would return a 10,000-field stream entry 20,000 times is rejected (version ${number} of the command rules)`, () => {
+  test(`XREAD, XREADGROUP and XCLAIM refuse to return a huge stream entry 20,000 times (version ${number} of the command rules)`, () => {
     const machine = machineWith(wideEntry, number);
     const keys = times(20_000, 'x');
     for (const words of [
@@ -173,7 +173,7 @@ for (const { number } of allRuleSets)
       assert.match(show(run(machine, words, dated)), tooMany);
   });
 
-test('an overly expensive read is rejected even while the cluster still uses version 1 of the command rules', () => {
+test('PFCOUNT of 40,000 keys is rejected as too expensive, even in a cluster that still uses the oldest command behavior', () => {
   const machine = machineWith([['pfadd', 'h']], 1);
   assert.match(show(run(machine, ['pfcount', ...times(40_000, 'h')])), tooMany);
   const spec = findCommand('pfadd');
@@ -219,7 +219,7 @@ test('a malformed score or stream ID with two million digits is rejected', () =>
   assert.match(show(run(machine, ['xadd', 'x', digits, 'a', 'b'])), /Invalid stream ID/);
 });
 
-test('a stream command has the same cost before and after the stream is restored from a snapshot', () => {
+test('the estimated CPU cost of XINFO and XTRIM is unchanged after the stream is restored from a snapshot', () => {
   const original = machineWith([
     ...consumers,
     wideEntry[0] ?? [],
@@ -244,7 +244,7 @@ test('scripts that set a few bits of a 16 MiB bitmap or run BITCOUNT on it stay 
   assert.equal(show(run(machine, count, dated)), '(integer) 15');
 });
 
-test('the cost of an aborted script includes the work of rolling it back', () => {
+test('the estimated CPU cost of an aborted Lua script includes rolling back its writes', () => {
   const machine = machineWith([['mset', ...numbers(4096).flatMap((key) => [key, ''])]]);
   const ended = "redis.call('set', 'one more', '') redis.call('setrange', 'a', 2^21, 'x')";
   assert.ok(stepsOf(machine, ['eval', ended, '0']) > 100_000);

@@ -56,7 +56,7 @@ test('a stored value does not keep the rest of its command in memory', () => {
   assert.ok(heapUsed < 10 * large, `${heapUsed} bytes are used for ${machine.store.usedBytes}`);
 });
 
-test('the key count excludes at most 1,000 of the expired keys that are still in memory', () => {
+test("a database's key count subtracts at most 1,000 keys that have expired but are not yet deleted", () => {
   const keyspace = new Keyspace();
   const store = keyspace.database(0);
   for (let at = 0; at < 5000; at += 1) store.set(`key ${at}`, '', 1);

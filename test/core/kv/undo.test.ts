@@ -249,7 +249,7 @@ test('enabling script rollback does not affect scripts that return normally or r
   );
 });
 
-test('a script that is interrupted for running too long changes nothing, and then runs in full on the second attempt', () => {
+test('a Lua script that is interrupted and then retried has the same result as an uninterrupted run', () => {
   const entry = fc.record({
     ending: fc.constantFrom('return', 'error', 'steps', 'memory'),
     stepsMax: fc.constantFrom(0, 300, 1000, 100_000),

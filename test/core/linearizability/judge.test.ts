@@ -270,7 +270,7 @@ test('a violation report includes an unacknowledged write if a reported read saw
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: history });
 });
 
-test('the verdict is unknown, with the affected keys, when the search exceeds its size or time limit', () => {
+test('the linearizability checker returns "unknown" and the undecided keys when it exceeds its search size or time limit', () => {
   const history = Array.from({ length: 9 }, (_, at) => set(`v${at}`, 1, 100));
   const impossible = [...history, get('z', 1, 100)];
   const few = { configurationsMax: 100, isOverdue: () => false };
@@ -282,7 +282,7 @@ test('the verdict is unknown, with the affected keys, when the search exceeds it
   assert.deepEqual(judge(elsewhere, few).type, 'NOT linearizable');
 });
 
-test('a history with 200 unacknowledged writes is decided within the search limit', () => {
+test('the linearizability checker reaches a verdict on a history with 200 unacknowledged writes', () => {
   const unknowns = Array.from({ length: 200 }, (_, at) => unknown(set(`u${at}`, at, at)));
   const known = Array.from({ length: 200 }, (_, at) => [
     set(`v${at}`, 1000 + 10 * at, 1002 + 10 * at),

@@ -112,7 +112,7 @@ test('a new leader computes correct timestamps and TTLs even if its log has time
   assertDatesAreRight(cluster, win(cluster, n2));
 });
 
-test("the timestamp of an overwritten log entry no longer affects a restarted node's clock for key expiry", () => {
+test("a restarted node's key expiry clock ignores the timestamp of a log entry that a new leader overwrote", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 60_000, [timeEntry(1, 60_000)]));
   node.run();
@@ -185,7 +185,7 @@ test('a node whose clock is ahead does not expire keys early after it catches up
   assertLifetime(cluster, sentAtMs, 4000);
 });
 
-test("a follower adopts a new leader's clock only once their logs no longer conflict", () => {
+test('a follower syncs its key expiry clock with a new leader only after its conflicting log entries are replaced', () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 1000, [timeEntry(1, 1000)]));
   node.step({ ...appendEntries(2, 60_000), from: n3 });
@@ -230,7 +230,7 @@ test("a new leader whose wall clock is slightly behind the old leader's does not
   assertDatesAreRight(cluster, cluster.leader);
 });
 
-test('PEXPIRETIME on a follower ignores a clock skew of 30 ms, but reflects a skew of 70 ms', () => {
+test("a follower adjusts its PEXPIRETIME reply if its clock is 70 ms ahead of the leader's, but not if 30 ms ahead", () => {
   const cluster = withDates();
   const dueMs = startMs + 1_000_000;
   cluster.leader.send(connection(), `set a 1 pxat ${dueMs}`);

@@ -27,7 +27,7 @@ for (const lines of [
   ['sunionstore d s', 'sunionstore e s', 'sunionstore f s'],
   ['smembers s', 'sunionstore d s', 'smembers s', 'sunionstore e s'],
 ])
-  test(`a leader warns its followers of a pause (a LongTurn message) right before each slow command: ${lines.join(', ')}`, () => {
+  test(`a leader tells its followers that it will be busy before it applies each slow command: ${lines.join(', ')}`, () => {
     const cluster = threeReplicas({ foreseenUsMax: 1000 });
     const { leader } = cluster;
     leader.send(connection(), `sadd s ${members}`);
@@ -42,7 +42,7 @@ for (const lines of [
     }
   });
 
-test('a follower warns its leader of a pause (a LongTurn message) right before it applies a slow command', () => {
+test('a follower tells its leader that it will be busy before it applies a slow command', () => {
   const cluster = threeReplicas({ foreseenUsMax: 1000 });
   const { leader } = cluster;
   const follower = cluster.member(n2);
@@ -83,7 +83,7 @@ for (const [title, line, isAnnounced] of [
   ],
   ['a long-running script that only reads', `eval_ro ${loop} 0`, true],
 ] as const)
-  test(`a leader ${isAnnounced ? 'warns' : 'does not warn'} its followers of a pause for ${title}`, () => {
+  test(`a leader ${isAnnounced ? 'warns' : 'does not warn'} its followers that it will be busy running ${title}`, () => {
     const cluster = threeReplicas();
     cluster.leader.send(connection(), line);
     let before: string | undefined;
@@ -100,7 +100,7 @@ for (const [title, line, isAnnounced] of [
   });
 
 for (const line of ['eval TEXT 0', 'script load TEXT'])
-  test(`a node warns its peers of a pause before it compiles a large script: ${line}`, (t) => {
+  test(`a node tells its peers that it will be busy before it compiles a large script: ${line}`, (t) => {
     const node = oneReplica();
     const compile = t.mock.method(Engine.prototype, 'compile');
     const request = node.send(connection(), line.replace('TEXT', `--${'x'.repeat(20_000)}`));
@@ -126,7 +126,7 @@ test('a leader works through a long backlog of slow scripts without any of them 
   for (const request of requests) assert.equal(leader.outcome(request)?.type, 'integer');
 });
 
-test('a leader applies 100 plain SETs without checking how much time has passed', () => {
+test('a leader applies 100 plain SETs without checking whether it should yield to the event loop', () => {
   const cluster = threeReplicas();
   for (let at = 0; at < 100; at += 1) cluster.leader.send(connection(), 'set a 1');
   while (cluster.leader.answers.length < 100) turnOfLeader(cluster, () => assert.fail('asked'));

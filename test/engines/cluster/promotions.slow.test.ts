@@ -85,7 +85,7 @@ test('a node that is removed after an interrupted add() is no longer scheduled t
   assert.ok(!('promoting' in record()));
 });
 
-test('an add() that was interrupted before it reached the leader is rolled back when the cluster starts again', async (t) => {
+test('a cluster restart discards a partly added node if the leader never received the request to add it', async (t) => {
   const { start, file, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();

@@ -11,7 +11,7 @@ import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './sh
 
 const logLengths = (run: JudgedRun) => run.moment.nodes.map(({ log }) => log.length);
 
-test('running the same lab steps twice records identical results', () => {
+test("the lab's grader gets identical results when it runs the same scenario twice", () => {
   const steps = [{ type: 'calm', goal: 'read' }] as const;
   assert.deepEqual(runSteps(steps).records, runSteps(steps).records);
 });
@@ -27,7 +27,7 @@ test('a restarted node gets back only the state that it persisted', () => {
   });
 });
 
-test("a lab step that is impossible in the cluster's current state is skipped", () => {
+test("the lab's grader skips impossible scenario steps, such as an election timeout on a dead node", () => {
   const run = runSteps([
     askVote('n1', 'n2'),
     { type: 'heartbeat', node: 'n1' },

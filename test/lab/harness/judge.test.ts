@@ -89,7 +89,7 @@ for (const [at, { node, steps, expected }] of cases.entries()) {
   });
 }
 
-test('lack of progress is not a violation while a majority of the nodes is down', () => {
+test("the grader does not require a student's Raft to make progress while a majority of the nodes is down", () => {
   const run = runSteps([
     { type: 'kill', node: 'n1' },
     { type: 'kill', node: 'n2' },
@@ -114,7 +114,7 @@ test('the checker reports no false linearizability violation when there are more
   assert.deepEqual(run.harms, []);
 });
 
-test('a failure report describes each step, and escapes control characters in stderr', () => {
+test("the grader's failure report describes each step, and escapes control characters in a node's stderr", () => {
   class WritesToStderr extends PaperRaft {
     override storeEntries = raftWithout['conflict-truncation'].prototype.storeEntries;
     override answer(input: LabInput) {

@@ -33,7 +33,7 @@ test('encodeRequest produces a RESP array of bulk strings', () => {
   assert.equal(encodeRequest(['SET', 'key', 'value']), text);
 });
 
-test('names, keys and values may hold any byte and may be empty', () => {
+test('the RESP decoder accepts command names and arguments that are empty or contain arbitrary bytes', () => {
   const everyByte = String.fromCharCode(...Array.from({ length: 256 }, (_, byte) => byte));
   const requests = [
     ['\r\n\0\u001b', everyByte, ''],
@@ -129,7 +129,7 @@ test('a large command pipelined after AUTH is decoded once the size limits for u
   }
 });
 
-test("raising the decoder's size limits does not clear a protocol error that was not caused by a limit", () => {
+test('the RESP decoder still rejects a malformed request after its size limits are raised', () => {
   const decoder = new RequestDecoder(unauthenticatedLimits);
   const { error } = decoder.decode(bytes('*1.5\r\n'));
   decoder.limits = requestLimits;

@@ -10,7 +10,7 @@ function newNotice(t: TestContext) {
   return { posts, notice: new HeldNotice((message) => posts.push(message)) };
 }
 
-test('while time is stopped, a burst of queued Raft messages causes only one notification that the queue changed', (t) => {
+test("while the cluster's clock is stopped, a node reports a burst of incoming Raft messages in a single notification", (t) => {
   const { posts, notice } = newNotice(t);
   for (let message = 0; message < 20; message += 1) notice.messageHeld();
   mock.timers.tick(1000);
@@ -20,7 +20,7 @@ test('while time is stopped, a burst of queued Raft messages causes only one not
   assert.equal(posts.length, 2);
 });
 
-test("while time is stopped, a node sends a notification about its next timer only when that timer's deadline changes", (t) => {
+test("while the cluster's clock is stopped, a node reports its next timeout only when the deadline changes", (t) => {
   const { posts, notice } = newNotice(t);
   for (const ms of [500, 500, 500, 700, 700]) {
     notice.nextTimerIsAt(ms);
@@ -29,7 +29,7 @@ test("while time is stopped, a node sends a notification about its next timer on
   assert.equal(posts.length, 2);
 });
 
-test('a pending notification about queued Raft messages is cancelled on shutdown', (t) => {
+test('a node that shuts down cancels its pending notification that Raft messages are waiting', (t) => {
   const { posts, notice } = newNotice(t);
   notice.messageHeld();
   notice.stop();

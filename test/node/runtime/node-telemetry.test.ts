@@ -46,7 +46,7 @@ for (const [level, count] of [
   ['changes', 10],
   ['heartbeats', 100],
 ] as const) {
-  test(`an idle node samples its state ${count} times in ten seconds when the UI's level of detail is "${level}"`, (t) => {
+  test(`an idle node samples telemetry ${count} times in ten seconds at telemetry level "${level}"`, (t) => {
     const { telemetry, wakeUpsIn } = watchIdle(t, level);
     assert.equal(wakeUpsIn(10_000), count);
     telemetry.stop();
@@ -54,7 +54,7 @@ for (const [level, count] of [
   });
 }
 
-test('any activity on an idle node briefly shortens its reporting interval from 1 s to 100 ms', (t) => {
+test('activity on an idle node briefly shortens its telemetry sampling interval from 1 s to 100 ms', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   for (const happen of [
     () => telemetry.turnEnded(replica.raftState, 1),
@@ -72,7 +72,7 @@ test('any activity on an idle node briefly shortens its reporting interval from 
   }
 });
 
-test('an idle node keeps reporting its state only once a second if its event loop wakes up but nothing changes', (t) => {
+test('an event loop wake-up that changes nothing does not make an idle node sample telemetry more often', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   telemetry.turnEnded(replica.raftState, 1);
   wakeUpsIn(3000);
@@ -81,7 +81,7 @@ test('an idle node keeps reporting its state only once a second if its event loo
   assert.equal(wakeUpsIn(2000), 2);
 });
 
-test('an idle node reports its state every 100 ms only while its election timer is counting down', (t) => {
+test('an idle node samples telemetry every 100 ms while its election timer counts down, and otherwise once a second', (t) => {
   let timer = { leftMs: 60_000, timeoutMs: 60_000 };
   let move = () => ({ ...timer, leftMs: timer.leftMs - 100 });
   const { wakeUpsIn } = watchIdle(t, 'changes', () => {

@@ -25,7 +25,7 @@ test('a non-leader\'s error is "not leader", MOVED or CLUSTERDOWN, depending on 
   assert.equal(textOf(unled, 'proxy'), 'CLUSTERDOWN no leader');
 });
 
-test('only a write with an unknown outcome is reported as UNCERTAIN, with the reason', () => {
+test('a client gets an UNCERTAIN error only if its write may or may not take effect', () => {
   const text = textOf({ type: 'uncertain', reason: 'the reason' });
   assert.equal(text, 'UNCERTAIN the reason: the write may or may not happen');
   for (const outcome of [led, unled, { type: 'overloaded' }, { type: 'outOfMemory' }] as const) {
@@ -35,12 +35,12 @@ test('only a write with an unknown outcome is reported as UNCERTAIN, with the re
   }
 });
 
-test('an out-of-memory outcome is reported with the OOM message of Redis', () => {
+test('a command rejected for lack of memory gets the same OOM error as in Redis', () => {
   const text = "OOM command not allowed when used memory > 'maxmemory'.";
   assert.equal(textOf({ type: 'outOfMemory' }), text);
 });
 
-test("a command's outcome is passed on unchanged if it is already a Redis reply", () => {
+test('the server passes an ordinary Redis reply from the state machine to the client unchanged', () => {
   const reply = { type: 'bulk', bytes: 'value' } as const;
   assert.equal(
     replyTo(reply, () => assert.fail()),

@@ -210,7 +210,7 @@ test('a log loads if an older release wrote entries into a segment file that was
   for (let start = 1; start <= 2; start += 1) assert.deepEqual((await load(folder)).entries, log);
 });
 
-test('a segment of another node is refused', async (t) => {
+test('a Raft log is rejected as damaged if one of its segment files was copied from another node', async (t) => {
   const [one, other] = [await writeSegments(t), await writeSegments(t)];
   cpSync(segmentIn(other, 1), segmentIn(one, 1));
   await checkRefused(one, /record 1 in 00000001\.segment is damaged, and record \d follows/);

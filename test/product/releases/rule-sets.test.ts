@@ -16,7 +16,7 @@ import { logsByCommit, testReplay } from './replay-logs.js';
 
 testReplay(latestRelease);
 
-test('every released version of the command execution rules has a saved Raft log that the tests replay', () => {
+test("a Raft log fixture exists for every released version of the state machine's behavior", () => {
   // Until the current package version is released, the newest version of the command rules may still change, so it
   // needs no fixture yet.
   const isReleased = existsSync(join(root, 'test/product/releases/surface', version));
@@ -32,7 +32,7 @@ test('every released version of the command execution rules has a saved Raft log
   });
 });
 
-test('the 128 MiB limits on how much a script may store or publish are unchanged in released versions of the command rules', () => {
+test('the limits on how many bytes a Lua script may store or publish keep their released values', () => {
   assert.deepEqual(
     allRuleSets.slice(0, 2).map((rules) => [rules.grownBytesMax, rules.publishedBytesMax]),
     [

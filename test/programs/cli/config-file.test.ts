@@ -102,7 +102,7 @@ test('a path setting parses the same with any style of separator, quotes and com
     for (const text of texts) assert.deepEqual(read(t, text), { raftdir }, text);
 });
 
-test('addresses keep their colons and semicolons, and boolean settings accept yes and off', (t) => {
+test('the settings file accepts addresses that contain colons and semicolons, and "yes" and "off" as booleans', (t) => {
   const text =
     'listen :1\nhttp: :2\njoin:3\nCLUSTER 1,:1 ; 2,:2;  3,:3 # all\nv = Yes\ndebug OFF\ntrace # all';
   assert.deepEqual(read(t, text), {
@@ -127,7 +127,7 @@ function putFile(path: string): void {
   writeFileSync(path, '');
 }
 
-test('quotes and # in a path setting are taken literally if data already exists at that literal path', (t) => {
+test('a data folder path in the settings file keeps its quotes or # if a folder with that exact name holds data', (t) => {
   workIn(t);
   const values = [
     'data # keys',

@@ -104,7 +104,7 @@ test('a joining node gives up on an HTTP server that requires a password or is n
   }
 });
 
-test('an address lookup trusts the Raft address that a member reports for itself over the one in the member list', async (t) => {
+test("when a node asks a peer for Raft addresses, the peer's self-reported address overrides its entry in the member list", async (t) => {
   const fields = [
     bulks('id', 'id1', 'clusterId', 'c1', 'raftAddress', '127.0.0.1:9', 'addresses'),
     `*4\r\n${bulks('id1', '127.0.0.1:1', 'id2', 'b:2')}`,
@@ -202,7 +202,7 @@ test('a join times out when the contacted member never replies', async (t) => {
   await assert.rejects(asking, { code: 'LETO_TIMED_OUT' });
 });
 
-test('a node that cancels its join sends LEAVE only if the cluster lists it as a learner at its own address', async (t) => {
+test('cancelling a join removes the node from the cluster only if it is still a learner with the same address', async (t) => {
   for (const [role, raft, isRemoved] of [
     ['learners', '127.0.0.1:15380', true],
     ['learners', '127.0.0.1:15381', false],

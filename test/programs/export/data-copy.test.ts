@@ -73,7 +73,7 @@ test('keys of module types and TTLs of hash fields are reported as unsupported i
   ]);
 });
 
-test('a key that changes type while being read is read again, and its TTL is copied as PEXPIREAT', async () => {
+test('an export rereads a key whose type changes mid-read, and saves its new value and expiry time', async () => {
   const steps = await stepsFrom({
     TYPE: [bulkReply('list'), bulkReply('string')],
     LRANGE: [errorReply('WRONGTYPE')],
@@ -93,7 +93,7 @@ test('a key that expires between the reads of its value and its TTL is copied as
   assert.deepEqual((await stepsFrom(replies)).at(-1), ['PEXPIREAT', 'k', '1']);
 });
 
-test('copied keys are counted as expired or remaining at a given time, based on their expiry times', () => {
+test('an import counts how many of the copied keys have expired by a given time, and how many remain', () => {
   const tally = new KeyTally(100_000);
   for (const dateMs of [1, 103_000, 110_500, 200_000, 2 ** 60]) {
     tally.addKey();

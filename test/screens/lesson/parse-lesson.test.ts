@@ -84,7 +84,7 @@ test('node names in a lesson file are case-insensitive', () => {
   assert.throws(() => parseLesson(dashed, 'x.md', 'x'), /an en dash, .*; type --no-pre-vote$/);
 });
 
-test('a step\'s actions resolve words such as "follower" to nodes of the current cluster', () => {
+test('"follower" in a lesson\'s command is resolved to a node that is currently a follower', () => {
   const [kill] = parseLesson(good, 'x.md', 'x').steps;
   const [first, second] = kill?.actions(sceneOf()) ?? [];
   assert.deepEqual(first, { type: 'intent', intent: { type: 'kill', target: 'leader' } });
@@ -156,7 +156,7 @@ test('each kind of parse error reports its line number', () => {
   }
 });
 
-test('a missing title, step, instruction or item is reported at the line where it is expected', () => {
+test('a lesson file that lacks a required part, such as its title, is rejected with a line number', () => {
   const says = (text: string, message: RegExp) =>
     assert.throws(() => parseLesson(text, 'x.md', 'x'), { code: 'LETO_BAD_OPTION', message });
   says('', /^x\.md:1: the file begins with a title, as in: # My lesson$/);
@@ -167,14 +167,14 @@ test('a missing title, step, instruction or item is reported at the line where i
   says(`${head}\nDo it.\n\n- until: there is a leader\n- question: Why?`, /^x\.md:10: .* answer/);
 });
 
-test('for a file with many errors, only the first ten are reported', () => {
+test('only the first ten errors in a lesson file are reported', () => {
   const text = `# Title\n\nTeaches.\n\n## Step\n\nDo it.\n${'\n- until: x'.repeat(30)}`;
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
     message: /\nx\.md:18: .*\nand 20 more$/,
   });
 });
 
-test('all errors in a file are reported together, in line order', () => {
+test('multiple errors in a lesson file are reported together, in line order', () => {
   const text = '# Title\n\nTeaches.\n\n## Step\n\nDo it.\n\n- until: x\n- do: y\n';
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
     message: /^x\.md:9: there is no condition "x".*\nx\.md:10: unknown command 'y'/,

@@ -28,7 +28,7 @@ test('repeated events are collapsed into one line per node, with their count and
   ]);
 });
 
-test('a repeated event is not collapsed if a different event of the same node came in between', () => {
+test("the events panel lists a node's repeated events separately if the node did something else in between", () => {
   const campaigns = makeEvent(2, 'n1', 'becameCandidate', { term: 3 });
   const runs = eventRuns([asks(1, 'n1'), campaigns, asks(3, 'n1')], '');
   assert.deepEqual(
@@ -37,7 +37,7 @@ test('a repeated event is not collapsed if a different event of the same node ca
   );
 });
 
-test('consecutive identical link changes are collapsed into one line', () => {
+test('the events panel collapses consecutive "link is cut" events into one line', () => {
   const events = [
     cutEvent(1, 'n1', 'n2'),
     cutEvent(1, 'n1', 'n3'),
@@ -65,12 +65,12 @@ test('the candidates of a split vote are collapsed into one line that lists thei
   ]);
 });
 
-test('failed candidates are listed separately if another node won the term', () => {
+test('the events panel lists each losing candidate on its own line if the election had a winner', () => {
   const events = [failed('n1', ['n1'], 2), failed('n2', ['n2'], 2)];
   assert.equal(eventRuns([...events, makeEvent(3, 'n3', 'becameLeader')], '').length, 3);
 });
 
-test('scrolling reaches the oldest event, even if long ones follow it', () => {
+test('the events panel can scroll back to the oldest event, even if newer events span several lines', () => {
   const long = makeEvent(2, 'n3', 'paused');
   const events = [makeEvent(1, 'n1', 'resumed'), long, makeEvent(3, 'n2', 'killed')];
   const scene = sceneOf({ ...healthy(), events }, { focus: 'events', scroll: { events: 99 } });
@@ -80,17 +80,17 @@ test('scrolling reaches the oldest event, even if long ones follow it', () => {
   );
 });
 
-test('repeated events that match the filter are collapsed into one line, even if a filtered-out event came between them', () => {
+test('the events panel collapses repeated events into one line if the filter hides the events between them', () => {
   const events = [asks(1, 'n1'), makeEvent(2, 'n1', 'paused'), asks(3, 'n1')];
   assert.equal(eventRuns(events, 'no LEADER')[0]?.count, 2);
 });
 
-test('a filter is matched as plain text, so a pathological regular expression cannot hang the UI', () => {
+test('the events panel treats its filter as plain text, so a pathological regular expression cannot hang the UI', () => {
   const reason = { message: `${'a'.repeat(50)}!` };
   assert.deepEqual(eventRuns([makeEvent(1, 'n1', 'crashed', { reason })], '(a+)+$'), []);
 });
 
-test('commits are collapsed into one line, shown at the time of the latest one', () => {
+test('the events panel collapses a node\'s "committed entry" events into one line, with the time of the latest', () => {
   const [first, second] = [2, 4].map((index) =>
     makeEvent(index, 'n1', 'entryCommitted', { index, term: 1 }),
   );
@@ -111,17 +111,17 @@ test("the event list hides routine events: speed changes, and the steps that lea
   assert.deepEqual(typesIn(events), ['becameLeader', 'started']);
 });
 
-test('the first election is listed in full while it is in progress, or if the user stopped time during it', () => {
+test('the events panel lists each step of the first election while it runs, or if the user stopped the clock', () => {
   const election = ['becamePreCandidate', 'becameCandidate', 'votedFor', 'becameLeader'];
   assert.deepEqual(typesIn(start.slice(0, -1)), [...election, 'becameFollower']);
   assert.deepEqual(typesIn([stop, ...start]), [...election, 'becameFollower']);
 });
 
-test('a filter also finds events that are hidden by default', () => {
+test('searching the events panel also finds events that are hidden by default', () => {
   assert.deepEqual(typesIn([...start, stop], 'stopped'), ['speedChanged']);
 });
 
-test('nodes that adopt the same configuration are collapsed into one line', () => {
+test('the events panel shows one line when several nodes adopt the same membership change', () => {
   const adopts = (node: string, index: number) =>
     makeEvent(1, node, 'configurationChanged', { index, voters: ['n1', 'n2'], learners: [] });
   const [shared, next] = listOf([adopts('n1', 4), adopts('n2', 4), adopts('n1', 5)]);

@@ -49,14 +49,14 @@ test('control characters in an event do not corrupt the screen', () => {
   ]);
 });
 
-test('the reason for a crash takes three lines at most, and has no control characters', () => {
+test("the terminal UI shows a node's crash message in at most three lines, without control characters", () => {
   const reasonLines = (error: string) =>
     textOf(statusLines(sceneOf(change(healthy(), 'n2', { state: 'dead', error })), 80));
   assert.deepEqual(reasonLines('a\n\x1b[2Jb'), ['n2 crashed: a [2Jb']);
   assert.equal(reasonLines('word '.repeat(200)).length, 3);
 });
 
-test('a long cluster name is cut or left out, and the rest of the title stays', () => {
+test('the title bar truncates or omits a long cluster name to keep the cluster status visible', () => {
   const titleAt = (columns: number) =>
     textOf(titleLines(sceneOf({ ...healthy(), cluster: 'c'.repeat(64) }), columns)).join('\n');
   assert.match(titleAt(100), /^leader n1 in term 2 +✓ accepts writes, 3 of 3 nodes +c+…$/);
@@ -71,7 +71,7 @@ test("the title bar shows the cluster's --primary-port even on a narrow terminal
   assert.match(titleAt(58), /accepts writes +primary :6379$/);
 });
 
-test('a filter matches events with all its words, in any order and case', () => {
+test('the events panel shows only events that contain every word of the filter, ignoring order and case', () => {
   const events = [
     makeEvent(1, 'n1', 'started'),
     makeEvent(2, 'n2', 'killed'),
@@ -100,7 +100,7 @@ test("the events panel's heading shows the filter and the scroll offset", () => 
   assert.deepEqual(top.slice(1), ['03:04:01  n11 started', '03:04:02  n12 started']);
 });
 
-test('the title bar shows the speed unless it is 1x, and whether background writes succeed', () => {
+test("the title bar shows the cluster's clock speed unless it is 1x, and whether the UI's automatic writes succeed", () => {
   const titleAt = (speed: number, ui: Partial<UiState> = {}) =>
     paintPlain(titleLines(sceneOf({ ...healthy(), speed }, ui), 120)[0] ?? []);
   assert.doesNotMatch(titleAt(1), /x|time|succeed/);
@@ -124,7 +124,7 @@ test('a menu prompt shows its options, with the selected one in brackets', () =>
   assert.match(text({ type: 'remove', node: 'n2' } as never), /^remove n2 .*\(y\/N\) _$/);
 });
 
-test('the end of a long command stays visible', () => {
+test('the command prompt shows the end of a typed command that is wider than the terminal', () => {
   const prompt = {
     type: 'command',
     text: `a${'b'.repeat(98)}c`,

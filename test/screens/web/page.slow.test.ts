@@ -252,7 +252,7 @@ test("the open help dialog blocks the page's keys, and Escape closes it", option
 });
 
 test(
-  'the user can rewind to an earlier time while the cluster keeps running',
+  'the web page can rewind to an earlier cluster state while the cluster keeps running',
   options,
   async () => {
     const { cluster, page } = await show();
@@ -274,7 +274,7 @@ test(
 );
 
 test(
-  "the terminal's keys also work on the page to kill, restart, write and control replay",
+  "the terminal UI's keyboard shortcuts for kill, restart, write and replay also work on the web page",
   options,
   async () => {
     const { cluster, page } = await show();
