@@ -11,7 +11,7 @@ function markAllSteps(ledger: Ledger, index: number): void {
   }
 }
 
-test("a node's record of what happened to its log entries (Ledger) covers at least the latest 10,000 entries", () => {
+test('a node remembers when each of its latest 10,000 log entries was proposed, synced, committed and applied', () => {
   const ledger = new Ledger();
   assert.equal(ledger.read(1).firstIndex, Number.POSITIVE_INFINITY);
   const last = 3 * ledgerEntriesMin;
@@ -25,7 +25,7 @@ test("a node's record of what happened to its log entries (Ledger) covers at lea
   assert.deepEqual(ledger.read(1).marks, []);
 });
 
-test('an event recorded for log entries 5 to 900 is found for entries 5 and 900, but not 901', () => {
+test('an event recorded for a range of log entries appears only in the history of entries in that range', () => {
   const ledger = new Ledger();
   ledger.mark('received', 5, 900, 12.5, 3);
   const mark = { kind: 'received', from: 5, to: 900, atMs: 12.5, term: 3, nodes: 0 };
@@ -34,7 +34,7 @@ test('an event recorded for log entries 5 to 900 is found for entries 5 and 900,
   assert.deepEqual(ledger.read(901).marks, []);
 });
 
-test('the client and reply recorded in the history of a log entry can be read through shared memory', () => {
+test('two Ledger objects that share memory see the same client and reply for a log entry', () => {
   const ledger = new Ledger();
   const other = new Ledger(ledger.memory);
   other.mark('proposed', 1, 2, 1, 1);
@@ -77,7 +77,7 @@ test('a node remembers the command and client of a log entry after another entry
   assert.deepEqual(ledger.read(7).dropped, []);
 });
 
-test('a log entry that is reported as lost twice is recorded only once', () => {
+test('a log entry lost in a restart is recorded as lost only once, even after another restart', () => {
   const ledger = new Ledger();
   for (const index of [5, 6]) {
     ledger.setClient(index, 50_000 + index);

@@ -232,7 +232,7 @@ function changesOf(before: readonly FaultyLink[], view: ClusterView): string {
     .join(', ');
 }
 
-test('diffLinks lists a change that is the same in both directions once', () => {
+test('diffLinks reports a network link that is cut or healed in both directions as one change', () => {
   const isolated = after(clusterView(), { type: 'isolate', target: 'n2' });
   assert.equal(changesOf([], isolated), 'n1=n2 cut, n2=n3 cut');
   assert.equal(changesOf(isolated.links, after(isolated, { type: 'heal' })), 'n1=n2, n2=n3');

@@ -41,7 +41,7 @@ test('without options a cluster has three nodes and every default', () => {
   });
 });
 
-test('given options replace the defaults', () => {
+test('cluster options passed to planCluster override the defaults', () => {
   const plan = planCluster({
     name: 'My_cluster-2',
     nodes: 5,
@@ -100,7 +100,7 @@ test('given options replace the defaults', () => {
   });
 });
 
-test('an option that is undefined gets its default', () => {
+test('a cluster option set to undefined gets its default value', () => {
   const options = { nodes: undefined, port: undefined, dataDir: undefined };
   assert.deepEqual(planCluster(options as unknown as ClusterOptions), planCluster({}));
 });

@@ -47,7 +47,7 @@ test('the displayed list of cluster events stays in order, and drops its oldest 
   assert.deepEqual(view.events.at(-1), eventAt(eventsKeptMax + 4));
 });
 
-test('a flood of events from one node does not evict the events of other nodes', () => {
+test("a flood of events from one node does not push other nodes' events out of the displayed event list", () => {
   let view = clusterView();
   const others = Array.from({ length: 10 }, (_, at) => exampleClusterEvent(at, 'n1', 'killed'));
   const repeats = Array.from({ length: 3 * eventsKeptMax }, (_, at) => eventAt(10 + at));
@@ -57,7 +57,7 @@ test('a flood of events from one node does not evict the events of other nodes',
   assert.deepEqual(view.events, [...others, ...repeats.slice(10 - eventsKeptMax)]);
 });
 
-test('an event that is reported late is placed before those that happened after it', () => {
+test('cluster events are displayed in chronological order even if they arrive out of order', () => {
   let view = clusterView();
   for (const number of [1, 3, 2, 0]) {
     view = foldTelemetry(view, { type: 'event', event: eventAt(number) });
@@ -65,7 +65,7 @@ test('an event that is reported late is placed before those that happened after 
   assert.deepEqual(view.events, [0, 1, 2, 3].map(eventAt));
 });
 
-test('a new list of faulty links replaces the old one', () => {
+test('an update of network faults replaces the list of faulty links in the displayed cluster state', () => {
   const link = { from: nodeId('n1'), to: n2, cut: true, drop: 0, delayMs: 0, jitterMs: 0 };
   const view = foldTelemetry(clusterView(), { type: 'links', links: [link] });
   assert.deepEqual(view, { ...clusterView(), links: [link] });
@@ -160,7 +160,7 @@ test('a node that is not a member does not keep the cluster from being ready', (
   assert.ok(!isReady({ ...clusterView(leader), nodes: [leader, behind, outsider] }));
 });
 
-test('an added node is inserted in the order of ids, and a removed one disappears', () => {
+test('the displayed node list stays sorted by id as nodes are added and removed', () => {
   const n4 = nodeView('n4');
   const more = foldTelemetry(clusterView(), { type: 'nodeAdded', node: n4 });
   const fewer = foldTelemetry(more, { type: 'nodeRemoved', id: n2 });

@@ -75,7 +75,7 @@ test('a script fails when it stores more than 128 MiB', () => {
   assert.match(ask(machine, 'eval', script, '0'), /stored more than 134217728 bytes/);
 });
 
-test('a restored state machine runs scripts as the original does', () => {
+test('cached Lua scripts return the same results after the state machine is restored from a snapshot', () => {
   const original = new StateMachine();
   const scripts = [
     "return redis.call('set', 'r', math.random())",

@@ -34,7 +34,7 @@ test('a retry with the same serial number returns the cached reply without runni
   assert.equal(machine.store.get('n'), 'x');
 });
 
-test('an error reply is cached for retries too', () => {
+test('retrying a failed command in a client session returns the cached error without running the command again', () => {
   const machine = new StateMachine();
   machine.store.set('n', 'word');
   const answer = send(machine, 'incr n', 1);
@@ -43,7 +43,7 @@ test('an error reply is cached for retries too', () => {
   assert.equal(machine.store.get('n'), '1');
 });
 
-test('a serial number below the latest is rejected as stale, and gaps are allowed', () => {
+test('a client session rejects a command with an outdated serial number, but allows numbers to be skipped', () => {
   const machine = new StateMachine();
   assert.equal(send(machine, 'incr n', 7), '(integer) 1');
   assert.equal(send(machine, 'incr n', 9), '(integer) 2');
@@ -74,7 +74,7 @@ test('a client session expires sessionTtlMs after its last use, measured by the 
   assert.equal(machine.sessions.size, 0);
 });
 
-test('a log entry with an outdated timestamp does not backdate the last use of its client session', () => {
+test("a client session's last-used time is the highest timestamp in the log, even if its command's timestamp is older", () => {
   const machine = new StateMachine();
   run(machine, ['set', 'k', 'v'], { logTimeMs: 5000, session: null });
   send(machine, 'incr n', 1, 'me', 10);
@@ -85,7 +85,7 @@ test('a log entry with an outdated timestamp does not backdate the last use of i
   );
 });
 
-test('the least recently used client session is evicted when there are more than sessionsMax sessions', () => {
+test('the least recently used client session is evicted when the session limit is exceeded', () => {
   const sessions = new Sessions();
   const reply = { type: 'null' } as const;
   for (let at = 0; at < sessionsMax; at += 1) {

@@ -128,7 +128,7 @@ function stepsOfCommand(machine: StateMachine, ...words: string[]): number {
   return machine.takeSteps();
 }
 
-test('the cost of EVAL includes compilation, unless the script was used recently', () => {
+test('EVAL counts compilation as Lua execution steps, unless the script was used recently', () => {
   const machine = latestMachine();
   const script = (at: number) => `return ${at} --${'x'.repeat(warmBytesMax / 4)}`;
   const isCharged = (at: number) =>
@@ -145,7 +145,7 @@ test('the cost of EVAL includes compilation, unless the script was used recently
   ]);
 });
 
-test('the cost of FUNCTION LOAD and FCALL includes any work needed to load the library', () => {
+test('FUNCTION LOAD and FCALL count the work of loading a library as Lua execution steps', () => {
   const machine = latestMachine();
   const load = (name: string, code: string) =>
     stepsOfCommand(

@@ -140,7 +140,7 @@ test('addVoter times out, and the new member stays a learner, if it never catche
   assert.deepEqual(cluster.leader.state.configuration, { voters: [n1, n2, n3], learners: [n4] });
 });
 
-test('a forced membership change times out without a quorum, but is committed once the quorum returns (4.1)', () => {
+test('adding a learner with the force option times out without a quorum, but commits once the quorum returns (4.1)', () => {
   const cluster = threeReplicas({ checkQuorum: false });
   cluster.isolate(n2, n3);
   const request = cluster.member(n1).sendAdmin({ type: 'addLearner', id: n4, force: true });
@@ -196,7 +196,7 @@ test('a leadership transfer is reported as done once the target is leader (3.10)
   assert.equal(cluster.leader.id, n3);
 });
 
-test('a transfer fails when the target does not take over in time (3.10, step 3)', () => {
+test('a leadership transfer fails when the target does not become leader in time (3.10, step 3)', () => {
   const cluster = threeReplicas();
   cluster.isolate(n3);
   const request = cluster.leader.sendAdmin({ type: 'transfer', target: n3 });
@@ -205,7 +205,7 @@ test('a transfer fails when the target does not take over in time (3.10, step 3)
   assert.equal(cluster.leader.id, n1);
 });
 
-test('a transfer fails when a node other than the target takes over (3.10)', () => {
+test('a leadership transfer fails when a node other than the target becomes leader (3.10)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.cutBothWays(n1, n3);
@@ -217,7 +217,7 @@ test('a transfer fails when a node other than the target takes over (3.10)', () 
   assert.deepEqual(old.adminOutcome(request), { type: 'failed' });
 });
 
-test('a transfer fails when the old leader has stepped down and nobody takes over (3.10)', () => {
+test('a leadership transfer fails when the old leader steps down and hears from no new leader (3.10)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   const request = old.sendAdmin({ type: 'transfer', target: n3 });

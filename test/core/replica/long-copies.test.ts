@@ -23,11 +23,11 @@ function announcementsFor(node: ReplicaNode, line: string): number {
   return node.state.announcementCount - before;
 }
 
-test('copying a large value is estimated to be slow enough that a node must warn its peers of a pause', () => {
+test('the estimated time to copy a large value exceeds the threshold for warning peers that the node will be busy', () => {
   assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.foreseenUsMax);
 });
 
-test('after APPEND to a large string, only the first GETRANGE or GETBIT makes a node warn its peers of a pause', () => {
+test('a node warns peers that it will be busy only on the first partial read of a large string after APPEND', () => {
   const node = oneReplica(options);
   assert.equal(announcementsFor(node, `set a ${value}`), 1);
   for (const line of ['getrange a 1 2', 'getbit a 1', 'transaction_ro 0 4 getrange a 1 2']) {
@@ -40,7 +40,7 @@ test('after APPEND to a large string, only the first GETRANGE or GETBIT makes a 
   assert.equal(announcementsFor(node, 'setrange a 1 z'), 1);
 });
 
-test('a node warns its peers of a pause exactly once for an MSET of 30,000 short keys and values', () => {
+test('a node running a 30,000-key MSET warns its peers exactly once that it will be busy', () => {
   const node = oneReplica(options);
   const pairs = Array.from(
     { length: 30_000 },
@@ -49,7 +49,7 @@ test('a node warns its peers of a pause exactly once for an MSET of 30,000 short
   assert.equal(announcementsFor(node, `mset ${pairs.join(' ')}`), 1);
 });
 
-test('a node that is taking a snapshot warns its peers of a pause just before it copies each large value', () => {
+test('before copying each large value into a snapshot, a node warns its peers that it will be busy', () => {
   const node = oneReplica(options);
   for (const line of [`set a ${value}`, 'set b 1', `rpush c ${value.replaceAll('x', 'y')}`])
     announcementsFor(node, line);
@@ -68,7 +68,7 @@ test('a node that is taking a snapshot warns its peers of a pause just before it
   assert.ok(node.value('a') === value);
 });
 
-test('telemetry shows the size of a large value instead of its contents', () => {
+test('a very large stored value is displayed as its size in bytes instead of its contents', () => {
   const node = oneReplica(options);
   announcementsFor(node, `set a ${value}`);
   const size = `(${value.length} bytes)`;

@@ -16,7 +16,7 @@ function evaluate(node: ReplicaNode, name: 'eval' | 'eval_ro'): Request {
 }
 
 for (const name of ['eval', 'eval_ro'] as const) {
-  test(`a replica yields after each slow ${name} script, so that heartbeats can be sent`, () => {
+  test(`a node yields to the event loop between slow ${name} scripts`, () => {
     const node = oneReplica();
     const requests = [1, 2, 3].map(() => evaluate(node, name));
     const read = node.send(connection(), 'dbsize');

@@ -30,7 +30,7 @@ test('an entryCommitted event names the committed entry and the voters that stor
   ]);
 });
 
-test('no entryCommitted event is emitted by a follower, or by a leader that has committed nothing new', () => {
+test('an entryCommitted event is emitted only by a leader that has committed new entries', () => {
   const { cluster, leader, sampler, commit } = newCluster();
   commit(0);
   assert.deepEqual(sampler.take(leader.state, assert.fail), []);

@@ -251,7 +251,7 @@ test('the `timeout` action starts an election on a follower, and is rejected for
   await assert.rejects(timeout, { code: 'LETO_NODE_STATE', message: /leads/ });
 });
 
-test("step() is rejected unless the cluster's clock is stopped and a node is running, and speed() rejects an invalid value", async (t) => {
+test('single-stepping a cluster requires a stopped clock and a running node, and an invalid clock speed is rejected', async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   await assert.rejects(cluster.step(), {
     code: 'LETO_NODE_STATE',

@@ -43,7 +43,7 @@ test('undo reverts link, disk and node faults in reverse order', async (t) => {
   await assert.rejects(undo(), { code: 'LETO_NODE_STATE', message: /no fault left to undo/ });
 });
 
-test('undo skips the kill of a node that is running again, and reverts the action before that kill', async (t) => {
+test("if a killed node has already been restarted, undo reverts the user's action before the kill", async (t) => {
   const cluster = await readyCluster(t);
   await cluster.cut('n1', 'n2');
   const { links } = cluster.view();
@@ -54,7 +54,7 @@ test('undo skips the kill of a node that is running again, and reverts the actio
   assert.deepEqual(cluster.view().links, links);
 });
 
-test('after align() sets up a split vote for the next election, undo or killing the leader clears that fault from the status', async (t) => {
+test('a scheduled split vote disappears from the cluster status after undo or after the leader is killed', async (t) => {
   const cluster = await readyCluster(t);
 
   await cluster.align();

@@ -149,7 +149,7 @@ test('a violation of Leader Completeness is recorded in the cluster view', () =>
   assert.equal(run.harms[0], board.view.faults.harm);
 });
 
-test('when the log is full, writes are rejected with OOM and reads still succeed', () => {
+test('a lab cluster whose Raft log is full rejects writes with OOM and still serves reads', () => {
   const { ask } = liveLab();
   const value = '\x01'.repeat(liveLimits.textBytesMax);
   let reply = '+OK';
@@ -159,7 +159,7 @@ test('when the log is full, writes are rejected with OOM and reads still succeed
   assert.equal(ask('n1', 'get', 'a'), `$1024\r\n${value}`);
 });
 
-test('unsupported commands, invalid arguments and too many pending requests are rejected with a reason', () => {
+test('a lab cluster rejects unsupported commands, invalid arguments and excess requests with an explanatory error', () => {
   const { ask, act, send } = liveLab();
   assert.match(ask('n1', 'incr', 'a'), /^-ERR unknown command 'incr'.* GET and SET/);
   assert.match(ask('n1', 'set', 'a', '1', 'nx'), /without options/);
@@ -171,14 +171,14 @@ test('unsupported commands, invalid arguments and too many pending requests are 
   assert.match(ask('n1', 'get', 'a'), /^-BUSY/);
 });
 
-test("the grader's output limit lets a node send a client reply for every entry of a full log at once", () => {
+test("a student's node can send one reply per entry of a maximum-length log without exceeding the grader's output limit", () => {
   const line = (dest: string, body: object) => `${JSON.stringify({ src: 'n1', dest, body })}\n`;
   const reader = new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] });
   const replies = line('c1', { type: 'ClientReply', ok: true }).repeat(liveLimits.logEntriesMax);
   assert.equal(reader.take(replies), null);
 });
 
-test("a lab cluster's clock advances at the configured speed, and waits for nodes that fall behind", () => {
+test("a lab cluster's clock runs at the configured speed, but never gets far ahead of slow nodes", () => {
   const clock = new PacedClock();
   clock.set(0, 0.5, 1000);
   assert.equal(clock.waitMs(50, 1000), 100);

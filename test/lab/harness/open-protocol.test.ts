@@ -9,7 +9,7 @@ import { electWith, runSteps, sendAppend, setAt } from './short-steps.js';
 const noteOf = (body: object) =>
   noteOfMessage({ src: 'n1', dest: 'n2', body: body as PeerBody }, false);
 
-test('a node can send and answer messages of its own types, and custom state that it persists survives a restart', () => {
+test("a student's node can exchange custom message types and persist custom state across a restart", () => {
   const { records } = runSteps(
     [
       ...electWith('n1', 'n2'),

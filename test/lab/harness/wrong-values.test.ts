@@ -34,7 +34,7 @@ const deposed = [
   sendAppend('n2', 'n3'),
 ];
 
-test('the cluster view flags only the node that applied an entry other than the committed one', () => {
+test('the lab marks a log entry as wrong only on the node that applied it instead of the committed entry', () => {
   const steps = [
     ...deposed,
     ...electWith('n3', 'n2'),
@@ -49,7 +49,7 @@ test('the cluster view flags only the node that applied an entry other than the 
   );
 });
 
-test("the view flags a later term's leader that lacks a committed entry, but not a deposed leader that lacks it", () => {
+test('the lab marks a missing committed entry as an error on a new leader, but not on a deposed one', () => {
   assert.deepEqual(viewAfter(deposed, PaperRaft).indexes, [[], [], []]);
   const steps: LabStep[] = [
     ...deposed,
@@ -60,7 +60,7 @@ test("the view flags a later term's leader that lacks a committed entry, but not
   assert.deepEqual(viewAfter(steps, raftWithout['vote-restriction']).indexes, [[1], [], []]);
 });
 
-test('among several reads, the view flags only the one that returned a stale value', () => {
+test('the lab marks a stale read as wrong and leaves correct reads unmarked', () => {
   const ReadsLocally = class extends PaperRaft {
     override onClientRequest(command: LabCommand): void {
       const value = this.store.get(command.key) ?? null;

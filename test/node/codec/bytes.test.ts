@@ -120,7 +120,7 @@ test('ByteWriter grows as needed and never overwrites a buffer that it has retur
   assert.equal(first.byteLength, first.buffer.byteLength, 'it has a buffer of its own');
 });
 
-test('peek returns the bytes written so far, from any offset', () => {
+test('ByteWriter.peek returns the written bytes from a given offset without consuming them', () => {
   const writer = new ByteWriter();
   for (const byte of [1, 2, 3]) writer.uint8(byte);
   assert.deepEqual([...writer.peek()], [1, 2, 3]);

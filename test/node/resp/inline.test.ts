@@ -22,7 +22,7 @@ test('an inline command may end in LF alone', () => {
   assert.deepEqual(decodeAll('PING\nPING\r\nPING').requests, [['PING'], ['PING']]);
 });
 
-test('empty and blank lines are skipped', () => {
+test('the inline command parser skips empty and whitespace-only lines', () => {
   assert.deepEqual(decodeAll('\r\n\n   \r\n\t\nPING\r\n').requests, [['PING']]);
 });
 
@@ -69,7 +69,7 @@ test('unbalanced quotes are an error, and nothing after them is decoded', () => 
   }
 });
 
-test('a line of 64 KiB is accepted', () => {
+test('an inline command of exactly 64 KiB is accepted', () => {
   const line = 'x'.repeat(64 * 1024);
   assert.deepEqual(decodeAll(`${line}\n`).requests, [[line]]);
 });

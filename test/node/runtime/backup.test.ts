@@ -153,7 +153,7 @@ test('a backup with -before-index is rejected if the snapshot covers that index 
   assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 1 });
 });
 
-test('-before-index is rejected unless it is a positive integer and is used with -backup but without -join', () => {
+test('the -before-index flag is accepted only for an offline backup, and must be a positive integer', () => {
   const flagsOf = (line: string) => parseFlags(line.split(' ')) ?? assert.fail();
   for (const others of ['-verify', '-id a', '-backup b -join :1', '-restore b'])
     assert.throws(() => checkBeforeIndex(flagsOf(`-before-index 4 ${others}`)), /needs -backup/);

@@ -47,14 +47,14 @@ async function idle(t: TestContext, role: 'leader' | 'follower') {
   return { ...node, pass, reply, beat, taken };
 }
 
-test('an idle leader polls Raft for output once per heartbeat, not after each reply', async (t) => {
+test("an idle leader checks for pending work (takeEffects) once per heartbeat, not after each follower's reply", async (t) => {
   const { beat, handlers, taken } = await idle(t, 'leader');
   await beat(40);
   assert.equal(ofType(handlers.messages, 'AppendEntries').length, 80);
   assert.equal(taken.callCount(), 40);
 });
 
-test('a leader polls Raft for output only twice per write: to replicate it and to answer the client', async (t) => {
+test('a leader checks for pending work (takeEffects) only twice per write: on arrival and on commit', async (t) => {
   const { driver, handlers, replica, taken } = await idle(t, 'leader');
   const round = replica.raftState.leadership?.rounds.latest ?? 0;
   const counts = [];
@@ -106,7 +106,7 @@ test("after an idle follower's thread was blocked, queued heartbeats are handled
   assert.deepEqual(ofType(handlers.messages, 'PreVote'), []);
 });
 
-test('an idle node starts holding back incoming messages as soon as the cluster clock is paused', async (t) => {
+test("while the cluster's clock is stopped, an idle follower queues an incoming heartbeat instead of handling it", async (t) => {
   const { driver, clock, held } = await idle(t, 'follower');
   clock.setSpeed(0);
   driver.receive(heartbeat);

@@ -26,7 +26,7 @@ function textOf(line: string): string {
 
 const warned = exampleEvent('warned');
 
-test('log lines about connections are forwarded in batches every 100 ms', (t) => {
+test('a node batches its diagnostic messages about connections and emits them every 100 ms', (t) => {
   const { posts, forwarder } = start(t);
   forwarder.observe({ type: 'clientConnected', client: 1, from: '127.0.0.1:9' });
   forwarder.observe({ type: 'clientDisconnected', client: 1 });
@@ -54,7 +54,7 @@ test('a node event such as a warning is logged immediately, after any buffered l
   assert.equal(posts.length, 1);
 });
 
-test('connection log lines beyond the rate limit are counted and omitted, but events are always forwarded', (t) => {
+test("a node's diagnostic log rate-limits messages about connections, but not warnings", (t) => {
   const { posts, forwarder } = start(t);
   for (let client = 1; client <= 5000; client += 1)
     forwarder.observe({ type: 'clientDisconnected', client });
@@ -70,6 +70,6 @@ test('connection log lines beyond the rate limit are counted and omitted, but ev
   assert.deepEqual(posts[2], ["n1's client 5002 disconnected"]);
 });
 
-test('logging of client commands is off in the diagnostic log that a node forwards', (t) => {
+test("a node's diagnostic log forwarder does not subscribe to client commands", (t) => {
   assert.equal(start(t).forwarder.wantsCommands, false);
 });

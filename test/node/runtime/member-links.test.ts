@@ -47,7 +47,7 @@ test('a removed member is no longer dialled, and a member whose address changed 
   assert.deepEqual(take(), ['link n2 a:9', 'stop n3']);
 });
 
-test('a member is dialled at its advertised address first, then at its configured address', () => {
+test('a node dials the address that a peer announced before trying the address in the cluster configuration', () => {
   const { configure, links, take, resp } = start();
   configure({ n2: 'a:2' });
   links.handlePeerConnected(n2, at(7));

@@ -54,7 +54,7 @@ test('a node whose state keeps changing reports at most every 100 ms', (t) => {
   assert.equal(posts.length, 2);
 });
 
-test('an unchanged node sends no report', (t) => {
+test('a node does not report its state to its supervisor again if nothing has changed', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   node.report = { ...node.report };
@@ -63,7 +63,7 @@ test('an unchanged node sends no report', (t) => {
   assert.equal(posts.length, 1);
 });
 
-test('a node schedules its next state report only when asked to, not periodically', (t) => {
+test("a node's status reporter schedules a report only when reportSoon() is called, not periodically", (t) => {
   const { reporter } = newReporter(t);
   reporter.start();
   assert.ok(!reporter.isReportDue);
@@ -73,7 +73,7 @@ test('a node schedules its next state report only when asked to, not periodicall
   assert.ok(!reporter.isReportDue);
 });
 
-test('events are sent immediately, followed by the current state', (t) => {
+test('a node sends an event to its supervisor immediately, followed by its updated state', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   posts.length = 0;
@@ -85,7 +85,7 @@ test('events are sent immediately, followed by the current state', (t) => {
   ]);
 });
 
-test('a node whose state is unchanged sends an event without a state report', (t) => {
+test('a node that sends an event to its supervisor does not resend its unchanged state', (t) => {
   const { posts, reporter } = newReporter(t);
   reporter.start();
   posts.length = 0;

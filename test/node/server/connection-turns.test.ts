@@ -105,7 +105,7 @@ test('accepting a flood of new connections delays a long pipeline but does not s
   assert.equal(newClients, newClientsPerTurnMax);
 });
 
-test('idle time between requests does not count against the time budget of an event loop turn', () => {
+test('time spent idle does not make the server defer the next request to a later event loop turn', () => {
   const pipelines = new Pipelines();
   pipelines.turns.serve(pipelines.newConnection('a', 1));
   pipelines.nowMs += 1000;

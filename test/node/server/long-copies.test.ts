@@ -8,7 +8,7 @@ import { longCopyBytesMin } from '../../../src/core/kv/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { startLeader } from './test-node.js';
 
-test('a node warns its peers of a pause before it copies a very large request or reply', async (t) => {
+test('before copying a very large request or reply, a node warns its peers that it will be busy', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const [length, count] of [

@@ -63,7 +63,7 @@ for (const line of [
   'auth default sesame x',
   'hello 3 auth bob x',
 ]) {
-  test(`after "${line}" fails, the connection is no longer authenticated as the previous user`, async (t) => {
+  test(`an authenticated client is logged out when its command "${line}" fails`, async (t) => {
     const client = await (await withPassword(t)).connect(t);
     await client.ask('auth sesame');
     assert.match(String(await client.ask(line)), /^-/);
@@ -116,7 +116,7 @@ for (const [what, words, error] of excesses) {
     assert.equal(await client.closed(), `${wrong}\r\n-ERR Protocol error: ${error}\r\n`);
   });
 
-  test(`${what} is accepted when it follows AUTH in the same socket write`, async (t) => {
+  test(`${what} is accepted when it is pipelined directly after AUTH`, async (t) => {
     const client = await (await withPassword(t)).connect(t);
     client.write(
       encodeRequest(['auth', password]) + encodeRequest(words) + encodeRequest(['ping']),

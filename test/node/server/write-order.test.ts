@@ -88,7 +88,7 @@ test("a deposed leader forwards a client's pending writes to the new leader in t
   assert.deepEqual(await reader.ask('lrange l 0 -1'), ['1', '2']);
 });
 
-test('after rejecting a forwarded write, the leader rejects later writes on that connection to preserve their order', async (t) => {
+test('once the leader answers a follower\'s forwarded write with "not leader", it rejects later writes on that connection', async (t) => {
   const cluster = await startElected(t, { raft: { checkQuorum: false } });
   const [leader] = cluster.nodes;
   cluster.isolate(n2);

@@ -84,7 +84,7 @@ function segmentsIn(folder: string): string[] {
   return readdirSync(join(folder, 'raft-log', 'segments')).sort();
 }
 
-test('segments covered by a snapshot are reused, and their old records do not reappear', async (t) => {
+test('log segment files are reused after a snapshot, and their old entries do not reappear after a crash', async (t) => {
   const { folder, data } = await openNew(t);
   let next = 1;
   for (let round = 1; round <= 4; round += 1) {
@@ -143,7 +143,7 @@ test('entries replaced by a snapshot from the leader do not reappear after a res
   assert.deepEqual(log, entries(6, 1, 2));
 });
 
-test('a second write is rejected while the first is still in progress', async (t) => {
+test('the disk store rejects a log write while another is still in progress', async (t) => {
   const { data } = await openNew(t);
   data.store.setFault({ type: 'slow', delayMs: 1 });
   const write = data.store.persist(logWrite(hardState(1), entries(1, 1, 1)));

@@ -277,7 +277,7 @@ test('installing a snapshot deletes all LevelDB records of the previous one', as
   );
 });
 
-test('a chunk that is damaged while the store is open is refused when it is read', async (t) => {
+test('reading a snapshot chunk that was corrupted after the store opened fails with a checksum error', async (t) => {
   const location = await withSnapshot(t);
   const store = await DiskStore.open(location);
   const getSync = mock.method(Level.prototype, 'getSync', () => Buffer.from('twn'));

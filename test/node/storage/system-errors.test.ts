@@ -73,7 +73,7 @@ test('a temporary read error is not reported as damage, and the data loads once 
   assert.deepEqual(await entriesIn(folder), written);
 });
 
-test('offline operations on a data folder fail if they cannot check whether a node is using it', async (t) => {
+test('verifying a data folder fails if an OS error prevents checking whether a node is using it', async (t) => {
   const folder = await usedFolder(t);
   for (const code of ['EPERM', 'ENOENT']) {
     const failing = [

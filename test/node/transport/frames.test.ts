@@ -40,7 +40,7 @@ test('frames are decoded from chunks of any size', () => {
   );
 });
 
-test('frames are decoded from single bytes', () => {
+test('peer message frames are decoded correctly when they arrive one byte at a time', () => {
   fc.assert(
     fc.property(payloads, (sent) => {
       const bytes = Buffer.concat(sent.map(framed));

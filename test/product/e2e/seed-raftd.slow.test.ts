@@ -81,7 +81,7 @@ test('the README examples of the raftd project work with leto: POST, GET on ever
   assert.deepEqual(await curlWithRetry(`${urlOf(nodes, killed)}/db/foo`), expected);
 });
 
-test("a three-node leto cluster avoids the raftd project's problems with missing keys, deletes, joins, stale reads and restarts", {
+test('a three-node cluster with the HTTP API handles missing keys, deletes, joins, reads and restarts correctly', {
   skip,
 }, async (t) => {
   const { nodes, processes, run, urls } = await three(t);

@@ -78,7 +78,7 @@ test('a settings file from release eeee35a is read, with or without a version li
   assert.deepEqual(settingsOf(t, `version 1\n${text}`), expected);
 });
 
-test('a settings file with a newer version gets an upgrade hint, even after an unknown setting', (t) => {
+test('a settings file from a newer release is rejected with an upgrade hint, not an unknown-setting error', (t) => {
   assert.throws(() => settingsOf(t, 'colour red\nversion 99\n'), newerError);
   assert.throws(() => settingsOf(t, 'version one'), {
     code: 'LETO_BAD_OPTION',

@@ -62,7 +62,7 @@ for (const [op, value, reply, sent, result] of commands) {
   });
 }
 
-test('an operation with a TTL is sent with PX', async () => {
+test('the linearizability check sends a write with a TTL as SET with the PX option', async () => {
   assert.deepEqual(commandOf({ ...planOf('cas', 'v'), ttlMs: 900 }), [
     'SET',
     'k',
@@ -83,7 +83,7 @@ const refusals = [
 ];
 
 for (const text of refusals) {
-  test(`a write is recorded as failed after the error: ${text}`, async () => {
+  test(`the linearizability check records a write as failed if it gets the error: ${text}`, async () => {
     const { operation } = await perform(errorReply(text), 'set', 'v');
     assert.equal(operation?.ok, false);
     assert.equal(operation.result, text);
@@ -100,13 +100,13 @@ const unclearReactions: readonly Reaction[] = [
 ];
 
 for (const reaction of unclearReactions) {
-  test(`a write's outcome is recorded as unknown if the node's response is ${JSON.stringify(reaction)}`, async () => {
+  test(`the linearizability check records a write's outcome as unknown if the node's response is ${JSON.stringify(reaction)}`, async () => {
     const { operation } = await perform(reaction, 'set', 'v');
     assert.equal(operation?.ok, null);
   });
 }
 
-test('an INCR error for a non-numeric value is recorded as a completed operation', async () => {
+test('the linearizability check records INCR\'s "not an integer" error as a valid result, not a failure', async () => {
   const text = 'ERR value is not an integer or out of range';
   const { operation } = await perform(errorReply(text), 'incr');
   assert.equal(operation?.ok, true);
@@ -133,7 +133,7 @@ test("after a write with an unknown outcome, the history records the client's la
   assert.deepEqual(recorder.tally, { ok: 3, failed: 1, unknown: 1 });
 });
 
-test('nothing is recorded when the node cannot be reached', async () => {
+test('the linearizability check records no operation if it cannot connect to the node', async () => {
   const recorder = new HistoryRecorder();
   const requester = new Requester(recorder, replyTimeoutMs);
   assert.equal(await requester.perform(planOf('set', 'v'), await deadAddress()), null);

@@ -77,7 +77,7 @@ test('a check of correctly working nodes records a linearizable history that end
   for (const key of keys) assert.match(key, /^run:/);
 });
 
-test('a node that missed the writes is detected', async () => {
+test('the linearizability check fails when one node serves stale reads', async () => {
   const machine = new StateMachine();
   const behind = new StateMachine();
   const react = (args: string[]) => run(machine, args);
@@ -87,7 +87,7 @@ test('a node that missed the writes is detected', async () => {
   assert.equal(judge(history, bounds).type, 'NOT linearizable');
 });
 
-test('a write that a node forgets is detected by the final reads', async () => {
+test('the linearizability check fails when a node loses acknowledged writes', async () => {
   const machine = new StateMachine();
   let lastValue = '';
   const forget = (args: string[]) => {
@@ -100,7 +100,7 @@ test('a write that a node forgets is detected by the final reads', async () => {
   assert.equal(judge(history, bounds).type, 'NOT linearizable');
 });
 
-test('crashed nodes are listed with their reasons', async () => {
+test('the linearizability check reports which nodes crashed and why', async () => {
   const machine = new StateMachine();
   let emit: (event: ClusterEvent) => void = () => {};
   const react = (args: string[]) => {
@@ -128,7 +128,7 @@ test('an error from the fault injector aborts the check run', async () => {
   await assert.rejects(check, { code: 'LETO_CLUSTER_GONE' });
 });
 
-test('the longest gap between writes includes the time before the first write and after the last', () => {
+test("a check's longest write outage includes the time before the first write and after the last", () => {
   const longestGapMs = (history: readonly Operation[], endMs: number) => {
     const inNs = history.map((each) => ({ ...each, endNs: each.endNs * 1e6 }));
     return new WriteGaps().longest(inNs, endMs * 1e6).longestMsWithoutWrite;
@@ -140,7 +140,7 @@ test('the longest gap between writes includes the time before the first write an
   assert.equal(longestGapMs([get('a', 12, 13)], 50), 50);
 });
 
-test('for the longest gap between writes, a check reports how long the cluster had no quorum', () => {
+test('the linearizability check reports how much of the longest write outage was spent without a quorum', () => {
   const gaps = new WriteGaps();
   const observe = (atMs: number, second: NodeState, cut = false) => {
     const nodes = [

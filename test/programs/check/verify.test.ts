@@ -54,21 +54,21 @@ test('verifying identical nodes compares all keys and Raft log entries, and repo
   assert.deepEqual([...steps], ['comparing logs', 'comparing states']);
 });
 
-test('a key missing on one node is reported along with the wrong key count', async () => {
+test("comparing the nodes' data reports both a node's missing key and its wrong key count", async () => {
   const member = filled('n2');
   member.machine.store.delete('entry:700');
   const { differences } = await verifyWith(member);
   assert.deepEqual(differences, ['n2: key entry:700 is missing', 'n2: 1199 keys, not 1200']);
 });
 
-test('an extra key on one node is reported as a wrong key count', async () => {
+test("comparing the nodes' data reports a wrong key count for a node with an extra key", async () => {
   const member = filled('n2');
   member.machine.store.set('stray', 'x');
   const { differences } = await verifyWith(member);
   assert.deepEqual(differences, ['n2: 1201 keys, not 1200']);
 });
 
-test('a differing log entry is found beyond the first batch of compared entries', async () => {
+test("comparing the nodes' Raft logs finds a differing entry near the end of a long log", async () => {
   const { differences } = await verifyWith(
     filled('n2', { forged: { index: 1100, command: 'DEL entry:1099' } }),
   );
@@ -76,13 +76,13 @@ test('a differing log entry is found beyond the first batch of compared entries'
   assert.match(differences[0] ?? '', /^n2: entry 1100 is "DEL entry:1099" of term 1, not "SET /);
 });
 
-test('entries that one node has compacted are excluded from the compared range', async () => {
+test("comparing the nodes' Raft logs skips entries that one node has already compacted", async () => {
   const { log, differences } = await verifyWith(filled('n2', { firstLogIndex: 1151 }));
   assert.deepEqual(differences, []);
   assert.deepEqual(log, { from: 1151, to: entryCount });
 });
 
-test('a read that fails with UNCERTAIN is retried', async () => {
+test('while the nodes\' data is being compared, a read that fails with "UNCERTAIN no quorum" is retried', async () => {
   const member = filled('n2');
   let refusals = 0;
   const react = (args: string[]): Reply => {
@@ -94,7 +94,7 @@ test('a read that fails with UNCERTAIN is retried', async () => {
   assert.equal(refusals, 2);
 });
 
-test('a non-retryable error or an unexpected reply aborts the verification', async () => {
+test("a non-retryable error or an unexpected reply aborts the comparison of the nodes' data", async () => {
   const member = filled('n2');
   await assert.rejects(
     verifyWith(member, () => errorReply('NOAUTH Authentication required.')),

@@ -32,7 +32,7 @@ test('the workload never writes the same value twice', () => {
   assert.equal(new Set(values).size, values.length);
 });
 
-test('only lock acquisitions have a TTL', () => {
+test('the linearizability workload sets a TTL only on operations that acquire a lock', () => {
   const { plans } = draw(9000, 4);
   for (const { op, key, ttlMs } of plans)
     assert.equal(ttlMs !== undefined, op === 'cas' && key.startsWith('l'));
@@ -44,7 +44,7 @@ test('a few generated values are large enough to be split across several log ent
   assert.ok(large.length > 0 && large.length < 0.01 * values.length, `${large.length}`);
 });
 
-test('the workload stops using a key after 400 operations, and lists every key that it used', () => {
+test('the linearizability workload runs at most 400 operations per key, and lists every key that it used', () => {
   const { workload, plans } = draw(5000, 3, 'run:');
   const counts = new Map<string, number>();
   for (const { key } of plans) counts.set(key, (counts.get(key) ?? 0) + 1);

@@ -149,7 +149,7 @@ test('reset() ends a CLIENT PAUSE', async (t) => {
   assert.equal(await client.incr('count'), 1);
 });
 
-test("loseNextReply() catches a command that another process sends while the caller's event loop is blocked", async () => {
+test("loseNextReply() drops the reply to another process's command even while the caller's event loop is blocked", async () => {
   const flags = ['--name', 'kept', '--port', '0', '--nodes', '1'];
   await program.run('up', '-d', ...flags, '--data-dir', join(program.home, 'kept'));
   await program.run('down', '--name', 'kept');

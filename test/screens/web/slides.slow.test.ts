@@ -46,7 +46,7 @@ Three logs agree.
 `;
 
 test(
-  'a slide shows only the panel its step is about, until the user opens the dashboard',
+  'a lesson slide hides unrelated cluster panels, and the Dashboard button reveals them',
   options,
   async (t) => {
     const page = await openLesson(t, 'short', { short });
@@ -67,7 +67,7 @@ test(
 );
 
 test(
-  "a slide shows a question's answer in the largest font, and explains unpicked choices only on request",
+  'a quiz slide shows the answer in the largest font, and explains the other choices only on request',
   options,
   async (t) => {
     const page = await openLesson(t, 'short', { short });
@@ -87,17 +87,22 @@ test(
   },
 );
 
-test('a step with "play: loop" repeats its animation until Next is pressed', options, async (t) => {
-  const steps =
-    '## Kill\n\nIt dies.\n\n- play: loop\n- do: kill n1\n- until: n1 is dead\n\n## End\n\nIt is over.';
-  const loop = `# Loop\n\nIt loops.\n\n- version: 4\n\n## Start\n\nAll run.\n\n- look: title\n\n${steps}`;
-  const page = await openLesson(t, 'loop', { loop });
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await page.locator('.title-slide').getByText('Loop').waitFor();
-  await page.locator('.lesson .go').click();
-  const dead = page.locator('.node-shape[data-phase="dead"]');
-  for (const state of ['attached', 'detached', 'attached'] as const) await dead.waitFor({ state });
-  await page.locator('.lesson .go').click();
-  await page.getByText('It is over.').waitFor();
-  assert.deepEqual([await dead.count(), await page.locator('.scene-mark').count()], [1, 0]);
-});
+test(
+  'a lesson slide marked "play: loop" repeats its animation until the user presses Next',
+  options,
+  async (t) => {
+    const steps =
+      '## Kill\n\nIt dies.\n\n- play: loop\n- do: kill n1\n- until: n1 is dead\n\n## End\n\nIt is over.';
+    const loop = `# Loop\n\nIt loops.\n\n- version: 4\n\n## Start\n\nAll run.\n\n- look: title\n\n${steps}`;
+    const page = await openLesson(t, 'loop', { loop });
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.locator('.title-slide').getByText('Loop').waitFor();
+    await page.locator('.lesson .go').click();
+    const dead = page.locator('.node-shape[data-phase="dead"]');
+    for (const state of ['attached', 'detached', 'attached'] as const)
+      await dead.waitFor({ state });
+    await page.locator('.lesson .go').click();
+    await page.getByText('It is over.').waitFor();
+    assert.deepEqual([await dead.count(), await page.locator('.scene-mark').count()], [1, 0]);
+  },
+);
