@@ -87,7 +87,7 @@ test('the history of an entry that a deposed leader never replicated names the e
   assert.deepEqual(kept?.committedBy, ['n2', 'n3']);
 });
 
-test('an entry is reported as dropped once a different entry is committed at its index', () => {
+test("a log entry's history shows the entry as dropped once a different entry is committed at its index", () => {
   const { entries } = sceneWithDroppedEntry().history(5);
   assert.deepEqual(
     entries.map(({ fate }) => fate),
@@ -95,7 +95,7 @@ test('an entry is reported as dropped once a different entry is committed at its
   );
 });
 
-test('the history explains why an entry stored on a majority could still be replaced (3.6.2)', () => {
+test("a log entry's history explains why the entry was overwritten although a majority stored it (dissertation 3.6.2)", () => {
   const scene = new Scene();
   for (const [id, at] of [
     ['n1', 10],
@@ -115,7 +115,7 @@ test('the history explains why an entry stored on a majority could still be repl
   );
 });
 
-test('the history explains that an entry of an older term was committed indirectly (3.6.2)', () => {
+test('the history of an entry from an older term explains that a later entry committed it (dissertation 3.6.2)', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n2.mark('received', 5, 5, 11, 1, voters);
@@ -191,7 +191,7 @@ test('an unsynced entry is reported as lost after the only node that held it cra
   assert.match(entry?.because ?? '', /No disk held it/);
 });
 
-test('the history blames the disk when a synced, committed entry is missing after a restart', () => {
+test("if a synced, committed entry is gone after a restart, the entry's history says that the disk lost it", () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, n1);
   scene.n1.mark('synced', 5, 5, 11);
@@ -204,7 +204,7 @@ test('the history blames the disk when a synced, committed entry is missing afte
   assert.match(entry?.steps.at(-1)?.text ?? '', /although the disk had confirmed it/);
 });
 
-test('if a committed entry is lost and then overwritten, its history names the disks as the cause', () => {
+test("if a committed entry is lost and overwritten, the entry's history says that disks lost confirmed writes", () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n2.mark('received', 5, 5, 11, 1, voters);
@@ -252,7 +252,7 @@ test("an entry's history mentions only a node's first snapshot that includes the
   ]);
 });
 
-test('an overwritten entry is still shown as pending if only the deposed leader is asked for its history', () => {
+test("a log entry's history, built only from a deposed leader's data, shows an overwritten entry as still pending", () => {
   const { entries } = sceneWithDroppedEntry().history(5, ['n1']);
   assert.deepEqual(
     entries.map(({ fate, term }) => [fate, term]),
@@ -260,7 +260,7 @@ test('an overwritten entry is still shown as pending if only the deposed leader 
   );
 });
 
-test('the history has an explanatory note for an index that is beyond the log or too old', () => {
+test('asking for the history of a future or very old log entry returns a note on why it is unavailable', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 3, 9, 10, 1, voters);
   assert.match(scene.history(10).note ?? '', /there is no entry 10 yet: the logs end at 9/);
@@ -277,7 +277,7 @@ test('the history has an explanatory note for an index that is beyond the log or
   assert.match(before.history(5).note ?? '', /before the cluster started is not known/);
 });
 
-test('a recording of a cluster keeps the full history of dropped entries, but not of committed ones', () => {
+test('a cluster recording stores the step-by-step history of overwritten log entries, but not of committed ones', () => {
   const recorded = droppedHistory(7, 'SET k v', '2026-01-02T03:04:05.000Z');
   const view = foldTelemetry(clusterView(), { type: 'dropped', biography: recorded });
   assert.equal(entryHistoryInView(view, 7), recorded);

@@ -17,7 +17,7 @@ function largestShard(keyOf: (at: number) => string): number {
   return Math.max(...counts);
 }
 
-test('keys are spread evenly over the shards, whichever part of the key varies', () => {
+test('the key-value store spreads keys evenly over its internal hash maps, for various key patterns', () => {
   const kinds: ((at: number) => string)[] = [
     (at) => `${at}`,
     (at) => `bench:${at}`,
@@ -38,7 +38,7 @@ function capacityOf(keys: number): number {
   return keys === 0 ? 0 : 2 ** Math.ceil(Math.log2(keys));
 }
 
-test('as keys are added, the shards do not all resize at the same time', () => {
+test("the key-value store's internal hash maps do not all resize at the same time as keys are added", () => {
   const stepKeys = 10_000;
   const counts = new Array<number>(shardCount).fill(0);
   let capacities = counts;

@@ -12,7 +12,7 @@ function waitForNextDeadline(node: ReplicaNode): void {
   node.tick();
 }
 
-test('a follower without pending requests asks to be woken (nextDeadlineMs) at its election timeout', () => {
+test("an idle follower's next timer is its election timeout", () => {
   const node = new ReplicaNode();
   assert.equal(node.replica.nextDeadlineMs, node.state.electionDeadlineMs);
 });
@@ -44,7 +44,7 @@ test('a follower sets timers to retry an unanswered ReadIndex request and to tim
   assert.deepEqual(node.outcome(read), notLeader(null));
 });
 
-test("a follower whose read waits for entries to be applied asks to be woken (nextDeadlineMs) at the read's timeout", () => {
+test('a follower sets a timeout timer for a read that is waiting for entries to be applied', () => {
   const options = { requestTimeoutMs: 150, electionTimeoutMsMin: 1000, electionTimeoutMsMax: 2000 };
   const node = new ReplicaNode({ options });
   node.step(appendEntries(n2, n1, 1));

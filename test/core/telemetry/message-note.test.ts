@@ -62,6 +62,6 @@ for (const [message, text] of details) {
   });
 }
 
-test('the display summary of a message that the network lost has isLost set', () => {
+test('a Raft message that the network dropped is marked as lost for the UI', () => {
   assert.ok(toMessageNote(timeoutNow(n1, n2, 3), true).isLost);
 });

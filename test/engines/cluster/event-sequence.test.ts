@@ -12,7 +12,7 @@ function newSequence(t: TestContext) {
   return { released, sequence };
 }
 
-test('later events are not delivered before an earlier event, even if that event arrives five seconds late', (t) => {
+test('the ordered event stream holds back later events while an earlier one is five seconds late', (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 4]) sequence.add({ order });
   t.mock.timers.tick(5000);
@@ -21,7 +21,7 @@ test('later events are not delivered before an earlier event, even if that event
   assert.deepEqual(released, [1, 2, 3, 4]);
 });
 
-test('when a thread dies, later events wait only 250 ms for the events that it never sent', async (t) => {
+test('the ordered event stream skips the missing events of a dead worker thread after 250 ms', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 5]) sequence.add({ order });
   sequence.threadEnded(3);
@@ -35,7 +35,7 @@ test('when a thread dies, later events wait only 250 ms for the events that it n
   assert.deepEqual(released, [1, 3, 4, 5]);
 });
 
-test('an event that arrives just as the wait for it times out is still delivered in order', async (t) => {
+test('the ordered event stream does not skip a late event that arrives exactly at the timeout', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3]) sequence.add({ order });
   t.mock.timers.tick(10_000);
@@ -44,7 +44,7 @@ test('an event that arrives just as the wait for it times out is still delivered
   assert.deepEqual(released, [1, 2, 3]);
 });
 
-test('events that wait behind missing earlier events are delivered after a timeout if the missing ones never arrive', async (t) => {
+test('the ordered event stream skips a missing event after a timeout and delivers the later ones', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [2, 4]) sequence.add({ order });
   const complete = sequence.complete();
@@ -56,7 +56,7 @@ test('events that wait behind missing earlier events are delivered after a timeo
   assert.deepEqual(released, [2, 4]);
 });
 
-test('a missing event is skipped when too many later events are queued behind it', (t) => {
+test('the ordered event stream skips a missing event when too many later events are queued', (t) => {
   const { released, sequence } = newSequence(t);
   for (let order = 2; order < heldMax + 2; order += 1) sequence.add({ order });
   assert.equal(released.length, 0);

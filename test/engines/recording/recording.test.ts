@@ -56,7 +56,7 @@ test('viewAt(t) returns the cluster state with exactly the changes up to time t,
   }
 });
 
-test('moments() yields one item for each line of a recording, with the events that the line adds', (context) => {
+test('iterating over a cluster recording yields the new events of each line of the file', (context) => {
   const lines = [
     beginning,
     eventLine(20, 'n2', 'killed'),
@@ -76,7 +76,7 @@ test('moments() yields one item for each line of a recording, with the events th
   assert.deepEqual(moments.at(-1)?.view, foldedAt(lines, 30));
 });
 
-test('reading a recording yields each event once, even if a later copy of the full cluster state repeats it', (context) => {
+test('an event that is stored twice in a cluster recording is read only once', (context) => {
   const view = { ...first, events: [...first.events, eventAt(15, 'n1', 'killed')] };
   const lines: RecordingLine[] = [
     beginning,
@@ -203,7 +203,7 @@ test('a recording reads the same in any text encoding or line ending, and with b
   }
 });
 
-test('in a UTF-16 recording, newline bytes that span two characters do not end a line', (context) => {
+test('a UTF-16 recording file is read correctly when its non-ASCII characters contain the newline byte 0x0A', (context) => {
   const text = textOf([beginning]).replace('{', '{"note":"\u0a15\u0100\u0a15",');
   const path = fileWith(context, text);
   for (const [form, bytes] of textEncodings(text)) {

@@ -9,7 +9,7 @@ import { startCluster } from '../../../src/programs/library/index.js';
 import { parseLesson } from '../../../src/screens/lesson/index.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
-test('an option that Redis does not support is rejected with an error that names the option', async (t) => {
+test('starting a Redis Sentinel cluster with an unsupported option throws an error that names the option', async (t) => {
   for (const [options, name] of [
     [{ dataDir: 'data' }, '`dataDir`'],
     [{ follower: 'proxy' }, '`follower`'],
@@ -48,7 +48,7 @@ test('`check` skips the default faults that an engine does not support, but thro
   assert.throws(() => faultsFor(engine, ['kill', 'link']), /does not support link/);
 });
 
-test("a lesson that stops and starts the cluster's clock cannot run on the engine that uses real Redis with Sentinel", () => {
+test("a lesson in format version 2 is rejected for Redis Sentinel, because Redis's clock cannot be paused", () => {
   const text = '# A\n\nB.\n\n- version: 2\n- cluster: --engine sentinel\n\n## C\n\nD.\n';
   assert.throws(() => parseLesson(text, 'a.md', 'a'), /a\.md:6: Redis's time cannot be stopped/);
 });

@@ -32,7 +32,7 @@ function assertRefused(change: object, message: RegExp): void {
   assert.throws(() => replayWorld(recipeWith(change)), { code: 'LETO_BAD_OPTION', message });
 }
 
-test('a replay may cover at most 24 simulated hours at the default heartbeat interval, and the limit scales with that interval', () => {
+test('replaying a simulation is limited to 24 simulated hours, or proportionally more with a longer heartbeat interval', () => {
   assertRefused({ nowMs: 1e12 }, /at most 86400000 ms \(24 h\)/);
   assertRefused({ nowMs: hourMs, options: { heartbeatMs: 1 } }, /at most 1728000 ms/);
   assert.equal(replayWorld(recipeWith({ nowMs: 1e12 }), 10).nowMs, 10);
@@ -41,14 +41,14 @@ test('a replay may cover at most 24 simulated hours at the default heartbeat int
   assert.equal(replayWorld(slow).nowMs, 25 * hourMs);
 });
 
-test('`step` actions cannot advance a replay beyond its time limit', () => {
+test('replaying a saved simulation fails if single-stepping takes it past the limit on simulated time', () => {
   const options = { nodes: 1, speed: 0, heartbeatMs: 20_000, electionTimeoutMs: [50_000, 60_000] };
   const acts = [{ atMs: 0, intent: { type: 'step', count: 10_000 } }];
   const replay = replayInSteps(recipeWith({ options, acts }), { msMax: 1000 });
   assert.throws(() => [...replay], /a replay covers at most 400000 ms/);
 });
 
-test('a saved simulation is accepted even if it contains a command that is too large for a real node', () => {
+test('a saved simulation that contains a 65 MiB command can be loaded', () => {
   const words = ['del', ...Array(65).fill('k'.repeat(1024 ** 2))];
   const recipe = recipeWith({ nowMs: 1, acts: [{ atMs: 1, node: 'n1', words }] });
   assert.equal(replayWorld(recipe, 0).nowMs, 0);
@@ -88,7 +88,7 @@ test('replaying a saved simulation with an invalid value in any one field either
   }
 });
 
-test('a simulation opened from a link is replayed in small increments, even within one long action', () => {
+test('loading a simulation from a link yields control frequently, even during one long action', () => {
   const waiting = replayOfLink(recipeWith({ nowMs: linkLimits.replayMsMax }));
   assert.ok(Number(waiting.next().value) < 1000);
   const acts = [{ atMs: 0, intent: { type: 'step', count: 100 } }];

@@ -23,7 +23,7 @@ function searched(challenge: Challenge, steps: readonly LabStep[]): FoundSolutio
 }
 
 for (const challenge of challenges) {
-  test(`challenge ${challenge.name}: the solution search continues from the player's steps to a win that can be encoded in a URL`, () => {
+  test(`break-Raft challenge ${challenge.name}: the solver extends the player's first move to a winning sequence`, () => {
     const own = stepsOfText(challenge.solution).slice(0, 1);
     const { steps, keptSteps } = searched(challenge, own);
     assert.deepEqual([keptSteps, steps[0]], [1, own[0]]);
@@ -31,7 +31,7 @@ for (const challenge of challenges) {
   });
 }
 
-test('the solution search starts from scratch when the player has already reached the step limit', () => {
+test("the solver for break-Raft challenges discards the player's moves if they already use up the maximum number of moves", () => {
   const challenge = assertPresent(challenges[0], 'there are challenges');
   const own = Array.from({ length: challengeStepsMax }, () => stepsOfText('r2')).flat();
   const { steps, keptSteps } = searched(challenge, own);

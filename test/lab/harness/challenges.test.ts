@@ -67,7 +67,7 @@ for (const challenge of challenges) {
   });
 }
 
-test('replaying a challenge with correct Raft reports the first step that differs from the broken Raft', () => {
+test('replaying a break-Raft challenge reports the first move at which correct Raft and the deliberately broken Raft differ', () => {
   const challenge = named('persistent-vote');
   assert.deepEqual(playRestored(challenge, stepsOfText('t1-t3-d12V-r2-d32V')).difference, {
     step: 4,
@@ -76,17 +76,17 @@ test('replaying a challenge with correct Raft reports the first step that differ
   assert.equal(playRestored(challenge, stepsOfText('t1-t3-d12V')).difference, null);
 });
 
-test('electing two leaders violates Election Safety but is not enough to win the persistent-vote challenge', () => {
+test('in the lab challenge where Raft forgets votes on restart, electing two leaders is not enough to win', () => {
   const { harms, win } = playChallenge(named('persistent-vote'), stepsOfText('t1-t3-d12V-r2-d32V'));
   assert.deepEqual([harms.map(({ guarantee }) => guarantee), win], [['election-safety'], null]);
 });
 
-test('killing the leader or a majority does not win the random-timeouts challenge', () => {
+test('in the lab challenge about stalling Raft elections, simply killing nodes does not count as a win', () => {
   for (const text of ['k1-cl', 'r1-cl', 'k1-k2-cl'])
     assert.equal(playChallenge(named('random-timeouts'), stepsOfText(text)).win, null, text);
 });
 
-test('random moves in the random-timeouts challenge never stall elections if the nodes do randomize their timeouts', () => {
+test('random moves from the lab challenge about election timeouts cannot stall elections in correct Raft', () => {
   const challenge = named('random-timeouts');
   const prng = new Prng(1);
   for (let round = 0; round < 60; round += 1) {

@@ -87,7 +87,7 @@ test('a member without data refuses to start if a peer has already taken part in
   await assert.rejects(start('a'), { code: 'LETO_NODE_STATE', message });
 });
 
-test('a member without data may start if each peer was empty when first contacted, even if one has begun a term since', async (t) => {
+test("on a cluster's first start, a node accepts a peer that has data now but was empty when first contacted", async (t) => {
   const { start, run } = await threeMembers(t);
   const b = await run('b', blank);
   let hasStarted = false;
@@ -103,7 +103,7 @@ test('a member without data may start if each peer was empty when first contacte
   await waiting;
 });
 
-test('aborting the signal ends the wait for peers with an AbortError', async (t) => {
+test("waiting for peers at a node's first start can be cancelled with an AbortSignal", async (t) => {
   const { start } = await threeMembers(t);
   const stopping = new AbortController();
   const waiting = start('a', stopping.signal);
@@ -111,7 +111,7 @@ test('aborting the signal ends the wait for peers with an AbortError', async (t)
   await assert.rejects(waiting, { name: 'AbortError' });
 });
 
-test('an already aborted signal rejects the wait for peers with an AbortError', async (t) => {
+test("waiting for peers at a node's first start throws AbortError if the AbortSignal is already aborted", async (t) => {
   const { start } = await threeMembers(t);
   await assert.rejects(start('a', AbortSignal.abort()), { name: 'AbortError' });
 });

@@ -92,7 +92,7 @@ for (const [what, sent] of lateSenders) {
   });
 }
 
-test('a client that does not read its answer is disconnected', async (t) => {
+test('an HTTP client that does not read the response is disconnected', async (t) => {
   const http = await start(t, { stallMsMax: 50, connectionsMax: 1 });
   await http.ask('PUT /db/a', 'x'.repeat(32 * 1024 * 1024));
   await http.untilServed();
@@ -102,7 +102,7 @@ test('a client that does not read its answer is disconnected', async (t) => {
   await http.untilServed();
 });
 
-test('an idle connection is closed', async (t) => {
+test('an idle HTTP connection is closed', async (t) => {
   const http = await start(t, { idleMsMax: 20 });
   const client = await http.connect();
   client.write(`GET /healthz HTTP/1.1\r\n${head}\r\n`);

@@ -116,7 +116,7 @@ async function checkRefused(folder: string, what: RegExp): Promise<void> {
 }
 
 for (const end of ['close', 'kill'] as const) {
-  test(`undamaged data is complete after a ${end}`, async (t) => {
+  test(`an undamaged data folder loads with all its data after a ${end}`, async (t) => {
     const { folder, state } = await writeData(t, end);
     assert.deepEqual(await openAndLoad(folder), state);
   });

@@ -204,7 +204,7 @@ test('clearing the fake-fsync fault after a kill does not bring back the unsynce
   assert.deepEqual((await stateIn(options)).entries, entries(1, 2, 1));
 });
 
-test('a disk that fakes fsync loses its unsynced writes when a node restarts without closing its connection to the disk', async (t) => {
+test('a disk that fakes fsync loses its cached writes when the node restarts without a clean shutdown', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const node = disk.begin(() => {});
   await node.client.load();

@@ -45,7 +45,7 @@ async function linkPair(t: TestContext, a: Endpoint, b: Endpoint) {
 }
 
 // This must be the first test of the file, because it counts all sockets of the process.
-test('closing leaves no socket open', patience, async (t) => {
+test('closing the TCP transport leaves no socket open', patience, async (t) => {
   const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
   const { fromA, fromB } = await linkPair(t, a, b);
   fromA.send([vote(1)]);
@@ -77,7 +77,7 @@ test('a peer that restarts on the same port is reconnected automatically', async
   assert.deepEqual(a.lost, [receiver]);
 });
 
-test('a peer is dialled at its new address while the old one is still connected', async (t) => {
+test("when a peer's address changes, messages go to the new address even if the old one still works", async (t) => {
   const network = new TcpNetwork(t);
   const [old, moved] = [new Endpoint(receiver), new Endpoint(receiver)];
   const fromA = await network.start(new Endpoint(sender));
@@ -91,7 +91,7 @@ test('a peer is dialled at its new address while the old one is still connected'
   assert.equal(await Promise.race([old, moved].map(heardBy)), moved);
 });
 
-test("a connection to a peer's second address stays open when link() is called again with unchanged addresses", async (t) => {
+test("setting the same peer addresses again does not close the connection to the peer's fallback address", async (t) => {
   const network = new TcpNetwork(t);
   const b = new Endpoint(receiver);
   const fromA = await network.start(new Endpoint(sender));

@@ -97,7 +97,7 @@ for (const commit of ['eeee35a', 'e392ced', 'f3c0a47', '1bd065a']) {
   });
 }
 
-test('an upgraded follower notices that a node of release eeee35a stopped, and SENTINEL FAILOVER makes it replace a leader of that release', async (t) => {
+test('SENTINEL CKQUORUM and SENTINEL FAILOVER work on an upgraded node whose peers still run release eeee35a', async (t) => {
   const cluster = await MixedCluster.start(t, 'eeee35a');
   const { nodes } = cluster;
   await cluster.replace(2, 'new');

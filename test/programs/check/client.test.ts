@@ -45,7 +45,7 @@ function isWrite([name]: readonly string[]): boolean {
   return name !== 'GET';
 }
 
-test('a client that is redirected to the leader sends all later writes there', async () => {
+test('a load-generating client sends all writes to the leader after being redirected once', async () => {
   await using leader = await FakeNode.listen(() => okReply);
   const { host, port } = leader.address;
   const redirect = errorReply(`not leader, leader is n1 at ${host}:${port}`);
@@ -58,7 +58,7 @@ test('a client that is redirected to the leader sends all later writes there', a
   assert.ok(leader.commands.every(isWrite));
 });
 
-test('a client spreads its reads over all nodes', async () => {
+test('a load-generating client spreads its reads over all nodes', async () => {
   await using one = await FakeNode.listen(() => okReply);
   await using other = await FakeNode.listen(() => okReply);
   await runUntil(60, [one, other], false);
@@ -89,7 +89,7 @@ test('with the probesWrites option, a client reads each acknowledged write back 
   }
 });
 
-test('a client continues when its node closes the connection', async () => {
+test('a load-generating client keeps sending commands after the server closes its connection', async () => {
   let count = 0;
   const react = () => {
     count += 1;

@@ -47,7 +47,7 @@ for (const [what, others, expected] of differing) {
   });
 }
 
-test('after a gap in one log, every later entry is reported as missing', () => {
+test("comparing the nodes' Raft logs reports every entry after a gap as missing", () => {
   const [one, , three] = entries(1, [1, 1, 2]) as [LoggedEntry, LoggedEntry, LoggedEntry];
   const slices = [sliceOf('n1', entries(1, [1, 1, 2])), sliceOf('n2', [one, three])];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [
@@ -56,7 +56,7 @@ test('after a gap in one log, every later entry is reported as missing', () => {
   ]);
 });
 
-test('compacted entries are skipped, and the reported range covers only the compared ones', () => {
+test("comparing the nodes' Raft logs skips entries that one node has compacted", () => {
   const logs = new LogComparison();
   const full = entries(1, [1, 1, 2]);
   const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 3)];
@@ -72,7 +72,7 @@ test("an entry that is absent from a node's log is reported as missing if the no
   ]);
 });
 
-test('the compared range is null when one node has compacted all the entries', () => {
+test("comparing the nodes' Raft logs reports that nothing was compared if one node has compacted every entry", () => {
   const logs = new LogComparison();
   assert.deepEqual(
     logs.compareRange([sliceOf('n1', [], 4), sliceOf('n2', entries(1, [1, 1, 1]))], 1, 3),
@@ -81,7 +81,7 @@ test('the compared range is null when one node has compacted all the entries', (
   assert.equal(logs.range, null);
 });
 
-test('an entry that no node has is reported as missing', () => {
+test("comparing the nodes' Raft logs reports a requested index that no node has", () => {
   const slices = [sliceOf('n1', entries(1, [1])), sliceOf('n2', entries(1, [1]))];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 2), ['no node has entry 2']);
 });

@@ -32,15 +32,15 @@ function expiryOf(
   return { fromMs: (expiry?.fromNs ?? 0) / msNs, toMs: (expiry?.toNs ?? 0) / msNs };
 }
 
-test('the checker allows a key to expire from 0.5 s before its deadline until 1 s after it', () => {
+test('the linearizability checker allows a key to expire up to 0.5 s early or 1 s late', () => {
   assert.deepEqual(expiryOf(2000), { fromMs: 2500, toMs: 4001 });
 });
 
-test('the checker allows a key to expire later if the cluster acknowledged no writes for part of its TTL', () => {
+test('the linearizability checker allows a key to expire late if writes stalled during its TTL', () => {
   assert.deepEqual(expiryOf(2000, always, [2000, 5000]), { fromMs: 2500, toMs: 7011 });
 });
 
-test("the checker allows a key to expire later, but not earlier, if the cluster's clock was slowed for part of its TTL", () => {
+test("the linearizability checker allows a key to expire late if the cluster's clock was slowed during its TTL", () => {
   const speeds = [
     ...always,
     { fromNs: 1500 * msNs, speed: 0.1 },
@@ -51,7 +51,7 @@ test("the checker allows a key to expire later, but not earlier, if the cluster'
   assert.ok(toMs >= 5000 && toMs <= 5030, `${toMs}`);
 });
 
-test("the checker allows a key to expire early if the cluster's clock is stopped for single-stepping during its TTL", () => {
+test('the linearizability checker allows a key to expire early if the cluster was in single-step mode during its TTL', () => {
   const stopped = { fromNs: 1500 * msNs, speed: 0 };
   assert.equal(expiryOf(2000, [...always, stopped]).fromMs, 1500);
   const before = { fromNs: 500 * msNs, speed: 0 };
@@ -59,11 +59,11 @@ test("the checker allows a key to expire early if the cluster's clock is stopped
   assert.equal(expiryOf(2000, [...always, before, { fromNs: 600 * msNs, speed: 1 }]).fromMs, 2500);
 });
 
-test('the checker allows a key to expire later if faults were being injected or undone for part of its TTL', () => {
+test('the linearizability checker allows a key to expire late if fault injection was in progress during its TTL', () => {
   const changes = [{ fromNs: 2000 * msNs, toNs: 5000 * msNs }];
   assert.deepEqual(expiryOf(2000, always, [0, 0], changes), { fromMs: 2500, toMs: 7011 });
 });
 
-test('a key whose deadline is after the end of the history is not required to expire', () => {
+test('the linearizability checker does not require a key to expire if its TTL outlasts the test run', () => {
   assert.equal(expiryOf(20_000).toMs, 0);
 });

@@ -12,12 +12,12 @@ const bytes = 300_001;
 const name = nameLargeValue('v17', bytes);
 const sent = toSentValue(name);
 
-test('a large value converts to and from the short placeholder that stands for it in the operation history', () => {
+test('a large test value is recorded as a short placeholder for the linearizability checker', () => {
   assert.equal(sent.length, bytes);
   assert.equal(toShortValue(sent), name);
 });
 
-test('small values are recorded in the history unchanged', () => {
+test('a small test value is recorded unchanged for the linearizability checker', () => {
   for (const value of ['', 'v17', 'x'.repeat(2000)]) {
     assert.equal(toSentValue(value), value);
     assert.equal(toShortValue(value), value);
@@ -36,7 +36,7 @@ const damaged: readonly (readonly [name: string, value: string])[] = [
 ];
 
 for (const [what, value] of damaged) {
-  test(`a corrupted large value is not mistaken for an intact one: ${what}`, () => {
+  test(`a corrupted large value is not recorded as a valid one for the linearizability checker: ${what}`, () => {
     const shown = toShortValue(value);
     assert.ok(shown.length < 100);
     assert.doesNotMatch(shown, /^v\d+(\*\d+)?$/);

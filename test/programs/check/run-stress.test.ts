@@ -107,7 +107,7 @@ function run(cluster: FakeCluster, signal = new AbortController().signal) {
   return runStress(cluster, options, signal, () => {});
 }
 
-test('nodes are compared after the inserts, after a restart, and after the loss of a disk', async (t) => {
+test("a stress run compares the nodes' data after inserting keys, after a restart, and after a disk is lost", async (t) => {
   await using cluster = await FakeCluster.start(t);
   const { insertion, stages, failures } = await run(cluster);
   assert.equal(insertion?.resent, 0);

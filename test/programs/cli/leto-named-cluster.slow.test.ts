@@ -83,21 +83,21 @@ test('a node that lost its data sends LEAVE for its old membership, and waits un
   assert.deepEqual(asked, ['status', 'leave', 'status', 'status', 'status']);
 });
 
-test('a node without data does not remove a member with the same id at another address', async (t) => {
+test('an empty node refuses to join if a member at another address already has its id', async (t) => {
   const addresses = ['id1', '127.0.0.1:16379'];
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses });
   await assert.rejects(untilNoMember(await raftAddress(t, false)), /already a member/);
   assert.deepEqual(asked, ['status']);
 });
 
-test('a node without data does not remove a member with the same id that is still running', async (t) => {
+test('an empty node refuses to join if a member with its id is still running', async (t) => {
   const raft = await raftAddress(t, true);
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });
   await assert.rejects(untilNoMember(raft), /a node already runs at its address/);
   assert.deepEqual(asked, ['status']);
 });
 
-test('with -cluster-id, a status reply from a different cluster is ignored and the request is retried', async (t) => {
+test('a node joining with -cluster-id retries its status request if the reply comes from a different cluster', async (t) => {
   const { asked, untilNoMember } = await member(t, { clusterId: 'c2' }, {});
   await untilNoMember(await raftAddress(t, false));
   assert.deepEqual(asked, ['status', 'status']);
@@ -125,7 +125,7 @@ test('-cluster-id is rejected with flags that would create a new cluster', () =>
   assert.throws(() => checkInit(flagsOf(`${fixed} -init`)), /does not go with -cluster/);
 });
 
-test('a member that accepts connections but never replies counts as running, so it is not removed or replaced', async (t) => {
+test('an empty node refuses to replace a member that accepts connections but never replies', async (t) => {
   const server = createServer((socket) => socket.on('error', () => {}).resume());
   const raft = `${host}:${await listen(endWithTest(t, server), { host, port: 0, flag: '' })}`;
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });

@@ -47,7 +47,7 @@ for (const flag of ['listen', 'http']) {
   });
 }
 
-test('a public port keeps its password if the reloaded settings rely on TLS instead, because enabling TLS needs a restart', {
+test('a config reload cannot replace the password of a public port with TLS, because enabling TLS needs a restart', {
   skip: missing('openssl'),
 }, async (t) => {
   const { cert, key, ca } = await (await Authority.create(t)).sign('node');
@@ -56,7 +56,7 @@ test('a public port keeps its password if the reloaded settings rely on TLS inst
   assert.equal(reload(t, `password\n${withTls}`, withTls).password, null);
 });
 
-test('a reload may remove the password on loopback, or with -insecure', (t) => {
+test('a config reload can remove the password if the node listens on loopback or has -insecure set', (t) => {
   assert.equal(reload(t, 'password\nlisten 127.0.0.1:4001', '').password, null);
   assert.equal(
     reload(t, 'password\nlisten 0.0.0.0:4001', 'listen 0.0.0.0:4001\ninsecure').password,
@@ -64,7 +64,7 @@ test('a reload may remove the password on loopback, or with -insecure', (t) => {
   );
 });
 
-test('a public port keeps a password that an earlier reload added', (t) => {
+test('a password that one config reload added to a public port is not removed by reloading an empty config', (t) => {
   const listen = 'listen 0.0.0.0:4001';
   assert.equal(reload(t, `${listen}\ninsecure`, `${listen}\npassword`, '').password, 'sesame');
 });

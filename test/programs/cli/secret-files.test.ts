@@ -92,11 +92,11 @@ test('a group-readable secret file is accepted only if root owns it and the proc
   }
 });
 
-test('an anonymous pipe counts as private regardless of its permission bits', () => {
+test('a secret passed through an anonymous pipe passes the file permission check even if the pipe is group-readable', () => {
   assert.ok(!isOpenToOthers({ mode: 0o010660, uid: 501, nlink: 0 }, 501));
 });
 
-test('a secret or password file in any encoding is accepted both as decoded text and as raw bytes read as UTF-8', async (t) => {
+test('reading a secret or password file returns its content as UTF-8, plus the decoded text if the encoding differs', async (t) => {
   for (const [form, bytes] of textEncodings(`${secret}\n`)) {
     const file = await fileWith(t, bytes);
     const literal = bytes.toString('utf8');
@@ -143,7 +143,7 @@ test('a password file in RTF, or with only a byte order mark, is rejected', asyn
   }
 });
 
-test('a UTF-16 secret file that would decode to fewer than 16 characters is used undecoded, with a warning', async (t) => {
+test('if a UTF-16 secret file has fewer than 16 characters, it is read as UTF-8 with a warning', async (t) => {
   const bytes = Buffer.from('\ufeffonly nine', 'utf16le');
   const { warnings, ...read } = readSecret(await fileWith(t, bytes), '-secret-file');
   assert.deepEqual(read, { value: bytes.toString('utf8'), alias: null });

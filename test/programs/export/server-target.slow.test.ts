@@ -28,7 +28,7 @@ test('a key keeps its TTL when the clock of the source is an hour behind', { ski
   assert.equal(await to.client.pexpiretime('lock'), `${farMs + 3_600_000}`);
 });
 
-test('the final key count check fails for a missing key, but not for one that expired during the copy', {
+test('after copying keys to Redis, the export fails if a key is missing there, unless the key has expired', {
   skip,
 }, async (t) => {
   const [from, to] = [await openRedis(t), await openRedis(t)];

@@ -23,13 +23,13 @@ test('consecutive terms get different colours on 16-colour and 256-colour termin
   }
 });
 
-test('term 0 has no colour', () => {
+test('the terminal UI assigns no colour to Raft term 0', () => {
   assert.equal(paintFor(8, 'dark')([{ text: 'term', term: 0 }]), 'term');
 });
 
 const paint = paintFor(8, 'dark');
 
-test('the "alert" and "quiet" text styles override the colour of a Raft term, but bold does not', () => {
+test('terminal text that is coloured by Raft term keeps that colour when bold, but not when styled "alert" or "quiet"', () => {
   assert.equal(
     paint([{ text: 'a', tone: 'strong', term: 1 }, { text: 'b' }]),
     '\x1b[1;38;5;75ma\x1b[22;39mb',
@@ -50,7 +50,7 @@ const cell: Line = [
   { text: ']', term: 1, fill: 'solid', standsForFill: true },
 ];
 
-test('a solid background falls back to inverse video on terminals with few colours, and to brackets in plain text', () => {
+test('highlighted text uses inverse video on terminals with few colours, and brackets in plain text', () => {
   assert.equal(paint(cell), '\x1b[48;5;75m \x1b[1;38;5;233m1\x1b[22mx \x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(cell), '\x1b[94;7m \x1b[1m1\x1b[22mx \x1b[39;27m');
   assert.equal(paintFor(24, 'mono')(cell), '\x1b[7m \x1b[1m1\x1b[22mx \x1b[27m');
@@ -64,7 +64,7 @@ test('the "quiet" text style dims a solid background colour', () => {
   );
 });
 
-test('a tinted background is drawn only in the light theme, and never behind faint text', () => {
+test('the terminal UI tints text backgrounds only in the light theme, and never for faint text', () => {
   const span = { text: 'a', term: 1, fill: 'tint' } as const;
   const light = paintFor(8, 'light');
   assert.equal(paint([span]), '\x1b[38;5;75ma\x1b[39m');
@@ -77,7 +77,7 @@ const badge: Line = [
   { text: 'a', fill: 'soft' },
 ];
 
-test('a badge has a grey background on a 256-colour terminal, and a │ separator instead on a 16-colour one', () => {
+test('a badge in the terminal UI has a grey background with 256 colours, and a leading │ with 16 colours', () => {
   assert.equal(paint(badge), '\x1b[48;5;238m \x1b[38;5;254ma\x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(badge), '│a');
 });

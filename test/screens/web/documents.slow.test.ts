@@ -263,7 +263,7 @@ test(
 );
 
 test(
-  'a "What next?" prediction disappears when the user rewinds or acts on the cluster',
+  'the web page hides its prediction of the next event when the user rewinds or kills a node',
   options,
   async () => {
     const page = await openDetails(pageDocument(), '#world');
@@ -282,20 +282,24 @@ test(
   },
 );
 
-test('rewinding hides the replies, events and fault marks of later times', options, async () => {
-  const world = createWorld();
-  world.advance(2000);
-  const page = await openDetails(pageDocument(), toWorldLink(world.recipe));
-  await page.getByLabel(/^Redis command/).fill('set later yes');
-  await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Kill', exact: true }).click();
-  await page.getByText('was killed').waitFor();
-  const later = page.getByText(/later|killed|leto-cluster kill/).filter({ visible: true });
-  await page.getByLabel('Go to a time').press('Home');
-  await page.getByRole('button', { name: 'Continue from here' }).waitFor();
-  assert.deepEqual(await later.allTextContents(), []);
-  assert.equal(await page.locator('.track .is-fault').count(), 0);
-});
+test(
+  'rewinding a simulation hides the replies, events and faults that came later',
+  options,
+  async () => {
+    const world = createWorld();
+    world.advance(2000);
+    const page = await openDetails(pageDocument(), toWorldLink(world.recipe));
+    await page.getByLabel(/^Redis command/).fill('set later yes');
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Kill', exact: true }).click();
+    await page.getByText('was killed').waitFor();
+    const later = page.getByText(/later|killed|leto-cluster kill/).filter({ visible: true });
+    await page.getByLabel('Go to a time').press('Home');
+    await page.getByRole('button', { name: 'Continue from here' }).waitFor();
+    assert.deepEqual(await later.allTextContents(), []);
+    assert.equal(await page.locator('.track .is-fault').count(), 0);
+  },
+);
 
 test(
   'a link to several days of simulated time shows a progress bar while loading, and can be cancelled',
