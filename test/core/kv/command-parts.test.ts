@@ -65,7 +65,7 @@ test('a command that is split across log entries has parts of equal size, except
   assert.deepEqual(sizes.slice(0, -1), [40, 40]);
 });
 
-test('one part of a split command round-trips through encodePart and decodePart, and is not decoded as another kind of log entry', () => {
+test('a part of a command split across log entries is decoded by decodePart and by no other decoder', () => {
   const part = { logTimeMs: 300, number: 2, count: 4, bytes: '\u0001\u00ff' };
   assert.deepEqual(decodePart(encodePart(part)), part);
   assert.equal(decodeTime(encodePart(part)), null);

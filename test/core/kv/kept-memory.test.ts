@@ -42,14 +42,14 @@ const keeping = {
 };
 
 for (const [what, body] of Object.entries(keeping)) {
-  test(`the store underreports its memory use by less than 16 MiB when it holds ${what}`, () => {
+  test(`actual heap use exceeds the store's usedBytes by less than 16 MiB when it holds ${what}`, () => {
     const before = usedHeapBytes();
     const machine = machineWith([script(body)]);
     assert.ok(usedHeapBytes() - before < machine.keyspace.usedBytes + 16 * mebibyte);
   });
 }
 
-test('a transaction discards replies beyond the reply size limit, but still runs all its commands', () => {
+test('a transaction whose reply is too large returns an error but still runs all its commands', () => {
   for (const ruleSet of [1, 2]) {
     const machine = machineWith([script("redis.call('set', 'k', ('x'):rep(2^25))")], ruleSet);
     const round = [
@@ -117,7 +117,7 @@ test('XREADGROUP works when memory use is slightly over the limit, but returns O
 });
 
 // A script copies each consumer group that it changes, so the copy must be cheap even if the group has many consumers.
-test('copying a stream consumer group does not duplicate its unchanged consumers', () => {
+test('a copy of a stream consumer group shares its unchanged consumer objects with the original', () => {
   const group = new ConsumerGroup(0n, null);
   const deliver = (to: ConsumerGroup, id: bigint) =>
     to.deliver({ id, consumer: 'busy', deliveredMs: 0, deliveries: 1 });

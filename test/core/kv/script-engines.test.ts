@@ -8,7 +8,7 @@ import { run } from './transcript.js';
 
 const library = "#!lua name=one\nredis.register_function('one', function() return 1 end)";
 
-test('each state machine compiles scripts and functions once, in Lua engines that it does not share', (t) => {
+test('each state machine has its own Lua engines and compiles a script or function only once', (t) => {
   const compile = t.mock.method(Engine.prototype, 'compile');
   for (const machine of [new StateMachine(), new StateMachine()]) {
     run(machine, ['function', 'load', library]);

@@ -84,7 +84,7 @@ for (const [name, ...rules] of awkwardUsers)
     }
   });
 
-test('a snapshot with an ACL user keeps the old format under version 1 of the command rules', () => {
+test('a store that runs version 1 of the command rules saves ACL users in the old snapshot format', () => {
   const machine = machineWith('ann', ['on', '~a(b)', '+config|get', '(~( +set)']);
   const slices = slicesOf(machine.beginSnapshot(), 100);
   assert.ok(slices[0]?.startsWith('\u00018'));
@@ -99,7 +99,7 @@ test('restoring a user from ACL text drops the permissions listed after a rule t
   assert.deepEqual(user?.selectors, []);
 });
 
-test('an ACL user with only +@connection can call TIME in a script, even after being denied TIME outside a script', () => {
+test('a user with only +@connection may call TIME from a script, even after a direct TIME was denied', () => {
   const machine = machineWith('ann', ['on', '+@connection']);
   const user = machine.keyspace.users.get('ann');
   assert.ok(user && denialOf(user, { name: 'time', kind: null, group: 'server', keys: null }, []));

@@ -39,7 +39,7 @@ for (const words of [
     assert.match(reply, /looks at more than \d+ elements/);
   });
 
-test("the values that SORT GET looks up inside a script count toward the script's step limit", () => {
+test('a Lua script exceeds its execution limit by calling SORT with too many GET patterns', () => {
   const script = "return #redis.call('sort', 's', 'by', 'nosort', unpack(ARGV))";
   const sortWith = (patterns: number) =>
     show(client.run(['eval', script, '0', ...times(patterns, ['get', '#'])]));
@@ -57,13 +57,13 @@ function exec(lines: readonly string[]): Reply {
   return run(client.machine, [spec.name, ...args], dated);
 }
 
-test('a transaction estimated to visit too many elements is rejected before any command runs', () => {
+test('a transaction that would scan too many set members is rejected before any command runs', () => {
   const reply = exec(['set k 1', ...times(repeated, ['sintercard 1 s'])]);
   assert.match(show(reply), /^\(error\) ERR the transaction is too long.* nothing of it has run/);
   assert.equal(client.machine.store.has('k'), false);
 });
 
-test('once a transaction has done too much work, its remaining expensive commands fail but its cheap ones still run', () => {
+test('once a transaction has scanned too many elements, its later SMEMBERS fails but its DEL still runs', () => {
   const reply = exec(['set k 1', 'sunionstore d s', ...times(repeated, ['smembers d']), 'del k']);
   assert.ok(reply.type === 'array');
   assert.equal(reply.items[2]?.type, 'array');

@@ -97,7 +97,7 @@ test('a node that stores a large value takes snapshots less often (5.1)', () => 
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
-test('a node asks for a snapshot at shutdown (wantsSnapshotAtStop) only if it has logged enough bytes since its last snapshot', () => {
+test('a snapshot at shutdown is due only if the log has grown enough since the last snapshot', () => {
   const node = oneReplica({ snapshotLogBytesMin: 64 * 2000 });
   writeValues(node, 3);
   assert.equal(node.replica.wantsSnapshotAtStop, false);
@@ -166,7 +166,7 @@ test('with the default thresholds, 500 small writes do not trigger a snapshot', 
   assert.equal(node.store.state.entries.length, 501);
 });
 
-test('a replica writes a snapshot in consecutively numbered chunks, and does not go idle until the snapshot is complete', () => {
+test('a node writes a large snapshot in consecutively numbered chunks without stalling', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 16 });
   node.send(connection(), `set k ${'x'.repeat(100)}`);
   node.run();
@@ -185,7 +185,7 @@ test('a replica writes a snapshot in consecutively numbered chunks, and does not
   assert.ok(node.store.chunks.every(({ data }) => data.length <= 16));
 });
 
-test('while a disk write is in flight, a node prepares a limited number of snapshot chunks for the next write', () => {
+test('a node queues at most snapshotChunksPerWriteMax snapshot chunks while its disk is busy', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 8, snapshotChunksPerWriteMax: 3 });
   node.send(connection(), `set k ${'x'.repeat(100)}`);
   node.run();
@@ -303,7 +303,7 @@ test('reads that wait for an index are answered when an installed snapshot cover
   );
 });
 
-test('a node abandons its own snapshot when the leader sends one (5)', () => {
+test('a follower stops writing its own snapshot when it receives one from the leader (5)', () => {
   const node = new ReplicaNode({ options: { snapshotChunkBytesMax: 2 } });
   const first = appendEntries(n2, n1, 1, { entries: oneEntry(), commit: 1 });
   node.step(first);

@@ -12,7 +12,7 @@ test('repeated PreVote refusals for one candidate, term and reason produce only 
   for (const nowMs of [400, 4000, 8000]) assert.deepEqual(filter.filter([later], nowMs), []);
 });
 
-test('a vote refusal produces an event if it differs from the previous refusal, or comes 6 seconds later', () => {
+test('RefusalFilter keeps a vote refusal event that differs from the previous one or comes 6 seconds later', () => {
   const filter = new RefusalFilter();
   const news = [
     refusal,
@@ -25,7 +25,7 @@ test('a vote refusal produces an event if it differs from the previous refusal, 
   assert.deepEqual(filter.filter(news.slice(-1), 6000), news.slice(-1));
 });
 
-test('events other than vote refusals are never filtered', () => {
+test('RefusalFilter keeps repeated events that are not vote refusals', () => {
   const votes = [exampleEvent('votedFor'), exampleEvent('votedFor')];
   assert.deepEqual(new RefusalFilter().filter(votes, 0), votes);
 });

@@ -46,7 +46,7 @@ test("the cluster's event list does not show an event until all events with lowe
   assert.deepEqual(ordersOf(board), [1, 2, 3, 4]);
 });
 
-test('event timestamps never decrease, even if threads read their clocks out of order', () => {
+test('cluster event timestamps never decrease, even if a later event reports an earlier time', () => {
   const times = boardOf([1, 1], [2, 30], [3, 0.5]).view.events.map(({ at }) => Date.parse(at));
   assert.deepEqual(times, [...times].sort());
 });
@@ -55,7 +55,7 @@ test("eventsComplete() resolves when the sequence numbers of the cluster's event
   await boardOf([1, 1]).eventsComplete();
 });
 
-test("the cluster's event list skips a missing event after a timeout, and inserts it in order if it arrives later", async (t) => {
+test("the cluster's event list stops waiting for a delayed event, but inserts it in order when it arrives", async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1], [5, 1]);
   await passTimeUntil(t, board.eventsComplete());
@@ -64,7 +64,7 @@ test("the cluster's event list skips a missing event after a timeout, and insert
   assert.deepEqual(ordersOf(board), [1, 2, 3, 5], 'late, it still gets its place');
 });
 
-test('the wait for a missing cluster event times out even while later events keep arriving', async (t) => {
+test('eventsComplete() stops waiting for a missing event after a timeout, even while newer events keep arriving', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1]);
   let order = 4;

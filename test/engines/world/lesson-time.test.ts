@@ -94,7 +94,7 @@ test('a lesson step stops the simulated clock when its condition is met, even if
   assert.match(evidence.join(), /^RequestVote on its way/);
 });
 
-test('a lesson starts a new cluster if the student has killed a node that a hidden step needs', async ({
+test('a lesson continues on a new cluster if the student kills a node that the lesson still needs', async ({
   signal,
 }) => {
   const hidden = ['play: hidden', 'do: n1> set b 2', 'until: `SET b 2` is applied on all nodes'];

@@ -57,7 +57,7 @@ test('the grader counts the elections, log repairs and restarts a run covered, a
   assert.match(reachLines('replication', enough).join('\n'), /^Warning: .* too few repaired logs/m);
 });
 
-test('a leader change right after the last write is acknowledged is not reported as lack of progress', () => {
+test('the lab grader does not report a stall when the leader changes right after the last write', () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const { harms } = played(
       [
@@ -71,7 +71,7 @@ test('a leader change right after the last write is acknowledged is not reported
   }
 });
 
-test('a node that sends one entry per heartbeat is given enough time to replicate a long log', () => {
+test('the lab grader waits long enough for a Raft implementation that replicates only one entry per heartbeat', () => {
   const NodeClass = correctVariants.kv['one entry per heartbeat'];
   assert.ok(NodeClass);
   const steps: LabStep[] = [
@@ -90,7 +90,7 @@ test('a node that sends one entry per heartbeat is given enough time to replicat
   );
 });
 
-test('slow but correct nodes are not reported as stalled', () => {
+test('the lab grader does not report a slow but correct Raft implementation as stalled', () => {
   const slowCases: Record<string, LabStep[]> = {
     'timeouts of 5 to 10 s': [{ type: 'calm', goal: 'leader', timeouts: 4 }],
     'sends only on heartbeats': [

@@ -91,7 +91,7 @@ for (const [what, text, error] of wrong) {
   });
 }
 
-test('after an error the decoder ignores all further input', () => {
+test('the RESP decoder ignores all input after a protocol error', () => {
   for (const text of ['*x\r\n', 'a "b\r\n', 'POST /\r\n', '*1\r\n$4\r\nPOST\r\n']) {
     const decoder = new RequestDecoder(requestLimits);
     const { error, isAttack } = decoder.decode(bytes(text));
@@ -106,7 +106,7 @@ test('the request size limit applies to each command, not to the total sent on a
   for (let count = 0; count < 70; count += 1) assert.equal(decoder.decode(chunk).error, null);
 });
 
-test('the error for an oversized unauthenticated request says whether the pre-AUTH or the general limit was exceeded', () => {
+test('before AUTH, the error for an oversized request says "unauthenticated" only if logging in would allow that size', () => {
   const cases = [
     ['*11\r\n', 'unauthenticated multibulk length'],
     ['*1\r\n$16385\r\n', 'unauthenticated bulk length'],
@@ -145,7 +145,7 @@ test('an HTTP GET request is flagged as a cross-protocol attack at its Host: lin
   assert.equal(isAttack, true);
 });
 
-test('POST and Host: are allowed as keys and values', () => {
+test('a Redis command with "POST" or "Host:" as an argument is not mistaken for an HTTP request', () => {
   const { requests, error } = decodeAll('*3\r\n$3\r\nSET\r\n$4\r\nPOST\r\n$5\r\nhost:\r\n');
   assert.deepEqual(requests, [['SET', 'POST', 'host:']]);
   assert.equal(error, null);
@@ -159,7 +159,7 @@ test('a TLS ClientHello is buffered as an inline command and rejected at the lin
   assert.equal(error, 'ERR Protocol error: too big inline request');
 });
 
-test('a declared length takes no memory until the bytes arrive', async () => {
+test('the RESP decoder allocates no memory for a large argument until its bytes arrive', async () => {
   const before = await heldBytes();
   const decoders = Array.from({ length: 50 }, () => new RequestDecoder(requestLimits));
   for (const [at, decoder] of decoders.entries()) {
@@ -181,7 +181,7 @@ test('an incomplete command uses at most about twice the memory of the bytes rec
   assert.ok(held < 2.5 * 100 * chunk.length, `${held} bytes are held`);
 });
 
-test('the decoder releases its buffers once the last command is complete', async () => {
+test('the RESP decoder releases its buffers after decoding a large command', async () => {
   const decoder = new RequestDecoder(requestLimits);
   const chunk = Buffer.alloc(4 * 1024 * 1024, 'x');
   const before = await heldBytes();
@@ -191,7 +191,7 @@ test('the decoder releases its buffers once the last command is complete', async
   assert.ok(held < 1024 * 1024, `${held} bytes are held`);
 });
 
-test('after an error the decoder does not buffer further input', async () => {
+test('the RESP decoder does not buffer input after a protocol error', async () => {
   const decoder = new RequestDecoder(requestLimits);
   decoder.decode(bytes('*1\r\n$x\r\n'));
   const chunk = Buffer.alloc(64 * 1024, 'x');

@@ -41,7 +41,7 @@ test('a node does not record the Raft messages it sends while no UI is watching'
   assert.deepEqual(reports, []);
 });
 
-test("a node's report of the Raft messages it sent lists both delivered and lost ones", (t) => {
+test("a node's telemetry lists the Raft messages it sent and marks the lost ones", (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);
@@ -62,7 +62,7 @@ test("a node's report of the Raft messages it sent lists both delivered and lost
   assert.ok(overMs > 0);
 });
 
-test("a node's report of the Raft messages it sent lists only the latest ones but counts all of them", (t) => {
+test("a node's telemetry counts all sent Raft messages but lists only the latest ones", (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   for (let term = 1; term <= 1000; term += 1) telemetry.messageSent(vote(term), false);
@@ -75,7 +75,7 @@ test("a node's report of the Raft messages it sent lists only the latest ones bu
   assert.deepEqual(reports[0]?.sent, [{ to: n2, count: 1000 }]);
 });
 
-test('traffic reports stop once a node has sent no message for ten reporting intervals', (t) => {
+test('a node stops sending message telemetry after ten intervals without Raft messages', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);
@@ -96,7 +96,7 @@ test('a node sends no report of its Raft messages once no UI is watching it', (t
   assert.deepEqual(reports, []);
 });
 
-test('a traffic report can be reduced to the latest message to each peer', () => {
+test('SentMessages.thinOut keeps only the latest message to each peer, but still counts all of them', () => {
   const traffic = new SentMessages(0);
   traffic.add(vote(1), false);
   traffic.takeReport(100);

@@ -38,7 +38,7 @@ test('the client limit is derived from the open file limit and capped at 10,000'
   assert.equal(clientsWithin(Number.POSITIVE_INFINITY, 59), 10_000);
 });
 
-test('asking the shell for the open file limit gives the same result as the default method', () => {
+test('askShellForLimit and readDescriptorsMax return the same open file limit', () => {
   assert.equal(askShellForLimit(), readDescriptorsMax());
 });
 

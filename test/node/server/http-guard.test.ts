@@ -43,7 +43,7 @@ test('a request with an unknown Host header is rejected to prevent DNS rebinding
   assert.equal(node.replica.machine.store.size, 1);
 });
 
-test('the address that the node is bound to is allowed as Host', async (t) => {
+test('the HTTP server accepts its bind address in the Host header', async (t) => {
   const node = await startLeader(t, { settings: { httpHost: '127.0.0.2' } });
   const http = await HttpNode.start(t, node);
   const client = await http.connect('127.0.0.2');
@@ -51,7 +51,7 @@ test('the address that the node is bound to is allowed as Host', async (t) => {
   assert.match(await client.closed(), /^HTTP\/1.1 200 OK\r\n/);
 });
 
-test('the advertised address is allowed as Host', async (t) => {
+test("the HTTP server accepts the node's advertised hostname in the Host header", async (t) => {
   const raft = { host: '10.0.0.7', port: 15_379 };
   const advertised = { raft, respHost: '10.0.0.7', httpHost: 'DB.example' };
   const node = await startLeader(t, { settings: { advertised } });
@@ -113,7 +113,7 @@ test('cross-origin browser requests are rejected with 403 and change nothing', a
   }
 });
 
-test('answers carry no CORS headers', async (t) => {
+test('HTTP responses have no Access-Control-Allow-Origin header', async (t) => {
   const http = await HttpNode.start(t, await startLeader(t));
   const origin = 'http://localhost';
   const { headers } = await http.ask('GET /status', '', { host: 'localhost', origin });
@@ -147,7 +147,7 @@ const credentials: readonly (readonly [authorization: string, isIn: boolean])[] 
   [bytes, false],
 ];
 
-test('a node with a password refuses requests without it', async (t) => {
+test('a password-protected node answers 401 to HTTP requests without the right password', async (t) => {
   const node = await startLeader(t, { settings: { password } });
   const http = await HttpNode.start(t, node);
   for (const [authorization, isIn] of credentials) {

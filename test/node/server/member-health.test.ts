@@ -81,7 +81,7 @@ test('a follower reports a silent peer as down in CLUSTER and SENTINEL replies, 
   assert.doesNotMatch(await ask('cluster nodes'), /fail/);
 });
 
-test('a silent peer is not marked as down because of a local clock jump or a pause that the peer announced', async (t) => {
+test("the health check does not mark a peer down after a local clock jump or during the peer's announced pause", async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { service, replica, clock } = follower;
   pass(follower, 0, []);
@@ -94,7 +94,7 @@ test('a silent peer is not marked as down because of a local clock jump or a pau
   assert.deepEqual([service.health.isDown(n1), service.health.isDown(n3)], [false, true]);
 });
 
-test('a member on an older release that sends no periodic state checksums counts as up for as long as it is connected', async (t) => {
+test('the health check treats a silent peer on an older release as up while it stays connected', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { health } = follower.service;
   pass(follower, 2 * health.downAfterMs, [n1], [n1, n3]);
@@ -204,7 +204,7 @@ test('SENTINEL MASTERS lists the leader under the configured name, the cluster n
   assert.deepEqual(names, ['shop', 'test', 'mymaster']);
 });
 
-test('an idle node returns to frequent health checks before a silent peer is due to be marked as down', async (t) => {
+test('an idle node checks peer health more often when a silent peer is close to timing out', async (t) => {
   const { nodes } = await startElected(t, moved);
   const [, follower] = nodes;
   const { health } = follower.service;

@@ -101,7 +101,7 @@ test('every node answers as a Sentinel that watches the leader', async (t) => {
   assert.match(String(await client.ask('sentinel master')), /^-ERR wrong number of arguments/);
 });
 
-test('a leader that steps down disconnects a client that sent RAFT FOLLOWER READONLY, but not other clients', async (t) => {
+test('when a leader steps down, it disconnects only the clients in RAFT FOLLOWER READONLY mode', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   const [client, other] = [await leader.connect(t), await leader.connect(t)];

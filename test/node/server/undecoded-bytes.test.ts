@@ -10,7 +10,7 @@ for (const [chunkBytes, count] of [
   [64, undecodedBytesMax / 64 + 1],
   [undecodedBytesMax, 2],
 ] as const) {
-  test(`a backlog of ${count} unparsed chunks of ${chunkBytes} bytes pauses the socket until enough of them are consumed`, () => {
+  test(`the server pauses a socket when ${count} chunks of ${chunkBytes} bytes await parsing, and resumes it as they drain`, () => {
     const socket = new Socket();
     const input = new UndecodedBytes(socket);
     const chunks = Array.from({ length: count }, (_, at) => Buffer.alloc(chunkBytes, at));

@@ -69,7 +69,7 @@ const failures: Record<string, (t: TestContext, store: DiskStore) => unknown> = 
 };
 
 for (const [what, fail] of Object.entries(failures)) {
-  test(`after ${what}, the store deletes the node's own partly written snapshot, and can write a later one`, async (t) => {
+  test(`after ${what}, a partly written snapshot is deleted and the next snapshot succeeds`, async (t) => {
     const { folder, store } = await open(t);
     const before = await store.load();
     const file = join(folder, 'raft-log', 'snapshot-0.chunks');
@@ -87,7 +87,7 @@ for (const [what, fail] of Object.entries(failures)) {
   });
 }
 
-test('when a snapshot chunk does not fit on the disk, the log entries in the same write are not silently lost', async (t) => {
+test('when a snapshot runs out of disk space, log entries written with it are saved or the write throws', async (t) => {
   const { store } = await open(t);
   reportLowSpaceOnce(t);
   assert.equal(await writeChunk(store, 0, entries(10, 1, 1)), 'failed');
@@ -96,7 +96,7 @@ test('when a snapshot chunk does not fit on the disk, the log entries in the sam
   await assert.rejects(writeChunk(store, 0, entries(11, 1, 1)), { code: 'LETO_DISK_FAILED' });
 });
 
-test('the last synced snapshot survives when a newer one runs out of space on a disk that fakes fsync', async (t) => {
+test('the previous snapshot survives a power failure on a disk that ignored fsync and then ran out of space', async (t) => {
   const { store } = await open(t);
   store.setFault({ type: 'lying' });
   for (const write of snapshotAt(3)) await store.persist(write);

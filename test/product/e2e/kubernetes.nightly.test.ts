@@ -41,7 +41,7 @@ test('the Kubernetes manifest and the documented commands work against a real AP
     },
   );
   await t.test(
-    "a cluster from an earlier release's manifest splits when scaled up, and rejects the split-off pod after an upgrade",
+    'scaling up with an old Kubernetes manifest creates a second cluster, whose pod is rejected after an upgrade',
     async (t) => {
       await api.run('create', 'namespace', 'released');
       const operator = new Operator(t, api, 'released', hosts);

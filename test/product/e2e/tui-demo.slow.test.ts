@@ -123,7 +123,7 @@ async function stepTo(type: MessageNote['type']): Promise<void> {
   }
 }
 
-test('Ctrl-C exits with code 0 and an empty stderr', options, async () => {
+test('Ctrl-C quits the terminal UI with exit code 0 and nothing on stderr', options, async () => {
   await tui.waitForScreen(/ended with 0/, 'C-c');
   assert.equal(readFileSync(`${program.home}/stderr`, 'utf8'), '');
 });

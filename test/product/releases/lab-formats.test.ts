@@ -33,7 +33,7 @@ const failures = [
   fixtureText('1bd065a', 'failure.html.gz'),
 ];
 
-test('a saved link to a solved lab challenge still replays to a win at the saved step, and encodes back to the same link', () => {
+test('links to lab challenge solutions from earlier releases still solve their challenges', () => {
   assert.ok(links.length > 0);
   for (const [link, { step }] of links) {
     const position = fromChallengeLink(`${link.replaceAll('&', '&amp;')}).`);
@@ -44,7 +44,7 @@ test('a saved link to a solved lab challenge still replays to a win at the saved
   }
 });
 
-test('a malformed challenge link is rejected with a specific error', () => {
+test('a malformed link to a lab challenge is rejected with an error that says what is wrong', () => {
   const start = '#challenge=vote-restriction&v=1&steps=';
   const cases = [
     ['#challenge=votes', /there is no challenge "votes"/],
@@ -69,7 +69,7 @@ test('saved failed grading runs of the lab still replay to a lost write, and a f
   }
 });
 
-test('the lab solution from 0.2.0 serves a read after replaying the steps of a failed grading run that 0.2.0 saved', async (t) => {
+test("a failed grading run saved by release 0.2.0 passes when replayed against that release's lab solution", async (t) => {
   const saved = traceOfFailureDocument(fixtureText('e392ced', 'failure.html.gz'));
   assert.ok(saved);
   const trace = { ...saved, steps: [...saved.steps, { type: 'calm', goal: 'read' } as const] };

@@ -55,7 +55,7 @@ function oldEventLine(event: object, later?: number) {
 }
 
 for (const [at, text] of [version1, version2].entries()) {
-  test(`a recording in format version ${at + 1} gives the recorded cluster state when seeking backwards, and renders as an HTML report`, () => {
+  test(`a version ${at + 1} recording can be rewound to earlier cluster states and rendered as an HTML report`, () => {
     const recording = open(text);
     assert.equal(recording.head.version, at + 1);
     assert.equal(recording.durationMs, linesOf(text).at(-1).t);
@@ -100,7 +100,7 @@ test('the events of a version 1 recording keep the order in which that version d
   );
 });
 
-test('a recording in format version 1 shows each disk fault while it lasts, and the messages pending while the clock was stopped', () => {
+test('replaying a version 1 recording shows its disk faults and pending Raft messages', () => {
   const views = [...open(version1).moments()].map(({ view }) => view);
   const faults = views.map(({ faults }) => faults.disks.map(({ type }) => type).join());
   const changes = faults.filter((now, at) => now !== faults[at - 1]);
@@ -109,12 +109,12 @@ test('a recording in format version 1 shows each disk fault while it lasts, and 
   assert.ok(held.length > 0 && held.every(({ number }) => number > 0));
 });
 
-test('for a recording in format version 1, the history of a dropped log entry has a note that a node dropped an entry at that index', () => {
+test("a log entry's history names the node that dropped it, even in a version 1 recording", () => {
   const { note } = entryHistoryInView(open(version1).viewAt(Number.POSITIVE_INFINITY), 3);
   assert.match(note ?? '', /^n1 dropped an entry at this index/);
 });
 
-test('when a version 1 recording missed some updates, reading it recovers the missed disk fault and duplicates no event', () => {
+test('events missed during a gap in a version 1 recording are recovered without duplicates', () => {
   const warning = oldEvent('warned', { reason: 'a stranger called' });
   const missedEvent = oldEvent('diskChanged', { fault: 'slow', delayMs: 5 });
   const recording = open(

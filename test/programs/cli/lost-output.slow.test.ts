@@ -21,7 +21,7 @@ function run(file: string, rest: string) {
   return { status, stderr };
 }
 
-test('the programs exit with code 0 when their stdout pipe is closed early', () => {
+test('leto and leto-cluster exit with code 0 when their stdout pipe is closed early', () => {
   assert.deepEqual(run(letoFile, '-h | true'), { status: 0, stderr: '' });
   assert.deepEqual(run(programFile, '-h | true'), { status: 0, stderr: '' });
 });

@@ -20,7 +20,7 @@ test('startCluster() with no options resolves with a cluster that is ready for w
   assert.ok(cluster.status().ready);
 });
 
-test('the client follows the leader through a kill and a transfer', async () => {
+test('cluster.client() keeps writing after the leader is killed and after a leadership transfer', async () => {
   const client = cluster.client();
   assert.equal(await client.incr('count'), 1);
   const old = await cluster.leader();
@@ -57,7 +57,7 @@ test("node.log() returns log entries, and why() returns an entry's history", asy
   assert.throws(() => cluster.node('n7'), { code: 'LETO_NO_SUCH_NODE' });
 });
 
-test('during() undoes its fault whether the callback returns or throws', async () => {
+test('cluster.during(fault, callback) undoes the fault whether the callback returns or throws', async () => {
   const broken = new Error('broken');
   await cluster.leader();
   const during = cluster.during(cluster.isolate('leader'), async ({ nodes: [isolated = ''] }) => {

@@ -106,7 +106,7 @@ function scoreOf(asked: typeof questions, clue: Clue, best: typeof Math.max) {
 }
 
 for (const tracks of [['core'], ['advanced'], ['core', 'advanced']]) {
-  test(`guessing answers by length, position or wording does not beat chance in the ${tracks.join(' and ')} lessons`, () => {
+  test(`in the ${tracks.join(' and ')} lessons, the length, position and wording of choices do not give away the correct answer`, () => {
     const asked = questions.filter(({ track }) => tracks.includes(track ?? ''));
     assert.ok(asked.length > 0);
     const winners = Object.entries(clues).flatMap(([name, clue]) =>
@@ -173,7 +173,7 @@ const laterSteps = {
 
 for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
   const version = at + 1;
-  test(`lesson links in the old URL format v=${version} still open a step whose correct answer is in the same position`, () => {
+  test(`old lesson links (v=${version}) still open, and each question's correct answer keeps its position among the choices`, () => {
     const lessons = readLessons();
     const reached = new Set();
     for (const [name, released] of Object.entries(steps)) {
@@ -192,7 +192,7 @@ for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
   });
 }
 
-test('an old link to a step that has since moved from the membership lesson to another lesson opens that other lesson', () => {
+test('an old link to a lesson step still works after the step has moved to another lesson', () => {
   const link = '#lesson=membership&step=7&predictions=6c&v=2';
   assert.deepEqual(fromLessonLink(link, readLessons()), {
     bookmark: { name: 'one-at-a-time', step: 4, predictions: { 3: 2 } },
@@ -207,7 +207,7 @@ test("every lesson's title is a question shown on its first slide, and parsing i
   }
 });
 
-test('built-in lesson steps inject faults before asking their question, except for one step of the fsync lesson', () => {
+test('built-in lessons show a fault before asking the student about it, except once in the fsync lesson', () => {
   const isFault = /^- do: (kill|isolate|partition|cut|pause|disk) .*/m;
   const late = Object.entries(readLessonTexts()).flatMap(([name, text]) =>
     text

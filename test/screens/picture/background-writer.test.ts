@@ -49,7 +49,7 @@ function start(t: TestContext, count = 1) {
   return { cluster, tallies, run };
 }
 
-test('two background writers use separate keys, read without adding log entries, and report no failures', async (t) => {
+test('two clients that generate background writes on one cluster do not interfere with each other', async (t) => {
   const { cluster, tallies, run } = start(t, 2);
   cluster.world.request('leader', 'SET trickle 7');
   await run(4000);
@@ -59,7 +59,7 @@ test('two background writers use separate keys, read without adding log entries,
   assert.deepEqual([report?.keys, report?.lastLogIndex], [3, 42]);
 });
 
-test('acknowledged writes are read back from a new leader, even after writing has stopped', async (t) => {
+test('the background writer verifies its acknowledged writes after a failover, even if it has stopped writing', async (t) => {
   const { cluster, run } = start(t);
   await run(30_000);
   await run(1000, false);
@@ -97,7 +97,7 @@ for (const isOn of [true, false]) {
   });
 }
 
-test('the summary of background writes reports lost writes and fits in 54 characters', () => {
+test('the status text for background writes shows how many were lost, and fits in 54 characters', () => {
   assert.equal(tallyText(noWrites), '');
   assert.equal(
     tallyText({ ...noWrites, acknowledged: 42, lost: 7 }),

@@ -41,7 +41,7 @@ const diagramOf = ({ view }: World) =>
   spaceTimeFigure([], view.events, { columnsMax: 200, timeText: (at) => `${Date.parse(at)} ms` });
 const textsOf = ({ drawing }: Figure) => drawing.parts.flatMap(({ text }) => text ?? []);
 
-test("the role history rebuilt from events ends with each node's current role and the current link faults", () => {
+test('roleHistoryOf returns a timeline that ends with the current node roles and number of faulty links', () => {
   for (const seed of [1, 2, 3]) {
     worldWithFaults(seed, ({ view, nowMs }) => {
       const { lanes, faultyLinks } = roleHistoryOf(view, nowMs);
@@ -87,7 +87,7 @@ test('the space-time diagram marks kills, cuts and pauses as faults, but not the
   assert.deepEqual(red, ['killed', '4 links cut', 'paused']);
 });
 
-test("each bar of the role timeline carries its node's term, and a brief candidacy is wide enough to see", () => {
+test('the timeline of node roles draws a visible bar even for a brief candidacy, with the right term', () => {
   const { view, nowMs } = worldWithFaults(1);
   const axis = { fromMs: 0, toMs: nowMs, width: 600, timeText: String };
   const { parts } = roleTimeline(roleHistoryOf(view, nowMs), axis).drawing;

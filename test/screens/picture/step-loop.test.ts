@@ -51,13 +51,13 @@ test('a lesson step that kills a node is replayed in a loop, starting from the s
   assert.ok(Number(frames.at(-1)?.jumps) >= 2);
 });
 
-test('the animation of one round of heartbeats loops without a jump, and is not labelled as a replay', () => {
+test('a lesson slide repeats its heartbeat animation seamlessly, without labelling it a replay', () => {
   const { shown, frames } = play([step, step, step]);
   assert.deepEqual(shown.slice(0, 6), [3, 0, 1, 2, 3, 0]);
   assert.ok(frames.every(({ jumps, isReplay }) => jumps === 0 && !isReplay));
 });
 
-test('a step that does not loop keeps showing the current cluster, and sets no timer', () => {
+test("with looping off, a lesson slide shows the cluster's latest state without animation", () => {
   const { shown, frames } = play([kill, step], false);
   assert.deepEqual([shown, frames.at(-1)?.endMs], [[2], Infinity]);
 });
@@ -69,7 +69,7 @@ test('the looping animation of a step stops as soon as the student acts on the c
   for (let ms = 3e4; ms < 4e4; ms += 500) assert.equal(loop.at(view, played, ms).view, view);
 });
 
-test('a looping lesson step is not animated while it is still asking its question', () => {
+test('a lesson slide does not animate while its question is waiting for an answer', () => {
   const { view } = createWorld({ seed: 1, speed: 0 });
   const [loop, start] = [new StepLoop(), stepStartOf(view)];
   const asking: Direction = {

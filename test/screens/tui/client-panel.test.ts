@@ -26,7 +26,7 @@ test('commands and replies are formatted as in redis-cli, and failures are marke
   checkPanelGolden('client', clientPanel, scene, 10);
 });
 
-test('the newest command and reply are at the bottom, and scrolling shows older ones', () => {
+test('the client panel shows the newest reply at the bottom, and scrolls back to older ones', () => {
   assert.equal(
     textOf(
       linesOf(clientPanel, sceneOf(healthy(), { transcript: transcript.slice(0, 3) }), 60, 2),

@@ -38,7 +38,7 @@ for (const [keys, intent] of [
   });
 }
 
-test('when the selected Raft message is no longer pending, Enter acts on the first pending message or timer', () => {
+test('in the messages panel, Enter runs the first pending item if the selected message is gone', () => {
   const ui = { heldEvent: '8' };
   const next = press(['Enter'], { ...stopped, held: held.slice(1) }, ui);
   assert.deepEqual(next.type === 'dispatch' && next.intent, { type: 'run', event: '8' });

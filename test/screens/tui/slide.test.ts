@@ -153,7 +153,7 @@ test('a slide with nine nodes fits 80x24, and at 60x15 it asks for a larger term
   assert.match(linesOf(still, { columns: 60, rows: 15 }).join('\n'), /larger terminal[\s\S]*n6/);
 });
 
-test('the dashboard, a panel and the help each replace the slide until they are closed', async (t) => {
+test('in the terminal UI, opening the dashboard, a panel or the help temporarily hides the lesson slide', async (t) => {
   const { scene, text } = await stillOf('Write');
   const shown = await show(scene.view, usual, paintPlain, {
     guide: { ...noGuide, current: () => text },

@@ -161,7 +161,7 @@ test('when two writes and a read are sent at once, only the last write is animat
   ]);
 });
 
-test("injecting a fault skips the rest of a write's animation", () => {
+test('the browser page stops animating a write when the user injects a fault', () => {
   const watched = new AnimatedCluster();
   watched.world.request('n1', 'SET x 8');
   watched.watch(8 * frameMs);
@@ -181,7 +181,7 @@ test('a follower whose replies are dropped is never shown acknowledging an entry
   });
 });
 
-test('the animation catches up with the cluster after a node is added', () => {
+test("after a node is added, the browser animation eventually shows the cluster's current state", () => {
   const watched = new AnimatedCluster();
   watched.world.act({ type: 'add', learner: false });
   assert.ok(watched.watch(12_000).length < 12);

@@ -216,7 +216,7 @@ test('each client request is shown with "waiting", then with its reply, or with 
   assert.deepEqual(clientTexts(past), ['SET x 1: OK']);
 });
 
-test('a replay shows a request, its reply and the stored value only from the time each occurred', (t) => {
+test('rewinding a recording hides the requests, replies and stored values that came later', (t) => {
   const { world, leader } = readyWorld();
   const first = { t: 0, view: world.view };
   world.takeChanges();
@@ -235,7 +235,7 @@ test('a replay shows a request, its reply and the stored value only from the tim
   assert.deepEqual(shown, [['SET x 1: OK', '1'], ['SET x 1: waiting'], []]);
 });
 
-test('a recording contains no client commands, replies or stored values', () => {
+test('withoutClients keeps the values that clients write out of a cluster recording', () => {
   const { world, leader } = readyWorld();
   run(world, leader, 'SET x secret');
   const changes = world.takeChanges();
@@ -254,7 +254,7 @@ test('a recording contains no client commands, replies or stored values', () => 
   assert.doesNotMatch(JSON.stringify(recorded), /secret/);
 });
 
-test("a stream of writes to one key does not push another command's reply out of view", () => {
+test("the browser page keeps showing a GET's reply during repeated writes to another key", () => {
   const { world, leader } = readyWorld();
   run(world, leader, 'GET x');
   for (let at = 1; at <= 40; at += 1) {
@@ -320,7 +320,7 @@ test('the marker of a pending message is moved aside so that it does not overlap
   assert.equal(sharesIn({ from, to }, after.get(1) ?? assert.fail()), null);
 });
 
-test('a write from the previous lesson step stays on the slide after a read, but is replaced by a new write', () => {
+test("a lesson slide keeps showing the previous step's SET command until another write is sent", () => {
   for (const [command, expected] of [
     ['GET x', ['SET x 1', 'GET x']],
     ['SET y 2', ['SET y 2']],
