@@ -30,7 +30,7 @@ test('crc32c matches the test vectors of RFC 3720, B.4', () => {
   assert.equal(crc32c(ascending.slice().reverse()), 0x113fdb5c);
 });
 
-test('the fast checksum equals the bitwise one', () => {
+test('crc32c returns the same checksum as a bit-by-bit reference implementation', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       assert.equal(crc32c(bytes), slowCrc32c(bytes));

@@ -59,7 +59,7 @@ class FaultBoard {
   }
 }
 
-test('with two nodes isolated, undoing the first isolation leaves all links of the second node cut', () => {
+test('when two nodes are isolated, reconnecting one leaves the other isolated', () => {
   const board = new FaultBoard();
   const connectFirst = board.make({ type: 'isolate', target: 'n1' });
   const connectSecond = board.make({ type: 'isolate', target: 'n2' });
@@ -69,7 +69,7 @@ test('with two nodes isolated, undoing the first isolation leaves all links of t
   assert.deepEqual(board.view.links, []);
 });
 
-test('undoing overlapping faults oldest first leaves no faulty link or disk', () => {
+test('overlapping network and disk faults are all cleared when they are undone in the order of injection', () => {
   const board = new FaultBoard();
   const ends = [
     board.make({ type: 'isolate', target: 'n1' }),
@@ -83,7 +83,7 @@ test('undoing overlapping faults oldest first leaves no faulty link or disk', ()
   assert.deepEqual(board.view.faults.disks, []);
 });
 
-test('undoing a cut keeps a delay that was added to the link after the cut', () => {
+test('a network link that was cut and then delayed keeps its delay when the cut is undone', () => {
   const board = new FaultBoard();
   const between = { from: 'n1', to: 'n2', oneWay: true };
   const slow = { drop: 0, delayMs: 100, jitterMs: 20 };

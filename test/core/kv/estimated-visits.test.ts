@@ -52,7 +52,7 @@ test("estimatedVisits never throws, whatever the command's arguments", () => {
   );
 });
 
-test('the cost estimate of SORT includes one lookup per GET pattern and returned element', () => {
+test('the estimated number of elements that SORT visits includes the lookups for its GET patterns', () => {
   const patterns = ' get k*'.repeat(100);
   assert.equal(estimate('sort_ro s alpha'), size);
   assert.equal(estimate(`sort_ro s alpha${patterns}`), size + 100 * size);
@@ -89,7 +89,7 @@ for (const line of [
   'xinfo stream x',
   'xinfo stream x full',
 ])
-  test(`the cost estimate is low for a command that touches few elements of a large key: ${line}`, () => {
+  test(`the command "${line}" is estimated to visit at most 100 elements`, () => {
     const visits = estimate(line);
     assert.ok(visits <= 100, String(visits));
   });
@@ -113,7 +113,7 @@ for (const line of [
   'xgroup delconsumer x read c',
   'xinfo stream x full count 0',
 ])
-  test(`the cost estimate is high for a command that touches many elements: ${line}`, () => {
+  test(`the command "${line}" is estimated to visit thousands of elements`, () => {
     const visits = estimate(line);
     assert.ok(visits >= size - 10, String(visits));
   });

@@ -69,7 +69,7 @@ test('a snapshot of a large store is unaffected by writes made while it is being
   );
 });
 
-test('a store that is sharded over many maps gives the same replies and state as a store with a single map', () => {
+test('the key-value store gives the same replies whether its keys are in one hash table or in many', () => {
   fc.assert(
     fc.property(steps, (writes) => {
       const [large, small] = [largeMachine([]), new StateMachine()];
@@ -86,7 +86,7 @@ const hashes = {
 };
 
 for (const [name, hashOf] of Object.entries(hashes)) {
-  test(`the PackedKeys table with ${name} behaves like a Map, and later writes do not change a copy made by freeze()`, () => {
+  test(`the PackedKeys hash table behaves like a Map, and its frozen copies never change (${name})`, () => {
     const change = fc.record({
       keys: fc.tuple(fc.nat(400), fc.nat(200)),
       value: fc.option(fc.constantFrom('', 'a', 'b', '\u0000\u00ff', 'v'.repeat(127)), { freq: 2 }),
@@ -163,7 +163,7 @@ test('400,000 short keys use under 40 bytes of heap each, and all survive a rest
   assert.equal(store.get(`key:${count}`), undefined);
 });
 
-test('a database that was once large returns the same SCAN cursor as its copy restored from a snapshot', () => {
+test('after 5,000 keys are added and deleted, a database and its restored snapshot return the same SCAN cursor', () => {
   const machine = new StateMachine();
   const store = machine.keyspace.database(1);
   const keys = Array.from({ length: 5000 }, (_, at) => `key:${at}`);

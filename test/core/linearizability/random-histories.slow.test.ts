@@ -39,7 +39,7 @@ const large: readonly (readonly [name: string, settings: HistorySettings])[] = [
 ];
 
 for (const [name, settings] of large) {
-  test(`the checker accepts histories that are linearizable by construction: ${name}`, () => {
+  test(`the linearizability checker accepts randomly generated valid histories: ${name}`, () => {
     for (let seed = 1; seed <= 25; seed += 1) {
       const history = drawHistory(new Prng(seed), settings);
       assert.ok(checkerAccepts(history), `seed ${seed}`);
@@ -47,7 +47,7 @@ for (const [name, settings] of large) {
   });
 }
 
-test('the checker agrees with a brute-force search on thousands of small histories', () => {
+test('the linearizability checker agrees with brute force on thousands of small histories', () => {
   const tally = { linearizable: 0, violated: 0 };
   for (let seed = 1; seed <= 6000; seed += 1) {
     const prng = new Prng(seed);
@@ -68,7 +68,7 @@ test('the checker agrees with a brute-force search on thousands of small histori
   assert.ok(tally.linearizable > 1500 && tally.violated > 1500, JSON.stringify(tally));
 });
 
-test('the search agrees with brute force when some operations may or may not have happened', () => {
+test('the linearizability checker agrees with brute force when some operations may not have happened', () => {
   const tally = { linearizable: 0, violated: 0 };
   for (let seed = 1; seed <= 4000; seed += 1) {
     const prng = new Prng(seed);
@@ -91,7 +91,7 @@ test('the search agrees with brute force when some operations may or may not hav
   assert.ok(tally.linearizable > 1000 && tally.violated > 500, JSON.stringify(tally));
 });
 
-test('the checker agrees with brute force on histories with expiring keys', () => {
+test('the linearizability checker agrees with brute force on histories with expiring keys', () => {
   const tally = { linearizable: 0, violated: 0 };
   for (let seed = 1; seed <= 4000; seed += 1) {
     const prng = new Prng(seed);
@@ -105,14 +105,14 @@ test('the checker agrees with brute force on histories with expiring keys', () =
   assert.ok(tally.violated > 500, JSON.stringify(tally));
 });
 
-test('histories of 1,000 operations on an expiring key are decided within the search limit', () => {
+test('the linearizability checker accepts valid histories of 1,000 operations on an expiring key without giving up', () => {
   for (let seed = 1; seed <= 25; seed += 1) {
     const history = drawExpiringHistory(new Prng(seed), 1000);
     assert.ok(checkerAccepts(history), `seed ${seed}`);
   }
 });
 
-test('the reported counterexample is a subset of the history, and is itself not linearizable', () => {
+test("the linearizability checker's counterexample is a non-linearizable subset of the history", () => {
   let violations = 0;
   for (let seed = 1; seed <= 200; seed += 1) {
     const prng = new Prng(seed);

@@ -58,7 +58,7 @@ test('a follower answers a read immediately if it has already applied the log up
   assert.deepEqual(node.outcome(readAt(node, 4)), missing);
 });
 
-test('each read that waits for a follower to apply its read index times out at its own deadline', () => {
+test('reads that wait on a lagging follower time out independently of each other', () => {
   const node = follower();
   const early = readAt(node, 5);
   node.setClock(200);

@@ -36,7 +36,7 @@ test('a failed restore from a backup deletes the partly written data folder', as
   assert.equal(existsSync(dataDir), false);
 });
 
-test('a data folder that is still being created is locked until its creating process exits', async (t) => {
+test('a partly created data folder cannot be opened while the process that is creating it is alive', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const plan = planCluster({ dataDir });
   // Imitate release eeee35a, which takes no lock and only writes its process id into cluster.json.

@@ -37,7 +37,7 @@ function traffic(...notes: readonly MessageNote[]): Telemetry {
   return { type: 'traffic', from: n1, report: { notes, sent, overMs: 1000.1 } };
 }
 
-test('a recording omits updates of an election timer while the timer stays near its full timeout', () => {
+test("a cluster recording omits an election timer's updates while most of the timeout remains", () => {
   const filter = new TelemetryFilter();
   const kept = [400, 390, 350, 300, 290, 200, 100, 0, 380, 400].filter((leftMs, at) =>
     filter.filter(at, timer(leftMs)),
@@ -59,7 +59,7 @@ test("a restarted node's first status report is recorded even if its status is u
   assert.ok(filter.filter(2, reported({})));
 });
 
-test('repeated Raft messages are recorded once a second', () => {
+test('a cluster recording keeps only one sample per second of repeated Raft messages', () => {
   const filter = new TelemetryFilter();
   const kept = Array.from({ length: 25 }, (_, at) => at * 100).filter((t) =>
     filter.filter(t, traffic(note(), note({ to: nodeId('n3') }))),
@@ -67,14 +67,14 @@ test('repeated Raft messages are recorded once a second', () => {
   assert.deepEqual(kept, [0, 1000, 2000]);
 });
 
-test('a Raft message of a new type, or one that was lost, is recorded immediately instead of once a second', () => {
+test('a cluster recording bypasses its rate limit when a Raft message is lost or another message type appears', () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, traffic(note())));
   assert.ok(filter.filter(100, traffic(note(), note({ type: 'RequestVote' }))));
   assert.ok(filter.filter(200, traffic(note({ isLost: true }))));
 });
 
-test('when a node stops sending Raft messages, the drop in its traffic is recorded immediately', () => {
+test('a cluster recording immediately notes that a node has stopped sending Raft messages', () => {
   const filter = new TelemetryFilter();
   const silent: Telemetry = {
     type: 'traffic',
@@ -85,14 +85,14 @@ test('when a node stops sending Raft messages, the drop in its traffic is record
   assert.ok(filter.filter(100, silent));
 });
 
-test('when a node sends a burst of Raft messages, only the latest are recorded', () => {
+test('a cluster recording keeps only the last Raft messages of a burst', () => {
   const notes = Array.from({ length: 32 }, (_, at) => note({ details: `match ${at}` }));
   const kept = new TelemetryFilter().filter(0, traffic(...notes));
   assert.ok(kept?.type === 'traffic');
   assert.deepEqual(kept.report.notes, notes.slice(-notesRecordedMax));
 });
 
-test("a change of the cluster's clock speed is always recorded, even if it repeats the previous one", () => {
+test('a cluster recording keeps every clock speed event, including duplicates', () => {
   const filter = new TelemetryFilter();
   for (let t = 0; t < 3; t += 1) assert.ok(filter.filter(t, { type: 'speed', speed: 1 }));
 });

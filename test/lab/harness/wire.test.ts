@@ -41,11 +41,11 @@ test("the grader accepts a node's output in pieces, and with a BOM, CRLF, blank 
   ]);
 });
 
-test("a node that declares version 1 of the lab's protocol is treated like one that declares no version", () => {
+test("the grader assumes protocol version 1 if a student's node declares no version", () => {
   assert.deepEqual(newReader().take(done({ protocolVersion: 1 })), newReader().take(done()));
 });
 
-test('a node may send a peer a custom message type with arbitrary fields', () => {
+test("the grader lets a student's nodes send each other custom message types with arbitrary fields", () => {
   for (const body of [{ type: 'RequestPreVote', term: 'next' }, { type: 'constructor' }]) {
     const result = newReader().take(line('n2', body) + done({ protocolVersion: 2 }));
     assert.ok(result && 'messages' in result);
@@ -53,7 +53,7 @@ test('a node may send a peer a custom message type with arbitrary fields', () =>
   }
 });
 
-test("the `custom` field of a node's Done message is ignored unless the message's `persist` list names it", () => {
+test("the grader ignores the custom state of a student's node unless the node asks to persist it", () => {
   for (const unsaved of [{ custom: 'x'.repeat(2 ** 21) }, { Custom: 1 }])
     assert.deepEqual(newReader().take(done(unsaved)), newReader().take(done()));
   const result = newReader().take(done({ custom: false, persist: ['custom'] }));

@@ -174,7 +174,7 @@ test('with fast failover, a follower forgets its leader as soon as its connectio
   assert.equal(node.replica.raftState.leaderId, null);
 });
 
-test('a snapshot is written chunk by chunk, and the snapshot command is answered after the last chunk', async (t) => {
+test("a request to take a snapshot is answered after the snapshot's last chunk is written", async (t) => {
   const node = drive(t, [n1], { snapshotChunkBytesMax: 8 });
   await lead(node);
   const request = { command: { type: 'snapshot' } } as const;
@@ -190,7 +190,7 @@ test('a snapshot is written chunk by chunk, and the snapshot command is answered
   assert.deepEqual(chunks, [...Array(chunks.length - 1).fill(false), true]);
 });
 
-test('a snapshot chunk that Raft requests is read from disk and then sent', async (t) => {
+test('a leader reads a snapshot chunk from disk and sends it to a lagging follower', async (t) => {
   const node = drive(t, [n1, n2, n3], { trailingBytesMax: 0 });
   await lead(node);
   node.driver.message(appendEntriesReply(n3, n1, 1, { match: 1 }));
@@ -261,7 +261,7 @@ test("while the cluster's clock is stopped, a node keeps handling client request
   assert.equal(node.handlers.answers[0]?.outcome.type, 'simple');
 });
 
-test('a forced election timeout takes effect synchronously and only once', async (t) => {
+test("forcing a node's election timeout immediately starts exactly one PreVote round", async (t) => {
   const node = drive(t, [n1, n2]);
   setSpeed(node, 0);
   const { driver, replica } = node;
@@ -279,7 +279,7 @@ test('a forced election timeout takes effect synchronously and only once', async
   assert.equal(ofType(node.handlers.messages, 'PreVote').length, 1, 'it happens once');
 });
 
-test('forcing an election timeout is reported to the other nodes as a clock change', async (t) => {
+test("forcing an election timeout marks the nodes' shared clock as changed", async (t) => {
   const node = drive(t, [n1, n2]);
   const other = new ClockReader(node.clock);
   assert.ok(!other.hasNews);
@@ -287,7 +287,7 @@ test('forcing an election timeout is reported to the other nodes as a clock chan
   assert.ok(other.hasNews);
 });
 
-test('a clock change tells a node to drop its leader lease, unless the node is configured to trust its clock', (t) => {
+test('a node is told to drop its leader lease when its clock is adjusted, unless it is configured to trust the clock', (t) => {
   const { clock } = drive(t, [n1, n2]);
   const heard = [false, true].map((isTrusted) => {
     const reader = new ClockReader(clock, Date.now, isTrusted);
@@ -299,7 +299,7 @@ test('a clock change tells a node to drop its leader lease, unless the node is c
   assert.deepEqual(heard, [['clock', 'timeDisturbed'], ['clock']]);
 });
 
-test('a follower does not count as idle until its disk write has finished', async (t) => {
+test('a follower calls its whenIdle() callback only after its pending disk write has finished', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   setSpeed(node, 0);
   node.driver.deliver(appendEntries(n2, n1, 1));
@@ -365,7 +365,7 @@ async function leadPromptly(t: TestContext) {
   return { ...node, time, write };
 }
 
-test('an idle node handles requests synchronously, and a busy node defers them', async (t) => {
+test('a node handles client requests immediately when it is idle, and queues them when it is busy', async (t) => {
   const { handlers, write } = await leadPromptly(t);
   assert.equal(write(5), 5);
   assert.deepEqual(
@@ -375,7 +375,7 @@ test('an idle node handles requests synchronously, and a busy node defers them',
   assert.equal(write(5), 0);
 });
 
-test('requests that arrive just after the thread was blocked are batched into one disk write', async (t) => {
+test('client requests that arrive just after an event loop stall are batched into one disk write', async (t) => {
   const { handlers, write, time } = await leadPromptly(t);
   time.nowMs += 100;
   assert.deepEqual([write(1), write(1)], [0, 0]);
@@ -386,7 +386,7 @@ test('requests that arrive just after the thread was blocked are batched into on
   );
 });
 
-test("the duration of a disk write is measured at the speed of the cluster's clock, ignoring clock jumps", async (t) => {
+test("a disk write's measured duration scales with the cluster's clock speed and excludes clock jumps", async (t) => {
   const node = drive(t);
   t.mock.timers.enable({ apis: ['setInterval'] });
   await lead(node);
@@ -422,7 +422,7 @@ for (const name of ['eval', 'eval_ro'])
     for (const { length } of batches) assert.ok(length <= 3, `${length} in one turn`);
   });
 
-test("a leader's last message before a long blocking task warns its followers of the pause", async (t) => {
+test('a leader warns its followers just before a long task blocks its event loop', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   await lead(node);
   const lastSent: (string | undefined)[] = [];

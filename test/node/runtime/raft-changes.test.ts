@@ -15,7 +15,7 @@ function reportsOf(cluster: Cluster): string[] {
   );
 }
 
-test("every change of Raft state that would alter a node's status report is detected", () => {
+test("telemetry detects every Raft state change that affects a node's reported status", () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const changes = cluster.members.map(() => new RaftChanges());
   let reports = cluster.members.map(() => '');
@@ -50,7 +50,7 @@ test("every change of Raft state that would alter a node's status report is dete
   assert.ok(changedReports > steps.length, `only ${changedReports} reports changed`);
 });
 
-test('heartbeats alone do not count as a change of Raft state', () => {
+test('telemetry detects no Raft state change while nodes only exchange heartbeats', () => {
   const cluster = clusterWith([{}, {}, {}]);
   cluster.elect(n1);
   cluster.advance(100);

@@ -99,7 +99,7 @@ test("when the nodes' data differs and no version has a majority, the nodes warn
   assert.equal(three.warnings.length, 6);
 });
 
-test("a node does not stop over a value that differed from its peers' if a later write has overwritten that value", () => {
+test('a node with a corrupted value keeps running if a later write overwrites that value', () => {
   const { write, compare, plant } = comparedCluster();
   plant(n2, 'wrong');
   for (let count = 0; count < 3; count += 1) write('incr n', 700);

@@ -25,7 +25,7 @@ class FakeSocket extends EventEmitter {
   }
 }
 
-test('a large chunk is parsed over several event loop turns while the socket stays paused', async () => {
+test('a large block of socket input is parsed over several event loop turns before more is read', async () => {
   const socket = new FakeSocket();
   const parsed: Buffer[] = [];
   let nowMs = 0;
@@ -44,7 +44,7 @@ test('a large chunk is parsed over several event loop turns while the socket sta
   assert.equal(parsed.length, 10);
 });
 
-test('new data is put back into the socket while earlier input still waits to be parsed', () => {
+test('a socket is paused and keeps its new data if earlier input has not been parsed yet', () => {
   const socket = new FakeSocket();
   // Imitate Node's HTTP server, which resumes the socket for each piece of a body that it has parsed.
   socket.on('data', () => socket.resume());
@@ -57,7 +57,7 @@ test('new data is put back into the socket while earlier input still waits to be
   assert.ok(!socket.isFlowing);
 });
 
-test('client input that waits for a later event loop turn is parsed immediately when it is flushed', () => {
+test('PacedInput.flush() immediately passes all queued socket input to the parser', () => {
   const socket = new FakeSocket();
   const parsed: Buffer[] = [];
   socket.on('data', (chunk: Buffer) => parsed.push(chunk));

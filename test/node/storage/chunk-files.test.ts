@@ -134,7 +134,7 @@ test('a large snapshot that an earlier version stored entirely in LevelDB can be
   assert.deepEqual(await withData(options, piecesOf), large('new'));
 });
 
-test('chunk files shrink with the snapshot and are deleted when it fits in LevelDB', async (t) => {
+test("a snapshot's overflow file shrinks with a smaller snapshot, and is deleted once a snapshot fits in LevelDB", async (t) => {
   const { options, file } = await withFirst(t);
   await withData(options, async (data) => {
     await install(data, 2, large('a'));

@@ -110,7 +110,7 @@ test('two nodes whose databases were swapped both refuse to open their data', as
   }
 });
 
-test('a database that was deleted, emptied or recreated is refused', async (t) => {
+test('a node refuses to open its data folder if the database inside was deleted, emptied or recreated', async (t) => {
   const changes: readonly ((database: string) => void)[] = [
     (database) => rmSync(database, { recursive: true }),
     (database) => {

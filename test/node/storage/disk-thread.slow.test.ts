@@ -54,7 +54,7 @@ test('a disk thread opens its data, persists a write and closes cleanly', async 
   assert.deepEqual(state.hardState, hardState(2, 'n2'));
 });
 
-test('a restarted node reads its earlier writes from the same disk thread', async (t) => {
+test('a node that restarts while its disk worker thread keeps running loads all its earlier log entries', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   for (let life = 1; life <= 5; life += 1) {
     const client = disk.attachClient();
@@ -148,7 +148,7 @@ test('the disk thread sends a long log to its node in several messages of bounde
   assert.equal(reply.part.runs.buffer.byteLength, reply.part.runs.length);
 });
 
-test('a disk thread reports damaged data as LETO_DATA_DAMAGED both to its node and to the thread that started it', async (t) => {
+test('a disk worker thread reports a missing database as LETO_DATA_DAMAGED to its node and its parent thread', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   await withData(options, async () => {});
   rmSync(join(options.folder, 'raft-log'), { recursive: true });
@@ -224,7 +224,7 @@ test('a write that leaves a gap in the log fails with an assertion error', async
   assert.equal(reply.error.code, 'LETO_ASSERTION');
 });
 
-test('closing the disk waits for the in-flight write', async (t) => {
+test('closing a disk worker thread during writes leaves the Raft log intact', async (t) => {
   for (let round = 0; round < 10; round += 1) {
     const options = dataOptions(temporaryFolder(t));
     const disk = new Disk(t, options);
@@ -245,7 +245,7 @@ test('a node gets LETO_DISK_FAILED when its disk thread is closed', async (t) =>
   assert.equal((await gone).code, 'LETO_DISK_FAILED');
 });
 
-test('the count of synced writes is updated on disk before each write is confirmed', async (t) => {
+test('a disk write is confirmed only after the write counter stored on disk includes it', async (t) => {
   const folder = temporaryFolder(t);
   const disk = new Disk(t, dataOptions(folder));
   const port = disk.attach();

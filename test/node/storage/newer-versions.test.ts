@@ -156,7 +156,7 @@ for (const [what, setVersion] of Object.entries(versionChanges)) {
   });
 }
 
-test('offline verify and backup reject data whose snapshot, entry format or command rules come from a newer release', async (t) => {
+test("the offline verify and backup tools reject snapshots and log entries in a newer release's format", async (t) => {
   const sound = await writeData(t);
   for (const read of readers) await read(t, sound);
   const command = { spec: assertPresent(findCommand('del'), 'there is no DEL'), args: ['key'] };

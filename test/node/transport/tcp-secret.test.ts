@@ -48,7 +48,7 @@ function skipRedialDelays(t: TestContext) {
 }
 
 for (const [what, caller, called, why] of mismatches) {
-  test(`a node ${what} is rejected each time it reconnects, but reports the reason only once`, async (t) => {
+  test(`a node ${what} reports only once why its peer keeps rejecting its connections`, async (t) => {
     const { redialled } = skipRedialDelays(t);
     const { a, b, fromA, call } = await callingPair(t, caller, called);
     call();
@@ -159,7 +159,7 @@ async function impostor(t: TestContext, answer: (frame: Buffer, number: number) 
   return { port: await listen(endWithTest(t, server), { host, port: 0, flag: '--port' }), heard };
 }
 
-test("a fake server that answers with the connecting node's own proof of the shared secret receives no Raft messages", async (t) => {
+test("a node sends no Raft messages to a fake peer that echoes the node's authentication proof", async (t) => {
   const { port, heard } = await impostor(t, (frame, number) =>
     number % 2 === 0
       ? encodeHelloAnswer({ type: 'nonce', bytes: makeNonce() })

@@ -42,7 +42,7 @@ test('a frame holds any number of messages, in their order', () => {
   );
 });
 
-test('an AppendEntries that asks a follower to test its disk survives encoding and decoding, as does the reply', () => {
+test('the disk health check fields of AppendEntries and its reply survive encoding and decoding', () => {
   const request = raft.appendEntries(sender, receiver, 3);
   const reply = raft.appendEntriesReply(sender, receiver, 3);
   const marked = [

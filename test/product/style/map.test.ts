@@ -45,7 +45,7 @@ test('the table in src/README.md lists every folder with the npm packages that i
   );
 });
 
-test("the table in src/README.md lists each folder's subfolders, in import order where one is enforced", () => {
+test("the table in src/README.md lists each folder's subfolders in the order that the import rules define", () => {
   for (const [, folder = '', contents = ''] of rows) {
     const named = [...(contents.match(/[\w-]+(?=\/)/g) ?? [])];
     const existing = foldersIn('src', folder);

@@ -30,7 +30,7 @@ test('the profiler reports throughput, per-thread CPU use and hot functions of a
   assert.match(text, /^THREAD +CPU +BUSY .*(\n(n1|n1-disk) +[-\d].*){2}/m);
   assert.match(text, /^[\d.]+ +[\d.]+ % +\S.* src\/\w+\/\w+\/[\w-]+\.ts:\d+$/m);
   await t.test(
-    'the profile counts the system calls of the disk thread',
+    "the profiler reports the system calls of a node's disk worker thread",
     { skip: whyNoSyscalls() ?? false },
     () => {
       assert.match(text, /^n1-disk: system calls .*pwrite/m);

@@ -89,7 +89,7 @@ test('the publish tool writes the repository URL to package.json, pushes the tag
   assert.match(stdout, /site will be at https:\/\/course\.example\/leto-cluster\/\n$/);
 });
 
-test('publish continues after a failed step, and does not repeat the finished steps', (t) => {
+test('rerunning the publish tool after a failure finishes the release without repeating completed steps', (t) => {
   const { remote, git, publish } = createRelease(t);
   assert.match(publish({ failing: 'gh workflow' }).stderr, /run this tool again/);
   const second = publish();
@@ -102,7 +102,7 @@ test('publish continues after a failed step, and does not repeat the finished st
   assert.doesNotMatch(third.calls, /npm publish/);
 });
 
-test('publish pushes and publishes nothing if the installed tarball fails its check', (t) => {
+test('the publish tool neither pushes to Git nor publishes to npm if the package fails its smoke test', (t) => {
   const { clone, remote, git, publish } = createRelease(t);
   const { status, calls } = publish({ failing: 'npx --no-install leto-cluster check' });
   assert.equal(status, 1);

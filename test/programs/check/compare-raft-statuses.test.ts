@@ -42,12 +42,12 @@ const differing: readonly (readonly [Partial<RaftStatus>, expected: readonly str
 ];
 
 for (const [change, expected] of differing) {
-  test(`a mismatch is reported when one of two equal Raft statuses is changed to have ${JSON.stringify(change)}`, () => {
+  test(`the consistency check reports a node whose Raft status differs from its peer's: ${JSON.stringify(change)}`, () => {
     assert.deepEqual(compareRaftStatuses([raftStatus('n1'), raftStatus('n2', change)]), expected);
   });
 }
 
-test('entries that no node has committed are reported, even if all nodes agree', () => {
+test('the consistency check reports uncommitted log entries, even if all nodes have the same Raft status', () => {
   const behind = { commitIndex: 8, lastApplied: 8 };
   assert.deepEqual(compareRaftStatuses([raftStatus('n1', behind), raftStatus('n2', behind)]), [
     'n1: only 8 of 9 entries are committed',

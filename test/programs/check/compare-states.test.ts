@@ -15,11 +15,11 @@ test('the keys and values that a stress run writes are unique and deterministic'
   assert.deepEqual(many.slice(7, 10), entries);
 });
 
-test('no difference is reported for a node that holds every expected value', () => {
+test('the consistency check passes for a node that holds every expected value', () => {
   assert.deepEqual(compareValues('n2', values, entries), []);
 });
 
-test('a missing key, a wrong value and a too-short reply are each reported with the node and key', () => {
+test('the consistency check names the node and the key when a value is missing or wrong', () => {
   assert.deepEqual(compareValues('n2', values.with(1, null as never), entries), [
     'n2: key entry:8 is missing',
   ]);
@@ -30,12 +30,12 @@ test('a missing key, a wrong value and a too-short reply are each reported with 
   assert.match(difference ?? '', /^n2: key entry:7 holds "a\.", not "value of entry:7 \.+"$/);
 });
 
-test('a wrong number of keys is reported', () => {
+test('the consistency check reports a node that holds an unexpected number of keys', () => {
   assert.deepEqual(compareSizes('n3', 10, 10), []);
   assert.deepEqual(compareSizes('n3', 11, 10), ['n3: 11 keys, not 10']);
 });
 
-test('a list of more than 20 differences is truncated with a count of the rest', () => {
+test('the consistency check lists the first 20 differences between nodes and only counts the rest', () => {
   const differences = new Differences();
   differences.add(...Array.from({ length: 15 }, (_, at) => `a${at}`));
   assert.equal(differences.summary.length, 15);

@@ -29,7 +29,7 @@ function report(change: Partial<StressRun> = {}) {
   return toStressReport({ insertion, stages, failures: [], ...change }, options);
 }
 
-test('when all nodes agree, the report lists what was compared, the write rate and "ok"', () => {
+test('when all nodes agree, the stress test report lists what was compared and ends with "ok"', () => {
   const equal = report();
   assert.equal(equal.ok, true);
   const lines = stressText(equal).split('\n');
@@ -40,14 +40,14 @@ test('when all nodes agree, the report lists what was compared, the write rate a
   assert.deepEqual(lines.slice(-2), ['5000 entries in 1.25 s: 4000 entries/s', 'ok']);
 });
 
-test('the report notes log entries that were evicted from memory and could not be compared', () => {
+test('the stress test report says when log entries were no longer in memory to be compared across nodes', () => {
   const stages = [phase('a', { log: { from: 4000, to: 5001 } }), phase('b', { log: null })];
   const text = stressText(report({ stages }));
   assert.match(text, /entries 4000 to 5001 of the log \(earlier ones have left the memory\)/);
   assert.match(text, /no entries of the log, since all have left the memory/);
 });
 
-test('when nodes differ, the report lists the differences and ends with "NOT ok"', () => {
+test('when nodes differ, the stress test report lists the differences and ends with "NOT ok"', () => {
   const stages = [phase('the inserts', { differences: ['n2: key entry:3 is missing'] })];
   const differing = report({ stages });
   assert.equal(differing.ok, false);
@@ -59,7 +59,7 @@ test('when nodes differ, the report lists the differences and ends with "NOT ok"
   ]);
 });
 
-test('a run with a crash or missing stages is reported as not ok', () => {
+test('a stress test is reported as failed if a node crashed or the test ended early', () => {
   const failed = report({ failures: ['n3 crashed: it is broken'] });
   assert.equal(failed.ok, false);
   assert.match(stressText(failed), /\nn3 crashed: it is broken\n/);

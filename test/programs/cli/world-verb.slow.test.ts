@@ -21,7 +21,7 @@ function folderWith(name: string, files: Readonly<Record<string, string>>): stri
   return folder;
 }
 
-test('world --lesson lists custom lessons first, and replaces a built-in lesson of the same name', async () => {
+test('`leto-cluster world --lesson` adds custom lessons to the browser page, replacing built-in lessons of the same name', async () => {
   const files = { '10-Last One.md': quizText, '9-first.md': quizText, 'election.md': quizText };
   const folder = folderWith('good', { ...files, 'README.md': 'Hello', 'notes.txt': '' });
   const out = join(program.home, 'some/folder/index.html');
@@ -42,7 +42,7 @@ test('world --lesson lists custom lessons first, and replaces a built-in lesson 
   assert.ok(html.includes('content="https://example.org/a%22b/?c&amp;lt;">'));
 });
 
-test('world rejects an invalid --lesson or --base-url with a reason, and writes nothing', async () => {
+test('`leto-cluster world` explains why a --lesson or --base-url is invalid, and writes no files', async () => {
   const wrong = quizText.replace('- reply', '- replay');
   const cases = [
     ['--lesson', folderWith('bad', { 'a.md': wrong, 'b.md': 'x' }), /a\.md:\d+: .*\n.*b\.md:1: /s],
@@ -61,7 +61,7 @@ test('world rejects an invalid --lesson or --base-url with a reason, and writes 
   }
 });
 
-test('world --out writes the challenges page next to index.html, and never overwrites an existing file', async () => {
+test('`leto-cluster world --out` writes index.html and break-a-rule.html, but never overwrites an existing file', async () => {
   const site = folderWith('with-challenges', {});
   const [page, challenges] = [join(site, 'index.html'), join(site, 'break-a-rule.html')];
   const write = () => program.run('world', '--out', site, '--base-url', 'https://example.org/a');

@@ -238,7 +238,7 @@ test('a READONLY error returned by a script reaches the caller instead of causin
   );
 });
 
-test('waitForLeader({ not }) ignores `not` and warns if it is a value such as an array instead of one node', async (t) => {
+test('waitForLeader() ignores its `not` option with a warning unless the option names a single node', async (t) => {
   const { mock } = t.mock.method(process, 'emitWarning', () => {});
   const { id } = await cluster.leader();
   for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader(), 'n9'])

@@ -51,7 +51,7 @@ test('a client whose handshake was interrupted does not keep the process alive',
   assert.deepEqual({ code, stdout }, { code: 0, stdout: 'OK' });
 });
 
-test('an event listener keeps the process alive until it is removed or the cluster is closed', async (t) => {
+test('a listener for cluster events keeps the process alive until the listener is removed or the cluster closes', async (t) => {
   const listening = await run(t, 'listens');
   assert.deepEqual([listening.code, listening.stdout], [0, 'killed']);
   assert.deepEqual(await run(t, 'closes while it listens'), { code: 0, stdout: '', stderr: '' });

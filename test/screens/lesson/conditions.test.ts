@@ -341,7 +341,7 @@ test('every sentence pattern that a lesson can use as a condition has a test cas
   assert.deepEqual([...new Set(tested)].sort(), [...conditionForms].sort());
 });
 
-test('a condition is case-insensitive and may end with a full stop', () => {
+test('a condition in a lesson file is case-insensitive and may end with a full stop', () => {
   const inCapitals = (sentence: string) =>
     sentence.replace(/`[^`]*`|[^`]+/g, (part) =>
       part.startsWith('`') ? part.replace('SET', 'set') : part.toUpperCase(),
@@ -353,7 +353,7 @@ test('a condition is case-insensitive and may end with a full stop', () => {
   assert.equal(parseCondition('a vote is on its way FROM n2', () => {})(voted).holds, false);
 });
 
-test('the word "not" negates a condition, unless it is part of a quoted command', () => {
+test('the word "not" negates a condition in a lesson file, except inside a quoted Redis command', () => {
   const { holds } = parseCondition('n2 is not the leader', () => {})(healthy);
   assert.equal(holds, true);
   const committed = parseCondition('`SET a not` is committed', () => {});

@@ -50,7 +50,7 @@ function open(t: TestContext) {
 const marks = (card: LessonCard | null) =>
   card?.choices.map(({ isChosen, isRight }) => [isChosen, isRight]);
 
-test('only the answer that a student has chosen when a step first runs counts toward the score', async (t) => {
+test("answering a lesson's question again after the result is shown does not change the student's score", async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
@@ -176,7 +176,7 @@ test('in the terminal, a student can pick an answer with a digit key until the s
   assert.equal(lines()[0], '= n2 leads');
 });
 
-test('when a lesson is shown as slides, the answer screen repeats the question and explains only the wrong choice that was picked', () => {
+test('after a wrong quiz answer, a lesson slide shows the correct answer and explains why the chosen one is wrong', () => {
   const guide = new LessonGuide(clusterView, null, true);
   guide.emit(step);
   guide.press('3');

@@ -19,7 +19,7 @@ for (const [theme, panel, contrastMin, distanceMin] of [
 ] as const) {
   const { terms, edges, alert } = palettes[theme];
 
-  test(`the ${theme} theme's colours have a contrast of at least ${contrastMin} on the panel and on tinted log cells`, () => {
+  test(`the ${theme} theme's colours for Raft terms and alerts have a contrast ratio of at least ${contrastMin} against their backgrounds`, () => {
     for (const colour of [...terms, alert].map(rgbOf)) {
       const tint = panel.map((value, at) =>
         Math.round(value + tintShare * ((colour[at] ?? 0) - value)),
@@ -30,7 +30,7 @@ for (const [theme, panel, contrastMin, distanceMin] of [
     }
   });
 
-  test(`in the ${theme} theme, consecutive terms' colours and the alert red are at least ${distanceMin} CIELAB units apart, even with colour blindness`, () => {
+  test(`in the ${theme} theme, the colours of alerts and consecutive Raft terms are distinguishable with colour blindness`, () => {
     assertDistinct(terms.map(rgbOf), rgbOf(alert), distanceMin);
   });
 

@@ -49,7 +49,7 @@ const cutBetween = (one: string, other: string): ClusterView => ({
   ],
 });
 
-test('in a cluster without nodes, no key throws or dispatches an action on a specific node', () => {
+test('in a cluster without nodes, keyboard shortcuts neither throw nor target a node by its id', () => {
   for (const key of keyBindings('cluster', 'terminal').flatMap(({ keys }) => keys)) {
     const decision = decide(keyOf(key), initialUi, empty);
     if (decision.type !== 'dispatch') continue;
@@ -200,7 +200,7 @@ test('[ and ] change the speed in fixed steps between 0.01x and 1x', () => {
   assert.match(uiAfter(['['], {}, at(0)).note?.text ?? '', /time is stopped/);
 });
 
-test('time resumes at the speed that it had before it was stopped', () => {
+test("pressing Space resumes the cluster's stopped clock at its previous speed", () => {
   const stopped = press([' '], {}, { ...healthy(), speed: 0.2 });
   assert.ok(stopped.type === 'dispatch');
   const on = decide(' ', stopped.ui, { ...healthy(), speed: 0 });
@@ -249,7 +249,7 @@ test('in the log panel, arrow keys select an entry, and moving past the newest o
   assert.equal(entryAfter('←', 'Esc'), null);
 });
 
-test('Enter opens the history of the selected log entry, or of the last dropped entry if none is selected', () => {
+test('Enter opens the history of the selected Raft log entry, defaulting to the most recently discarded entry', () => {
   const chosen = uiAfter(['2', '←', '←', 'Enter']);
   assert.deepEqual([chosen.entry, chosen.entryHistory], [1206, { result: null, top: 0 }]);
   const dropped = ['SET a 1', 'SET b 2'].map((command, at) =>
@@ -272,7 +272,7 @@ test('Enter opens the history of the selected log entry, or of the last dropped 
 });
 
 for (const panel of panelNames.filter((name) => name !== 'log')) {
-  test(`scrolling the ${panel} panel up and then past the bottom leaves its scroll offset at 0`, () => {
+  test(`the ${panel} panel cannot be scrolled past its bottom`, () => {
     const ui = uiAfter(['g', 'PageUp', 'G', 'PageDown'], { focus: panel as PanelName });
     assert.equal(ui.scroll[panel], 0);
   });
@@ -315,7 +315,7 @@ test('a typed Redis command goes to the selected node and opens the client panel
   assert.equal(decision.ui.prompt, null);
 });
 
-test('an empty command, and Backspace in an empty prompt, send nothing', () => {
+test('the command prompt closes without running anything when it is cancelled or submitted empty', () => {
   for (const keys of [['Enter'], [' ', 'Enter'], ['Backspace'], ['a', 'Esc']]) {
     assert.equal(uiAfter([':', ...keys]).prompt, null);
   }
@@ -373,7 +373,7 @@ test('text typed into the prompt is limited to 4096 characters', () => {
   assert.equal(prompt && 'text' in prompt && prompt.text.length, 4096);
 });
 
-test('pressing w toggles background writes without resetting their counts', () => {
+test('pressing w starts or stops the background write load without resetting its statistics', () => {
   const writes = { ...noWrites, acknowledged: 5 };
   assert.deepEqual(uiAfter(['w'], { writes }), { ...initialUi, writes, isWriting: true });
   assert.deepEqual(uiAfter(['w', 'w'], { writes }), { ...initialUi, writes });
@@ -392,7 +392,7 @@ test('while the help is open, only the keys to scroll or close it, redraw, suspe
   assert.equal(uiAfter(['?', 'Esc']).isHelpOpen, false);
 });
 
-test('r restarts a dead node even while a running one is selected', () => {
+test('pressing r restarts the selected dead node, or the first dead node if no dead node is selected', () => {
   const view = change(change(healthy(), 'n2', { state: 'dead' }), 'n3', { state: 'dead' });
   assert.deepEqual(intentAfter(['r'], {}, view), { type: 'restart', target: 'n2' });
   assert.deepEqual(intentAfter(['r'], { selected: n3 }, view), { type: 'restart', target: 'n3' });

@@ -40,7 +40,7 @@ test("a failover summary shortened to two lines still shows the user's action an
   for (let rows = 0; rows < 12; rows += 1) checkFits(episodeLines(scene, 56, rows), 56, rows);
 });
 
-test('the events panel shows a summary by default, and the full list when focused or requested by a lesson', () => {
+test('the events panel expands from a summary to all events when the user focuses it or a lesson highlights it', () => {
   const scene = afterFailover();
   const textWith = (change: Partial<Scene>) =>
     frameText(eventsPanel.draw({ ...scene, ...change }, 76, 30));

@@ -43,7 +43,7 @@ test('with few rows, the inspector divides them among node details, keys and log
   checkPanelGolden('inspector-low', inspectorPanel, scene, 11);
 });
 
-test("a short inspector panel shows the node's log output, unless the user is searching the stored keys", () => {
+test('when space is tight, the node inspector shows log output, and switches to stored keys during a key search', () => {
   const textWith = (prefix: string) => {
     const filtered = { ...inspection, prefix };
     return textOf(
@@ -95,7 +95,7 @@ test('a key search without matches shows "0 keys" and "none"', () => {
   assert.match(text, /^0 keys with prefix user: ─+\nnone\n/m);
 });
 
-test('log lines scroll back line by line', () => {
+test('scrolling the node inspector up by three lines shows older log output and "3 lines back"', () => {
   const scene = sceneOf(healthy(), { selected, inspection, scroll: { inspector: 3 } });
   const text = textOf(linesOf(inspectorPanel, scene, 80, 20));
   assert.match(text, /^Inspector: n2, 3 lines back\n/);

@@ -53,7 +53,7 @@ test('link fault descriptions that do not fit are replaced by an ellipsis', () =
   ]);
 });
 
-test('a paused node shows no message rates, even if it had some before the pause', () => {
+test('the network links panel shows no outgoing message rates for a paused node', () => {
   const view = change(healthy(), 'n2', { state: 'paused' });
   const [, , , row] = textOf(linesOf(linksPanel, sceneOf({ ...view, rates }), 80, 6)).split('\n');
   assert.match(row ?? '', /^ n2 ‖ +- +╲ +-$/);

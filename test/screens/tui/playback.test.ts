@@ -90,7 +90,7 @@ test('keys typed into a prompt do not control the playback', () => {
   assert.equal(decision.type === 'update' && decision.ui.filter, 'n');
 });
 
-test('title, hints and help show that this is a recording', () => {
+test('during the replay of a recording, the terminal UI shows REPLAY in its title and lists the playback keys', () => {
   const scene: Scene = {
     ...sceneOf(healthy()),
     isReadOnly: true,

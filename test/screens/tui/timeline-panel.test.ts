@@ -34,7 +34,7 @@ test('a failover is drawn as a gap between two leaders, above a gap in the write
   assert.deepEqual([...new Set(frame.lines[0]?.flatMap(({ term }) => term ?? []))], [1, 2]);
 });
 
-test("a leader's label never changes the width of its bar in the timeline", () => {
+test("a leader's bar in the timeline panel keeps its width whether or not its label fits", () => {
   for (let columns = 1; columns < 20; columns += 1) {
     const { lines } = draw({ runs: [led('n1', 107, columns), { columns, leader: null }] }, 1);
     assert.deepEqual(
@@ -44,7 +44,7 @@ test("a leader's label never changes the width of its bar in the timeline", () =
   }
 });
 
-test('the write summary is shown as an alert for lost writes, but not for uncertain or unverified ones', () => {
+test('the timeline panel highlights its write statistics as an alert only when writes were lost', () => {
   const lineOf = (writes: Partial<WriteTally>) =>
     tallyLine(sceneOf(healthy(), { writes: { ...noWrites, ...writes } }));
   assert.equal(paintPlain(lineOf({})), '');

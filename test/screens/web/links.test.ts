@@ -88,7 +88,7 @@ test('a lesson link with an invalid step or prediction opens anyway, and reports
   assert.match(opened?.problem ?? '', /were left out/);
 });
 
-test('shared links use the configured base URL only when the page is on localhost or a local file', () => {
+test("a shareable link uses the page's own address, or the configured base URL if the page was opened locally", () => {
   const base = 'https://example.org/raft/';
   const locals = ['http://127.0.0.1:1/a', 'http://localhost/', 'http://[::1]/', 'file:///a.html'];
   for (const own of locals) {

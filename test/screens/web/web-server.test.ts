@@ -236,7 +236,7 @@ test("viewerAddresses lists the server's non-loopback addresses, and reports whe
   assert.equal(found('laptop.example', '127.0.1.1').isReachable, false);
 });
 
-test('a page cannot choose the file path of a recording', async (t) => {
+test("the web server rejects a browser's request to record the cluster to a specific file path", async (t) => {
   const served = await serve(t);
   const page = new FakePage(t, served);
   await page.greet(tokenOf(served.server.address.presenter));
@@ -245,7 +245,7 @@ test('a page cannot choose the file path of a recording', async (t) => {
   assert.deepEqual(served.source.actions, []);
 });
 
-test('a malformed or oversized message closes the connection', async (t) => {
+test('the web server closes a WebSocket connection that sends a malformed or oversized message', async (t) => {
   const served = await serve(t);
   for (const text of [
     '{"type":"ask","number":1,"question":{"type":"log","node":7}}',
