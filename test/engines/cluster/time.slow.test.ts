@@ -206,7 +206,7 @@ function assertSplit(cluster: LocalCluster, count: number): void {
 }
 
 for (const loss of ['pause', 'isolate'] as const) {
-  test(`election timers that are set to expire together split the vote when the leader is ${loss}d`, async (t) => {
+  test(`followers whose election timers are forced to expire together split the vote after the leader is ${loss}d`, async (t) => {
     const cluster = await readyCluster(t, 'message-port');
     await assertLossSplits(cluster, (leader) => cluster[loss](leader));
   });
