@@ -19,7 +19,7 @@ test('the same seed gives the same numbers, and another seed gives others', () =
   );
 });
 
-test('seeds that differ by one, or only above 32 bits, give unrelated numbers', () => {
+test('the random number generator starts with clearly different numbers for similar seeds', () => {
   const seeds = [0, 1, 2, 3, 2 ** 32, 2 ** 32 + 1, 2 ** 40];
   const first = seeds.map((seed) => new Prng(seed).next());
   assert.equal(new Set(first).size, seeds.length);
@@ -50,7 +50,7 @@ test('below() and between() return the only possible value for a range of one nu
   assert.equal(prng.between(7, 7), 7);
 });
 
-test('numbers are uniform: each tenth of the range gets about a tenth of them', () => {
+test('the random number generator returns each integer from 0 to 9 about equally often', () => {
   for (const seed of [0, 1, 42, 2 ** 50]) {
     const prng = new Prng(seed);
     const counts = Array(10).fill(0);
@@ -59,7 +59,7 @@ test('numbers are uniform: each tenth of the range gets about a tenth of them', 
   }
 });
 
-test('every bit is set about half of the time', () => {
+test('each bit of a random 32-bit number is set about half of the time', () => {
   const prng = new Prng(7);
   const counts = Array(32).fill(0);
   for (let draw = 0; draw < 20_000; draw += 1) {
@@ -69,7 +69,7 @@ test('every bit is set about half of the time', () => {
   for (const count of counts) assert.ok(count > 9_500 && count < 10_500, `${counts}`);
 });
 
-test('consecutive numbers are not correlated', () => {
+test('consecutive numbers from the random number generator are not correlated', () => {
   const numbers = draws(new Prng(3), 50_000).map((number) => number - 0.5);
   const product = numbers.reduce((sum, number, at) => sum + number * (numbers[at - 1] ?? 0), 0);
   const square = numbers.reduce((sum, number) => sum + number * number, 0);

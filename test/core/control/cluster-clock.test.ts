@@ -24,7 +24,7 @@ for (const { speed, passedMs } of [
   });
 }
 
-test('the clock never goes back', () => {
+test("the cluster's clock never goes backwards while it runs in slow motion", () => {
   const clock = ClusterClock.create(0.3, () => performance.now());
   let lastMs = clock.nowMs;
   for (let look = 0; look < 10_000; look += 1) {
@@ -62,7 +62,7 @@ test('a stopped clock can be moved forward but not back', () => {
   assert.equal(clock.nowMs, 601.1);
 });
 
-test("two clocks that share memory see each other's changes of speed and time", () => {
+test('stopping or advancing a ClusterClock also affects another instance that uses the same shared memory', () => {
   const { real, clock } = clockAt(1);
   const other = new ClusterClock(clock.memory, () => real.ms);
   real.ms += 100;
@@ -77,7 +77,7 @@ test("two clocks that share memory see each other's changes of speed and time", 
   assert.equal(other.changeCount, known + 3);
 });
 
-test("slowing the cluster's clock does not move time backwards for a thread whose own clock is 1 ms behind", () => {
+test("slowing down the cluster's shared clock never turns it back, even if threads disagree on real time by 1 ms", () => {
   const { real, clock } = clockAt(1);
   const late = new ClusterClock(clock.memory, () => real.ms - 1);
   real.ms += 100;

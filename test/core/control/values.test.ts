@@ -95,7 +95,7 @@ test('a fraction is given as a number from 0 to 1 or as a percentage', () => {
   ]);
 });
 
-test('a value parses to the same number regardless of unit, spacing and letter case', () => {
+test('equal sizes or durations parse to the same number regardless of unit, spacing and letter case', () => {
   const style = fc.tuple(fc.constantFrom('', ' ', '\u202f'), fc.boolean());
   const thousandths = fc.nat(9_999_999);
   fc.assert(
@@ -114,7 +114,7 @@ test('a value parses to the same number regardless of unit, spacing and letter c
   );
 });
 
-test('a very long value is rejected without being quoted in the error message', () => {
+test('the error for a very long size, duration or percentage argument does not repeat the argument', () => {
   const word = '1,1'.repeat(100_000);
   for (const kind of [kinds.size, kinds.durationInMs, kinds.durationRange, kinds.share]) {
     assert.equal(kind.read(word), null);
@@ -129,7 +129,7 @@ test('matchName ignores letter case, prefers an exact match, and leaves an ambig
   assert.equal(matchName('N3', ['n1', 'n2']), 'N3');
 });
 
-test('typographic dashes are refused in a flag, and left alone in other words', () => {
+test('a command-line flag typed with a Unicode dash is rejected, but other arguments may contain such dashes', () => {
   const flags = ['--data-dir'];
   for (const word of ['–data-dir', '—data-dir=x', '-–data-dir', '--data\u2011dir', '−data-dir']) {
     assert.throws(() => checkDashes(word, flags), /dash, which slides .*; type --data-dir$/, word);

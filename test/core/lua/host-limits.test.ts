@@ -31,14 +31,14 @@ const tooLong = [
 ];
 
 for (const { number } of allRuleSets) {
-  test(`a script is aborted before it exceeds JavaScript's maximum string length (version ${number} of the command rules)`, () => {
+  test(`a Lua script is aborted before it builds a string too long for JavaScript (state machine version ${number})`, () => {
     for (const call of tooLong) {
       const reply = ask(number, 'eval', `${references} return #${call}`, '0');
       assert.match(reply, /the script was ended/, call);
     }
   });
 
-  test(`EVAL and FUNCTION LOAD reject an overlong shebang line (version ${number} of the command rules)`, () => {
+  test(`EVAL and FUNCTION LOAD reject a script whose "#!lua" line is too long (state machine version ${number})`, () => {
     const header = `#!lua name=l${' '.repeat(shebangBytesMax)}\n`;
     assert.match(ask(number, 'eval', header, '0'), /Invalid script shebang/);
     assert.match(ask(number, 'function', 'load', header), /Invalid library metadata/);
@@ -66,7 +66,7 @@ test('plain string.find returns the right position for a long needle with many n
   );
 });
 
-test('deep recursion through a metamethod with many nested parentheses fails with a Lua error', () => {
+test('a Lua metamethod that recurses too deeply inside nested expressions fails with a Lua error', () => {
   const script = `local m = setmetatable({}, {__add = function(m, depth)
       if depth == 0 then return 0 end
       depth = depth - 1

@@ -22,7 +22,7 @@ test('a command that is sent twice with one session serial number gets identical
   assert.equal(node.value('n'), '2');
 });
 
-test('a command without a session takes effect as often as it is sent', () => {
+test('a write sent three times without a client session is applied three times', () => {
   const node = oneReplica();
   for (let sent = 0; sent < 3; sent += 1) node.send(connection(), 'incr n');
   node.run();
@@ -108,7 +108,7 @@ test('a restarted node recovers its sessions from its snapshot (6.3, 5.1)', () =
   assert.equal(node.value('n'), '1');
 });
 
-test('sessions are the same on all nodes (6.3)', () => {
+test('all nodes hold the same client session table after a series of writes (6.3)', () => {
   const cluster = threeReplicas();
   for (let serial = 1; serial <= 5; serial += 1) {
     cluster.leader.send(connection(), 'incr n', session(serial));
@@ -152,7 +152,7 @@ test('the timestamp of a log entry is rounded down to whole milliseconds', () =>
   assert.equal(node.replica.machine.logTimeMs, Math.floor(node.state.nowMs));
 });
 
-test('after a leadership transfer, the timestamps of new log entries continue from those of the previous leader', () => {
+test('log entry timestamps neither go back nor jump ahead after a leadership transfer', () => {
   const cluster = threeReplicas();
   cluster.advance(5000);
   cluster.leader.send(connection(), 'incr n');

@@ -49,7 +49,7 @@ function leader(): Turns {
   return turns;
 }
 
-test("a leader's history of a log entry records the client, the reply, and each stage from proposed to applied", () => {
+test("a leader's telemetry records that a client's write was proposed, synced, committed, applied and answered", () => {
   const turns = leader();
   const client = { ...connection(), port: 50_000 };
   const last = turns.replica.raftState.log.lastIndex;
@@ -63,7 +63,7 @@ test("a leader's history of a log entry records the client, the reply, and each 
   assert.deepEqual([committed?.nodes, committed?.term], [0b1, 1]);
 });
 
-test("a follower's entry history records 500 entries that arrive together as one index range, not as 500 records", () => {
+test("a follower's telemetry records the 500 entries of one AppendEntries as a single index range", () => {
   const turns = new Turns({ log: [1], currentTerm: 2 });
   const entries = entriesOf(
     Array.from({ length: 500 }, () => 2),

@@ -57,7 +57,7 @@ for (const flush of [false, true]) {
     assert.deepEqual(await keysAfterRestart(cluster), ['key']);
   });
 
-  test(`with flush=${flush}, a killed node loses writes only if its disk faked the syncs, and a node stops if its disk is full or failing`, async () => {
+  test(`with flush=${flush}, a disk that fakes fsync loses writes in a crash, and a full or failing disk stops the node`, async () => {
     await using cluster = await startCluster({ nodes: 1, flush });
     for (const fault of [
       { type: 'ok' },

@@ -102,7 +102,7 @@ test('applying the changes from takeChanges() to an earlier view of the cluster 
   assert.deepEqual(view, world.view);
 });
 
-test("replaying a saved simulation reproduces the original's state, however often the original was polled for changes", () => {
+test('replaying a saved simulation reaches the same cluster state as the original run', () => {
   const watched = readyWorld({ nodes: 5, seed: 42 });
   loseLeader(watched);
   for (let frame = 0; frame < 50; frame += 1) {
@@ -204,7 +204,7 @@ test('nodes can be added, promoted and removed in a simulated cluster', () => {
   assert.equal(leaderOf(world.view)?.report?.voters.includes(added ?? ('' as never)), true);
 });
 
-test('a membership change that fails asynchronously emits a warning event', () => {
+test('when the simulator fails to remove the last voter, it reports the reason as an event', () => {
   const world = readyWorld({ nodes: 1 });
   world.act({ type: 'remove', target: 'n1' });
   world.advance(100);
@@ -273,7 +273,7 @@ test('a paused leader is replaced, and rejoins as a follower when it resumes', (
   assert.ok(isReady(world.view));
 });
 
-test('a node crashes when it finds that a committed entry was replaced, while the other nodes keep running', () => {
+test("a simulated node crashes if a new leader's log conflicts with entries that the node has committed", () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   const [liar = '', honest = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
@@ -295,7 +295,7 @@ test('a node crashes when it finds that a committed entry was replaced, while th
   assert.notEqual(leaderIn(world), honest);
 });
 
-test('a simulated request can opt in to deduplication of retried writes, or to local reads that may be stale', () => {
+test('the simulator supports client sessions that deduplicate writes, and local reads that may be stale', () => {
   const world = readyWorld();
   const session = { id: 'shop', serial: 1 };
   const writes = [1, 2].map(() => world.request('leader', 'INCR orders', { session }));
@@ -311,7 +311,7 @@ test('a simulated request can opt in to deduplication of retried writes, or to l
   assert.deepEqual(again.reply, stale.reply);
 });
 
-test('a misspelled option or an option of the wrong type is rejected', () => {
+test('the cluster simulator rejects a misspelled option or an option of the wrong type', () => {
   const refused: readonly (readonly [options: object, message: RegExp])[] = [
     [{ nodez: 3 }, /no option nodez; use nodes or/],
     [{ latencyMs: 5 }, /latency is 5; it must be a pair/],
@@ -327,7 +327,7 @@ test('a misspelled option or an option of the wrong type is rejected', () => {
   assert.throws(() => world.act({ ...slow, delayMs: '5' as never }), /delay is 5; it must be/);
 });
 
-test('a request with invalid options is rejected without crashing the node', () => {
+test('the simulator rejects a client request with invalid session or read options, and the nodes keep running', () => {
   const world = readyWorld();
   const refused: readonly object[] = [
     { read: 'local' },

@@ -111,7 +111,7 @@ for (const stage of labStages) {
 
 const deposed = [...electWith('n1', 'n2'), ...electWith('n2', 'n3')];
 
-test('resetting the election timer for a stale leader, or replying with its old term, is reported as a deviation', () => {
+test('the grader flags a node that resets its election timer for a stale leader or replies with a stale term', () => {
   class Restarts extends PaperRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       this.resetElectionTimer();
@@ -134,7 +134,7 @@ test('resetting the election timer for a stale leader, or replying with its old 
   ]);
 });
 
-test('an earlier, harmless deviation from Figure 2 is not reported as the cause of a failure', () => {
+test('the grader blames a failure on the Raft bug that caused it, not on an earlier harmless bug', () => {
   class Forgets extends PaperRaft {
     override isUpToDate = raftWithout['vote-restriction'].prototype.isUpToDate;
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
@@ -210,7 +210,7 @@ test('a failure report shows what the node wrote to stderr while handling the in
   assert.match(lines.slice(-3).join('\n'), /^Likely cause.*\n +n\d \| [23] votes\n +The rule/);
 });
 
-test('a node that renames a standard message type gets one warning about the name and no others', () => {
+test("the grader gives exactly one warning if a student's node uses a nonstandard name for a Raft message", () => {
   for (const type of ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply']) {
     class Renames extends PaperRaft {
       override answer(input: LabInput) {

@@ -54,7 +54,7 @@ test('a retried write that is applied twice is reported as a linearizability vio
   assert.deepEqual(viewAfter(steps).nodes[0]?.store?.pairs, [{ key: 'x', value: '2' }]);
 });
 
-test('when an acknowledged command is in the log twice, losing the second copy is not reported as a violation', () => {
+test('the grader reports no lost write when only a duplicate log entry of an acknowledged write is lost', () => {
   const steps = [
     ...electWith('n1', 'n2'),
     sendAppend('n1', 'n2'),
@@ -76,7 +76,7 @@ test('when an acknowledged command is in the log twice, losing the second copy i
   );
 });
 
-test('a restarted node receives its snapshot and the log entries after it', () => {
+test("when the grader restarts a node, it passes in the node's saved snapshot and remaining log entries", () => {
   const steps: LabStep[] = [
     ...twoWrites,
     setAt('n1', '3'),
@@ -103,7 +103,7 @@ test('a restarted node receives its snapshot and the log entries after it', () =
   );
 });
 
-test('when a node installs a snapshot, the description of that lab step and the cluster view both show it', () => {
+test('the replay of a lab run shows when a node installs a snapshot, and up to which index', () => {
   const steps = [...twoWrites, ...install];
   const { records, harms } = runSteps(steps, SnapshotRaft);
   assert.deepEqual(harms, []);
@@ -162,7 +162,7 @@ test("the grader ignores a node's snapshot unless the node declares version 3 of
   assert.match(read(3, { last_included_index: 0 }), /did you mean lastIncludedIndex/);
 });
 
-test("firing a node's timer early advances that node's clock to the timer's deadline and leaves the other nodes' clocks unchanged", () => {
+test("when the grader forces a timeout on a node, only that node's clock jumps forward", () => {
   const { records } = runSteps([
     ...electWith('n1', 'n2'),
     { type: 'heartbeat', node: 'n1' },

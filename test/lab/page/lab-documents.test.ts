@@ -21,19 +21,19 @@ test("the lab's page stays within its gzipped size limit, and includes the licen
     assert.match(html, new RegExp(`^${name} \\d\\S+\\n\\n.*(MIT|Copyright)`, 'm'), name);
 });
 
-test('a very long failing run adds less than 150 kB to the HTML file that replays it', () => {
+test('the HTML report of a very long failed lab run is less than 150 kB larger than that of a short one', () => {
   const long = stalledFailure();
   assert.ok(long.records.flatMap(({ turns }) => turns).length > 2000);
   const added = failureDocument(long, '').length - failureDocument(lostWriteFailure(), '').length;
   assert.ok(added < longCalmBytesMax, `${added}`);
 });
 
-test('a failure is unchanged after it is encoded for embedding in the page and decoded again', () => {
+test('a failed lab run is unchanged by encoding it for the HTML report and decoding it again', () => {
   const playback = { title: hostile, failure: lostWriteFailure(), stderr: [[hostile]] };
   assert.deepEqual(playbackOfTable(JSON.parse(valueTableOf(playback))), playback);
 });
 
-test('the steps of a failure can be read back from its HTML file even if their values contain script tags', () => {
+test('a failed lab run can be loaded from its HTML report even if a written value contains script tags', () => {
   const failure = lostWriteFailure();
   const value = '</script><script type="application/json" id="trace">{}';
   const steps = [...failure.trace.steps, { type: 'set', node: 'n1', key: 'x', value } as const];
@@ -43,7 +43,7 @@ test('the steps of a failure can be read back from its HTML file even if their v
   assert.equal(html.match(/<\/script>/g)?.length, 3);
 });
 
-test('an unrelated or damaged HTML file is not loaded as a saved failure', () => {
+test('loading a failed lab run from an unrelated or damaged HTML file returns null', () => {
   const html = failureDocument(lostWriteFailure(), '');
   const cut = html.slice(0, html.indexOf('"steps":['));
   const changes = [html.replace('"nodes":3', '"nodes":1e9'), html.replace('"timeout"', '"eval"')];

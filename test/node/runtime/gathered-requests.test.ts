@@ -27,14 +27,14 @@ for (const [uncommitted, count] of [
   [20, 20],
   [100_000, gatheredWritesMax],
 ] as const) {
-  test(`with ${uncommitted} uncommitted entries in the log, new writes are collected into a batch of ${count}`, (t) => {
+  test(`a leader with ${uncommitted} uncommitted entries proposes new writes in batches of ${count}`, (t) => {
     const { node, requests, add } = gather(t, uncommitted);
     while (!node.isTurnDue) add();
     assert.equal(requests.all.length, count);
   });
 }
 
-test('writes that wait to be batched are passed to Raft as soon as all earlier entries are committed', (t) => {
+test('an incomplete batch of writes is proposed as soon as all earlier entries are committed', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   assert.ok(!requests.isDue);
@@ -42,7 +42,7 @@ test('writes that wait to be batched are passed to Raft as soon as all earlier e
   assert.ok(requests.isDue);
 });
 
-test('writes that wait to be batched are passed to Raft after a timeout, even if nothing commits', (t) => {
+test('an incomplete batch of writes is proposed after a timeout, even while earlier entries are uncommitted', (t) => {
   const { node, requests, add } = gather(t, 20);
   for (let round = 0; round < 2; round += 1) {
     node.isTurnDue = false;
@@ -54,7 +54,7 @@ test('writes that wait to be batched are passed to Raft after a timeout, even if
   }
 });
 
-test('writes that wait to be batched are passed to Raft as soon as a read arrives', (t) => {
+test('an incomplete batch of writes is proposed as soon as a read arrives', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   add('get a');

@@ -115,7 +115,7 @@ test('the proxy sends a large command to the leader in small socket writes, and 
     assert.ok(written.length <= 128 * 1024);
 });
 
-test('a follower warns its peers that it will be busy before it relays a very large reply', async (t) => {
+test('before relaying a 10 MB reply to a client, a follower warns the other nodes that it will be busy', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward, announcedUs } = proxyTo(t, leader.address);
   for (const [at, length] of [1_000_000, 10_000_000].entries()) {
@@ -164,7 +164,7 @@ for (const [bytes, reply] of replies) {
   });
 }
 
-test('the proxy asks the receiving node not to forward its commands any further', async (t) => {
+test('a follower that forwards commands tells the presumed leader not to forward them again', async (t) => {
   const leader = await FakeLeader.start(t);
   proxyTo(t, leader.address).forward('get a');
   await leader.received(1);

@@ -52,7 +52,7 @@ test('after many wrong passwords, further attempts from that address are throttl
   assert.deepEqual(seen, ['a', 'b']);
 });
 
-test('when logins are throttled, only a wrong password delays the next attempt in the queue', (t) => {
+test('while logins are throttled, a wrong password delays the next attempt, but a correct password does not', (t) => {
   const { seen, wait, pass } = throttledAddress(t);
   wait('gone', false, true);
   wait('right', true);

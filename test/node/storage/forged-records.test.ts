@@ -115,7 +115,7 @@ test('a damaged log record is not mistaken for a torn write if a valid record fo
   await assert.rejects(load(killed), /record 1 .* is damaged, and record 2 follows/);
 });
 
-test('values that look like LevelDB records inside a torn snapshot are ignored', async (t) => {
+test("recovery from a half-written snapshot does not mistake the snapshot's data for LevelDB records", async (t) => {
   const killed = await killedAfter(t, async (store, folder) => {
     await append(store);
     const interrupt = beforeWrite(folder);

@@ -154,7 +154,7 @@ test('jitter reorders messages but delivers all of them within the delay range',
   assert.ok(Math.max(...wire.atMs) <= 551);
 });
 
-test('a message that is sent later but due sooner is delivered sooner', (t) => {
+test("after a link's delay is reduced, a new message overtakes one that is still in flight", (t) => {
   const { wire, transport, break: break_, pass } = start(t);
   break_({ delayMs: 100 });
   transport.send([vote(1)]);
@@ -166,7 +166,7 @@ test('a message that is sent later but due sooner is delivered sooner', (t) => {
   assert.deepEqual(wire.terms, [2, 1]);
 });
 
-test("a link's delay follows the cluster's adjustable clock, so it takes eight times as long at one-eighth speed", (t) => {
+test('a link delay of 20 ms lasts 160 ms when the cluster runs at one-eighth speed', (t) => {
   const { wire, transport, break: break_, pass } = start(t, 0.125);
   break_({ delayMs: 20 });
   transport.send([vote(1)]);
@@ -176,7 +176,7 @@ test("a link's delay follows the cluster's adjustable clock, so it takes eight t
   assert.deepEqual(wire.terms, [1]);
 });
 
-test("while the cluster's clock is stopped, a slow link delivers a delayed message only when deliverNext is called", (t) => {
+test("while the cluster's clock is stopped, delayed messages are held, and deliverNext releases one at a time", (t) => {
   const { clock, wire, transport, break: break_, pass } = start(t);
   assert.equal(transport.nextDueMs, Number.POSITIVE_INFINITY);
   break_({ delayMs: 20 });
@@ -205,7 +205,7 @@ test('delayed messages are lost when the link is cut', (t) => {
   assert.deepEqual(wire.terms, []);
 });
 
-test('a message already delayed by a slow link keeps its delay after the link is healed, so newer messages overtake it', (t) => {
+test('healing a slow link does not speed up messages that are already in flight', (t) => {
   const { wire, transport, break: break_, heal, pass } = start(t);
   break_({ delayMs: 20 });
   transport.send([vote(1)]);
@@ -237,7 +237,7 @@ test('a slow link drops messages beyond its byte limit until the queue drains', 
   }
 });
 
-test('closing drops the delayed messages and closes the wrapped transport', async (t) => {
+test('closing the fault-injecting transport drops its delayed messages and closes the underlying transport', async (t) => {
   const { wire, transport, break: break_, pass } = start(t);
   break_({ delayMs: 20 });
   transport.send([vote(1)]);
@@ -247,7 +247,7 @@ test('closing drops the delayed messages and closes the wrapped transport', asyn
   assert.ok(wire.isClosed);
 });
 
-test('a link with injected faults notifies its listener once per message, when the message is delivered or lost', (t) => {
+test('the fault-injecting transport reports each message exactly once, as either delivered or lost', (t) => {
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
   const clock = { nowMs: 0, speed: 1 };
@@ -280,7 +280,7 @@ test('a link with injected faults notifies its listener once per message, when t
   ]);
 });
 
-test('the timer for an already overdue message is set with a delay of 0, not a negative one', async (t) => {
+test('a slow link calls setTimeout with 0, not a negative delay, for a message that is already overdue', async (t) => {
   const timers = t.mock.method(globalThis, 'setTimeout');
   let nowMs = 0;
   const clock = {

@@ -79,7 +79,7 @@ test('SIGHUP reloads certificates, password and log level without dropping conne
   assert.equal(await node.end('SIGTERM'), 0);
 });
 
-test('SIGHUP keeps the settings that came from a pipe, and reloads the password file that they name', {
+test("SIGHUP reloads the password file even if the node's configuration was read from a pipe", {
   skip: missing('bash'),
 }, async (t) => {
   const nodes = await LetoNodes.create(t);

@@ -27,7 +27,7 @@ export const logsByCommit = new Map(
 export function testReplay(commit: string): void {
   const logs = logsByCommit.get(commit);
   assert.ok(logs, `${commit} has no applied logs`);
-  test(`Raft logs saved by commit ${commit} replay in this build with the saved reply and cost of each entry, and the saved final state`, () => {
+  test(`replaying Raft logs saved at git commit ${commit} still gives the same replies and final state`, () => {
     for (const { name, entries, snapshot, digest } of logs) {
       const machine = new StateMachine();
       for (const [data, reply, steps] of entries) {

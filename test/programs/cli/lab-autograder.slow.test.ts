@@ -174,7 +174,7 @@ describe('autograder scoring', { skip }, () => {
     assert.match(output, /^Your node does not declare version 3/);
   });
 
-  test('the GitHub workflow succeeds when all configured stages pass', async (t) => {
+  test("the autograder's GitHub workflow succeeds when a submission passes every graded stage of the lab", async (t) => {
     edit(t, 'grade.mjs', /points = \{.*?\}/s, 'points = { election: 1 }');
     await submit(solution('js'));
     assert.equal(github().status, 0);
@@ -222,7 +222,7 @@ describe('autograder sandbox', { skip }, () => {
 });
 
 describe('autograder setup', { skip }, () => {
-  test("the teacher's seed determines the random numbers that a submission gets on Gradescope, but not on GitHub", async (t) => {
+  test("the autograder uses the teacher's secret random seed on Gradescope, but not on GitHub", async (t) => {
     const code = `process.stdin.once('data', (line) => {
       console.error('drew', JSON.parse(line).random);
       process.exit(1);
@@ -236,7 +236,7 @@ describe('autograder setup', { skip }, () => {
     assert.notEqual(drawn(gradescope().output), first);
   });
 
-  test('a seed that is missing, too small or readable by students is rejected with instructions', async (t) => {
+  test("the autograder refuses to run if the teacher's secret random seed is missing, too small or readable by students", async (t) => {
     const setup = (...flags: string[]) =>
       execFileSync('source/setup.sh', flags, { cwd, env, stdio: 'pipe' });
     assert.throws(() => setup('--feedback'), /Students can read autograder\/seed\.txt\. Remove/);

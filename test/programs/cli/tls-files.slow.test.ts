@@ -83,11 +83,15 @@ const mistakes: readonly [
 ];
 
 for (const [what, change, message] of mistakes) {
-  test(`${what} is refused, and the error names the flag and the file`, openssl, async (t) => {
-    const { authority, files } = await signed(t);
-    const changed = await change(files, authority, t);
-    assert.throws(() => readTls(changed, '-', Date.now()), { code: 'LETO_BAD_OPTION', message });
-  });
+  test(
+    `TLS setup rejects ${what} with an error that names the flag and the file`,
+    openssl,
+    async (t) => {
+      const { authority, files } = await signed(t);
+      const changed = await change(files, authority, t);
+      assert.throws(() => readTls(changed, '-', Date.now()), { code: 'LETO_BAD_OPTION', message });
+    },
+  );
 }
 
 test('a certificate that has expired or is not yet valid is rejected', openssl, async (t) => {

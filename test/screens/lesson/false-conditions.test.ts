@@ -33,7 +33,7 @@ async function outcomeOf(lesson: Lesson, stepTimeoutMs: number): Promise<string>
 }
 
 for (const lesson of readLessons()) {
-  test(`each step of the lesson ${lesson.name} times out if any one of its conditions is false`, async () => {
+  test(`no step of the lesson ${lesson.name} completes unless all of its completion conditions hold`, async () => {
     for (const step of lesson.steps) {
       assert.equal(await outcomeOf(lessonOf(lesson, step, null), 60_000), 'done', step.title);
       for (const at of step.until.keys()) {

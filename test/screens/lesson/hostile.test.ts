@@ -65,7 +65,7 @@ test('the file name in a lesson\'s "record" action is sanitized so that it canno
   }
 });
 
-test('input that would take quadratic time to parse is rejected by the length limit', () => {
+test('the lesson parser rejects overlong text that would take quadratic time to parse', () => {
   const count = 2 ** 19;
   for (const text of [
     '<!--'.repeat(count),
@@ -77,7 +77,7 @@ test('input that would take quadratic time to parse is rejected by the length li
   }
 });
 
-test('with many long parse errors, each line is shortened and the list ends with a count of the rest', () => {
+test('the lesson parser shortens long error messages, and ends a long list of errors with "and N more"', () => {
   const lines = `- until: ${'word '.repeat(1000)}\n`.repeat(12);
   assert.throws(
     () => parseLesson(head + step + lines, 'l.md', 'l'),
@@ -98,7 +98,7 @@ test('toMarkdown escapes text so that it cannot become HTML, a link or another b
   assertInertMarkdown(toMarkdown(blocks));
 });
 
-test('toMarkdown keeps code spans and emphasis in text marked as prose, and escapes Markdown syntax in any other string', () => {
+test('toMarkdown escapes Markdown syntax in plain strings, but keeps it in text passed as { prose }', () => {
   const paragraph = (part: string | { prose: string }) =>
     toMarkdown([{ type: 'paragraph', parts: [part] }]).trimEnd();
   const prose = 'Type `kill <node>`, *now*: n1 > n2 & so on.';

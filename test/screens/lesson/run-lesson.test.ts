@@ -131,7 +131,7 @@ test('a lesson step can give a node an alias that later steps use', async () => 
   assert.ok(ui.lines().includes('did redis-cli -p 5380 set b 2'));
 });
 
-test('an action that fails temporarily is reported once and retried', async () => {
+test('a lesson retries an action that fails temporarily, and shows the error only once', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
   let failures = 2;
   cluster.onDispatch = () => {
@@ -145,7 +145,7 @@ test('an action that fails temporarily is reported once and retried', async () =
   assert.equal(ui.lines().filter((line) => line === 'trouble not yet').length, 1);
 });
 
-test('a lesson retries a command after "not leader" or CLUSTERDOWN, but fails after two other errors', async () => {
+test('a lesson retries a command after "not leader" or CLUSTERDOWN, but gives up on the second error of any other kind', async () => {
   const cluster = settingCluster();
   const replies = ['(error) not leader', '(error) CLUSTERDOWN no leader', '(error) ERR no'];
   replies.push('(error) ERR no');
@@ -162,7 +162,7 @@ test('a lesson retries a command after "not leader" or CLUSTERDOWN, but fails af
   });
 });
 
-test("a step's repeated action runs until the step's condition holds", async () => {
+test('a lesson step can repeat an action until the cluster reaches the expected state', async () => {
   const cluster = new FakeCluster();
   cluster.onDispatch = () => {
     if (cluster.dispatched.length === 4) cluster.values.a = '1';
@@ -175,7 +175,7 @@ test("a step's repeated action runs until the step's condition holds", async () 
   assert.equal(cluster.dispatched.length, 4);
 });
 
-test('a step can finish before its command is answered, and the reply is awaited in the next step', async () => {
+test('a lesson can move to the next step while a command is pending, and shows the reply when it arrives', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
   let answer: (reply: string) => void = () => {};
   cluster.onCommand = () => {
@@ -198,7 +198,7 @@ test('a step can finish before its command is answered, and the reply is awaited
   assert.ok(lines.indexOf('reply (error) UNCERTAIN') < lines.indexOf('program 2: b is 2'));
 });
 
-test('a step times out if its actions run but its condition never holds', async () => {
+test('a lesson step times out if the cluster never reaches the expected state', async () => {
   const options = { ...auto, stepTimeoutMs: 1 };
   const cluster = new FakeCluster();
   const outcome = await runLesson(
@@ -256,7 +256,7 @@ test('a lesson fails when a guarantee of Raft is violated', async () => {
   });
 });
 
-test('a step whose commands need a leader is not shown until there is one', async () => {
+test('a lesson waits for a leader before showing a step that sends commands to the leader', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi(true)];
   const withoutLeader = clusterView(nodeView('n1'));
   cluster.currentView = withoutLeader;
@@ -279,7 +279,7 @@ test('if an action fails because the cluster is closing, the lesson ends with th
   });
 });
 
-test('going back or repeating a step starts a new cluster and replays the earlier steps on it', async () => {
+test('going back in a lesson or repeating a step replays the earlier steps on a new cluster', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const lesson = { ...lessonOf(setStep('a', '1'), setStep('b', '2')), settings: { nodes: 3 } };
   const run = runLesson(lesson, cluster, ui, manual);
@@ -307,7 +307,7 @@ test('going back or repeating a step starts a new cluster and replays the earlie
   assert.equal((await run).type, 'done');
 });
 
-test('a step with its own cluster settings starts a new cluster, also when it is repeated', async () => {
+test('a lesson step that has its own cluster settings starts a new cluster every time it runs', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const second = setStep('b', '2', { newCluster: { preVote: false } });
   const run = runLesson(lessonOf(setStep('a', '1'), second), cluster, ui, manual);
@@ -350,7 +350,7 @@ test("if a student's action does not complete a step, the lesson says what is mi
   assert.equal(ui.lines().at(-2), 'student 1: 1 replies');
 });
 
-test('if the runner fails to perform a step for the student, it reports the error and keeps waiting', async () => {
+test('if a command that a lesson runs for the student fails, the lesson shows the error and stays on that step', async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   cluster.onCommand = () => '(error) ERR no';
   const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, manual);
@@ -378,7 +378,7 @@ test('with pausesAfterSteps, the next step is not shown until the student asks f
   assert.equal((await run).type, 'done');
 });
 
-test("when the leader changes, the commands displayed for a step are updated with the new leader's port", async () => {
+test("when the leader changes, a lesson updates its suggested redis-cli command to the new leader's port", async () => {
   const [cluster, ui] = [settingCluster(), new FakeLessonUi()];
   const run = runLesson(lessonOf(setStep('a', '1')), cluster, ui, manual);
   await ui.shows('step', 1);
@@ -389,7 +389,7 @@ test("when the leader changes, the commands displayed for a step are updated wit
   assert.equal((await run).type, 'done');
 });
 
-test('a step that waits for a Raft message notices one that is sent while the lesson is reading the cluster state', async () => {
+test('a lesson that waits for a Raft message does not miss one sent during a poll of the cluster', async () => {
   const cluster = new FakeCluster();
   const node = nodeView('n3').id;
   const { term } = assertPresent(nodeView('n3').report, 'a running node reports');

@@ -62,7 +62,7 @@ const expected: Record<string, RegExp> = {
 };
 
 for (const [verbs, pattern] of Object.entries(expected)) {
-  test(`the latest event summary describes the effect of "${verbs}"`, () => {
+  test(`after the user runs "${verbs}", the event summary describes what happened to the cluster`, () => {
     assert.match(latest(after(verbs).view), pattern);
   });
 }
@@ -87,7 +87,7 @@ test('the event summaries report that an isolated leader answered UNCERTAIN to a
   assert.match(latest(world.view), /^You healed 2 links\. .*n1 dropped entry/);
 });
 
-test('the summary of an earlier fault is not rewritten by later elections, writes or membership changes', () => {
+test("the event summary's description of a fault stays the same after later elections, writes and membership changes", () => {
   for (const preVote of [true, false]) {
     const world = after('isolate n2', { preVote });
     const before = texts(world.view);
@@ -106,7 +106,7 @@ test('the summary of an earlier fault is not rewritten by later elections, write
   assert.doesNotMatch(latest({ ...world.view, events }), /after/);
 });
 
-test('an election is not attributed to an unrelated user action', () => {
+test('the event summary does not name an unrelated user action as the cause of an election', () => {
   const world = after('kill n5', { nodes: 5 });
   act(world, 'kill n1', 10);
   act(world, 'snapshot n2');
@@ -115,7 +115,7 @@ test('an election is not attributed to an unrelated user action', () => {
   assert.match(latest({ ...world.view, events }), /^n\d heard no leader.* Writes succeed again\.$/);
 });
 
-test('a failover summary omits details that the cluster does not report, such as the cause of the election', () => {
+test('a failover summary gives no reason for the election if the cluster reports none', () => {
   const { view } = after('kill n1');
   const events = view.events.map(({ reason, ...event }) => event);
   const text = latest({ ...view, events, supports: ['raft', 'messages'] });
@@ -167,7 +167,7 @@ function checkClaims(world: World): void {
   assert.equal(request?.reply?.type === 'simple', claim === 'go on', all);
 }
 
-test('after random actions, every statement in the summaries matches the state of the simulated cluster', () => {
+test('the event summaries of a simulated cluster stay accurate under random faults and membership changes', () => {
   const verbs = [
     'kill',
     'restart',

@@ -42,7 +42,7 @@ function start(shown = (view: ClusterView) => view) {
 }
 
 for (const type of ['kill', 'pause', 'isolate'] as const) {
-  test(`after "${type} leader", the timeline shows a gap without writes from the fault to the next election`, () => {
+  test(`after the user runs "${type} leader", the timeline shows no leader and no writes until the next election`, () => {
     const { world, run } = start();
     run(4000);
     const faultMs = world.nowMs;
@@ -82,7 +82,7 @@ test('the timeline draws a constant write rate as a flat line, regardless of whe
   assert.equal(run(2000, false).perSecond, 0);
 });
 
-test('if the cluster reports no events, the timeline derives leaders and write rates by comparing successive cluster states', () => {
+test('the timeline shows leader changes and write rates even for a cluster that emits no events', () => {
   const { world, run } = start((view) => ({ ...view, events: [] }));
   run(3000);
   world.act({ type: 'isolate', target: 'leader' });
@@ -90,7 +90,7 @@ test('if the cluster reports no events, the timeline derives leaders and write r
   assert.deepEqual([shapeOf(timeline), timeline.perSecond], ['L_L', 5]);
 });
 
-test("event timestamps ahead of the clock, as after a system sleep, do not shorten the leader's bar", () => {
+test('the timeline still shows how long a node has been leader after the computer wakes from sleep', () => {
   const { world, run } = start();
   const awake = run(5000);
   const slept = draw(world.view, world.nowMs - 3000);
@@ -99,7 +99,7 @@ test("event timestamps ahead of the clock, as after a system sleep, do not short
   assert.ok(ledMs(slept) >= ledMs(awake) - 1200);
 });
 
-test('without a failover the timeline stops changing, so an idle screen needs no redraw', () => {
+test('the leader timeline of an idle cluster stops changing, so it needs no redraw', () => {
   const { run } = start();
   assert.deepEqual(run(15_000, false), run(20_000, false));
 });

@@ -72,7 +72,7 @@ test('a lesson step can reveal or hide details such as roles and terms, and late
   ]);
 });
 
-test('a slide highlights the log entries that the lesson step points to, until the student kills a node', async ({
+test("a lesson's slide highlights the log entries chosen by the author, and killing a node clears the highlights", async ({
   signal,
 }) => {
   const { slide, world, direction } = await run(signal, [
@@ -94,7 +94,7 @@ test('a slide highlights the log entries that the lesson step points to, until t
   assert.deepEqual([later.labels, pointedCells(later)], [[], []]);
 });
 
-test('slides of the AppendEntries consistency check show prevLog, the compared entries, the result and nextIndex', async ({
+test("a lesson's slides show which entries the AppendEntries consistency check compares, and whether they match", async ({
   signal,
 }) => {
   const check = ['point: check of n1', 'reveal: nextIndex'];
@@ -135,7 +135,7 @@ test('slides of the AppendEntries consistency check show prevLog, the compared e
   );
 });
 
-test("a lesson's slides of an election compare the nodes' last log entries, and show each vote only after it reaches the candidate", async ({
+test("a lesson's slides of an election show why each node grants or refuses its vote", async ({
   signal,
 }) => {
   const vote = 'point: vote for n3';
@@ -168,7 +168,7 @@ test("a lesson's slides of an election compare the nodes' last log entries, and 
   assert.deepEqual(pointedCells(slide(2)), ['n3 2'], 'new entries were not compared');
 });
 
-test('an entry that is appended and truncated within one step is shown as deleted', async ({
+test("a lesson's slide shows a log entry as deleted even if the entry was appended during the same step", async ({
   signal,
 }) => {
   const { slide } = await run(signal, [
@@ -181,7 +181,9 @@ test('an entry that is appended and truncated within one step is shown as delete
   assert.deepEqual(deleted(slide(0)), ['2/1', '', '']);
 });
 
-test('with --no-first-leader, all nodes start as followers in term 0', async ({ signal }) => {
+test('a lesson that sets --no-first-leader starts with all nodes as followers in term 0', async ({
+  signal,
+}) => {
   const { slide } = await run(signal, ['look: nodes'], ['cluster: --no-first-leader']);
   const nodes = slide(-1).rows.map(({ node: { report } }) => `${report?.role} ${report?.term}`);
   assert.deepEqual(nodes, Array(3).fill('follower 0'));

@@ -45,7 +45,7 @@ for (const [keys, seen] of [
   });
 }
 
-test('pressing k on the first node keeps it selected', async () => {
+test('pressing k (previous node) stops at the first node instead of wrapping around', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'kj', '▸n2');
   await after(shown, 'kkk', '▸n1');
@@ -243,7 +243,7 @@ test('when the selected node is removed, the first node becomes selected', async
   shown.close();
 });
 
-test('the reason for a crash is shown in full when there is room', async () => {
+test("the terminal UI shows a crashed node's whole error message if there is room", async () => {
   const shown = await show(crash(), usual);
   const words = shown.screen().replace(/\n */g, ' ');
   assert.match(words, /✗ CRASHED .* n3 crashed: the disk of n3 .* Free some space, and restart it/);
@@ -277,7 +277,7 @@ test('a typed command is sent to the selected node and its reply shown', async (
   shown.close();
 });
 
-test('keys do not act on the selected node while it is not visible', async () => {
+test('pressing x does not kill the selected node while a full-screen panel hides that node', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, '5+', '▶ All events');
   await after(shown, 'x', 'the selected node is out of view');
@@ -337,14 +337,14 @@ test('pressing w starts and stops background writes to the leader, which are rea
   assert.deepEqual([...new Set(sent)], ['n1 SADD', 'n1 SMISMEMBER']);
 });
 
-test('without a leader no background write is sent', async () => {
+test("the terminal UI's load generator sends no writes while there is no leader", async () => {
   const shown = await show(deadLeader(), usual);
   assert.match(await after(shown, 'w', 'w stop writes'), /^ no leader.*✗/);
   assert.deepEqual(shown.cluster.commands, []);
   shown.close();
 });
 
-test('the inspector polls the selected node while it is visible', async () => {
+test("the terminal UI requests the selected node's data only after the inspector panel is opened", async () => {
   const shown = await show(healthy(), usual);
   const ofInspector = () => shown.cluster.questions.filter(({ type }) => type !== 'log');
   assert.deepEqual(ofInspector(), []);

@@ -95,7 +95,7 @@ test('tintTerms colours each "term N" in a sentence without changing the text', 
   assert.equal(spans.map(({ text }) => text).join(''), 'n2 left term 12 for term 13.');
 });
 
-test('a heading is as wide as its panel', () => {
+test('a panel heading in the terminal UI is exactly as wide as the panel', () => {
   for (const columns of [5, 6, 7, 20]) assert.equal(lengthOf(headLine('abcde', columns)), columns);
 });
 

@@ -59,7 +59,7 @@ test('while time is stopped, the hints list the step and resume keys first', () 
   assert.match(hints, /^space resume/);
 });
 
-test('after a log entry is truncated, the key hints suggest pressing Enter to see why', () => {
+test('after a node discards a conflicting log entry, the terminal UI suggests pressing Enter to see why', () => {
   assert.match(suggested(dropped), /press Enter to see why/);
   assert.match(bottomOf({ ...sceneOf(dropped), isReadOnly: true }).hints, /Enter why it vanished/);
   assert.doesNotMatch(bottomOf(sceneOf(healthy()), 200).hints, /Enter/);

@@ -11,17 +11,17 @@ import { FakeTerminal } from './fake-terminal.js';
 const acquire = ({ stdin, stdout }: FakeTerminal, hasMouse = false) =>
   acquireScreen({ stdin, stdout, hasMouse });
 
-test('only lines that differ are written, each at its row', () => {
+test('a screen update rewrites only the terminal rows that changed', () => {
   assert.equal(changesBetween(['a', 'b', 'c'], ['a', 'B', 'c']), '\x1b[2;1H\x1b[2KB');
   assert.equal(changesBetween(['a', 'b'], ['a', 'b']), '');
 });
 
-test('removed lines are erased and new ones added', () => {
+test('a screen update erases the terminal rows that were removed and draws the rows that were added', () => {
   assert.equal(changesBetween(['a', 'b'], ['a']), '\x1b[2;1H\x1b[2K');
   assert.equal(changesBetween(['a'], ['a', 'b']), '\x1b[2;1H\x1b[2Kb');
 });
 
-test('the first frame clears the screen and skips empty lines', () => {
+test("the terminal UI's first draw clears the screen and writes only the non-empty lines", () => {
   assert.equal(changesBetween(null, ['a', '', 'b']), '\x1b[2J\x1b[1;1H\x1b[2Ka\x1b[3;1H\x1b[2Kb');
 });
 
@@ -56,7 +56,7 @@ test('restoreScreen does nothing if the screen was never acquired or is already 
   assert.equal(terminal.take(), '');
 });
 
-test('a frame is drawn immediately, and an identical frame is not drawn again', () => {
+test('the terminal UI draws a new frame immediately, and skips a frame identical to the previous one', () => {
   const terminal = new FakeTerminal();
   const frames = new FrameStream(terminal.stdout);
   acquire(terminal);

@@ -35,7 +35,7 @@ function outcomeOf(reads: readonly string[], isGuided = false) {
   };
 }
 
-test('words pasted without paste markers do not trigger key bindings', () => {
+test('pasted words do not trigger keyboard shortcuts, even in a terminal without bracketed paste', () => {
   for (const text of ['exit', 'box', 'xx', 'ax', '2x', 'jq', 'dy', 'Linux', 'x\r', 'kill n1\r']) {
     assert.deepEqual(outcomeOf([text]).done, [], text);
   }
@@ -68,6 +68,6 @@ test('fast typing and repeated keys that arrive in one read still work as keys',
   assert.deepEqual(outcomeOf([':', 'kill n', '2\r']).done, ['kill n2']);
 });
 
-test('shortcut keys still work after a whole prompt command arrives in one chunk of input', () => {
+test('keyboard shortcuts still work after ":set a 1" and Enter arrive in a single read from the terminal', () => {
   assert.deepEqual(outcomeOf([':set a 1\r', 'j', 'x']).done, ['kill n2', 'n1> set a 1']);
 });

@@ -154,7 +154,7 @@ test(
 );
 
 test(
-  'nine nodes with faults fit every screen size, and a projector shows all nine logs',
+  'the browser page fits a nine-node cluster on every screen size, and shows all nine logs on a projector',
   options,
   async (t) => {
     const world = createWorld({ nodes: 9, seed: 7 });
@@ -180,7 +180,7 @@ test(
 );
 
 test(
-  'the keys of a presentation remote step through a lesson, and a long answer fits on a projector',
+  'a presentation remote can step through a lesson, and a long explanation fits on a projector screen',
   options,
   async (t) => {
     const page = await openWorld(t, '#world');
@@ -259,7 +259,7 @@ test(
 );
 
 test(
-  'on a short phone screen, a long answer covers neither the nodes nor the logs',
+  "on a short phone screen, a lesson's long explanation hides neither the nodes nor their logs",
   options,
   async (t) => {
     const page = await openWorld(t, '#lesson=short');
