@@ -50,7 +50,7 @@ test('committed entries are passed to the state machine in order, exactly once (
   );
 });
 
-test('drainReady returns at most applyEntriesMax committed entries per call', () => {
+test('committed entries are applied in batches of at most applyEntriesMax entries', () => {
   const node = new Node({ voters: [n1], options: { applyEntriesMax: 3 } });
   makeLeader(node);
   for (let write = 0; write < 7; write += 1) node.raft.propose('x');
@@ -65,7 +65,7 @@ test('drainReady returns at most applyEntriesMax committed entries per call', ()
   assert.deepEqual(handed, [3, 3, 1, 0]);
 });
 
-test('drainReady returns at most applyBytesMax bytes of committed entries, but at least one entry', () => {
+test('committed entries are applied in batches of at most applyBytesMax bytes, and a larger entry is applied alone', () => {
   const node = new Node({ voters: [n1], options: { applyBytesMax: 1000 } });
   makeLeader(node);
   node.run();

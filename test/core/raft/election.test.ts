@@ -116,14 +116,14 @@ test('a split vote is resolved by the random timeouts of the next election (3.4)
   }
 });
 
-test('in a new cluster, the first election timer fires before the minimum election timeout (3.4)', () => {
+test('a node in a new cluster waits less than the minimum election timeout before its first election (3.4)', () => {
   for (let prngSeed = 0; prngSeed < 100; prngSeed += 1) {
     const { state } = new Node({ options: { prngSeed } });
     assert.ok(state.electionDeadlineMs < state.options.electionTimeoutMsMin);
   }
 });
 
-test('in most elections, the first node times out more than a round trip before the second (3.4)', () => {
+test('randomized election timeouts usually put the two earliest candidates more than one round trip apart (3.4)', () => {
   const roundTripMs = 10;
   let conflicts = 0;
   for (let prngSeed = 0; prngSeed < 1000; prngSeed += 1) {

@@ -40,17 +40,17 @@ test("a follower reports itself as healthy only once it has applied the entries 
   assert.equal(healthAfterAppend(node, 325, 325), null);
 });
 
-test('a follower reports itself as behind while its leader has not committed an entry of the current term', () => {
+test('a follower reports itself as unhealthy until the new leader has committed an entry of the current term', () => {
   assert.equal(healthAfterAppend(new Node({ log: [1, 1] }), 3, 0), 'behind');
 });
 
-test('a follower that constantly lags by one second under load stays healthy', () => {
+test('a follower that is always one second behind the leader reports itself as healthy', () => {
   const node = new Node();
   for (let commit = 1; commit < 200; commit += 1)
     assert.equal(healthAfterAppend(node, Math.max(1, commit - 20), commit), null, `at ${commit}`);
 });
 
-test('a follower that is always one heartbeat behind the leader becomes healthy', () => {
+test('a follower that always lags by one heartbeat eventually reports itself as healthy', () => {
   const node = new Node();
   assert.deepEqual(
     [healthAfterAppend(node, 1, 2), healthAfterAppend(node, 2, 3), healthAfterAppend(node, 3, 4)],
@@ -58,7 +58,7 @@ test('a follower that is always one heartbeat behind the leader becomes healthy'
   );
 });
 
-test('a follower that fell far behind becomes healthy again only after it has kept up for a while', () => {
+test('a follower marked unhealthy for lagging must keep up for many heartbeats before it is healthy again', () => {
   const node = new Node();
   let commit = 1;
   while (healthAfterAppend(node, 1, commit) === null && commit < 100) commit += 1;
@@ -147,7 +147,7 @@ test('a peer that missed a heartbeat is not chosen for a leadership transfer', (
   assert.equal(bestTransferTarget(cluster.leader.state), n3);
 });
 
-test('a follower that is asked to test its disk reports the test as running until its write is synced', () => {
+test('when the leader requests a disk health check, a follower replies with isTestingDisk until a test write is synced', () => {
   const node = new Node();
   healthAfterAppend(node, 1, 1);
   const request = { ...appendEntries(n2, n1, 1, { round: 9 }), diskTest: 9 };

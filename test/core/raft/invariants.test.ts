@@ -214,7 +214,7 @@ test('truncateFrom throws when it would remove a committed entry (3.6)', () => {
   });
 });
 
-test('drainReady checks the invariants, and throws if one is violated', () => {
+test("collecting a Raft node's output (drainReady) throws if the node's state violates an invariant", () => {
   const node = new Node();
   (node.state as RaftState).commitIndex = index(9);
   assert.throws(() => node.take(), { code: 'LETO_ASSERTION' });

@@ -38,7 +38,7 @@ test('applied entries are evicted from memory once the log exceeds evictLogBytes
   assert.deepEqual(node.log, [1, 1, 1, 1, 1, 1]);
 });
 
-test('a leader does not evict entries that a peer has not acknowledged (chapter 5)', () => {
+test('a leader keeps log entries in memory until every peer has acknowledged them (chapter 5)', () => {
   const node = new Node({ options });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));

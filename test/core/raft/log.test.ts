@@ -51,7 +51,7 @@ test('termAt returns the terms of the stored entries and of the last compacted e
   assert.ok(!log.matches(index(10), term(4)));
 });
 
-test('append throws on an entry that leaves a gap or repeats an index', () => {
+test('RaftLog.append throws on an entry that skips or repeats an index', () => {
   const log = logOf([1, 1]);
   for (const first of [2, 4]) {
     const [entry] = entriesOf([1], first);
@@ -72,19 +72,19 @@ test('truncateFrom throws on an index that is already compacted', () => {
   assert.equal(log.lastIndex, 5);
 });
 
-test('slice throws on an index that is already compacted', () => {
+test('RaftLog.slice throws on an index that is already compacted', () => {
   const log = logOf([3], { index: 5, term: 3 });
   assert.throws(() => log.slice(index(5), index(6), 1), { code: 'LETO_ASSERTION' });
 });
 
-test('slice returns no entries for a range past the end of the log', () => {
+test('RaftLog.slice returns no entries for a range past the end of the log', () => {
   const log = logOf([1, 1]);
   assert.deepEqual(log.slice(index(3), index(9), unbounded), []);
   assert.deepEqual(log.slice(index(9), index(9), unbounded), []);
   assert.deepEqual(log.slice(index(2), index(1), unbounded), []);
 });
 
-test('slice returns the entries that fit its byte limit, but at least one', () => {
+test('RaftLog.slice respects its byte limit, except that it returns at least one entry', () => {
   const log = logOf([1, 1, 1]);
   const bytes = entryBytes(entriesOf([1])[0] as Entry);
   assert.deepEqual(indexes(log.slice(index(1), index(3), 2 * bytes)), [1, 2]);
@@ -103,7 +103,7 @@ test('firstIndexOfTermAt and lastIndexWithTermAtMost find the boundaries between
   assert.equal(log.lastIndexWithTermAtMost(term(9), index(4)), 4);
 });
 
-test('a search by term stops at the compacted part of the log', () => {
+test("searching the Raft log for a term's first or last index stops at the compaction point", () => {
   const log = logOf([4, 4, 5], { index: 7, term: 4 });
   assert.equal(log.firstIndexOfTermAt(index(9)), 8);
   assert.equal(log.lastIndexWithTermAtMost(term(2), index(10)), 7);
@@ -126,7 +126,7 @@ function change(log: RaftLog, model: Entry[], steps: readonly number[]): void {
   }
 }
 
-test('a log behaves like an array under any sequence of appends and truncations', () => {
+test('RaftLog holds the same entries as a plain array after random appends and truncations', () => {
   const steps = fc.array(fc.integer({ min: -20, max: 20 }), { maxLength: 60 });
   fc.assert(
     fc.property(fc.nat(5), steps, (baseIndex, changes) => {
@@ -194,14 +194,14 @@ test('compactTo removes a prefix of the log, and keeps the last index and the co
   });
 });
 
-test('replaceWith discards all entries, and the log continues after the given index (5.1)', () => {
+test('RaftLog.replaceWith empties the log, and makes it continue after the given index (5.1)', () => {
   const log = new RaftLog(genesis, entriesOf([1, 1]));
   const base = { ...genesis, index: index(9), term: term(3) };
   log.replaceWith(base);
   assert.deepEqual([log.firstIndex, log.lastIndex, log.lastTerm, log.bytes], [10, 9, 3, 0]);
 });
 
-test('a range of log entries that is limited by size contains as many entries as fit', () => {
+test('reading the Raft log with a byte limit returns as many entries as fit', () => {
   const sizes = fc.array(fc.nat(40), { minLength: 1, maxLength: 30 });
   fc.assert(
     fc.property(sizes, fc.nat(), fc.nat(), fc.nat(2000), (lengths, cut, place, bytesMax) => {

@@ -41,7 +41,7 @@ test('a follower returns to its normal election timeout when a leader that annou
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a follower stops waiting for a busy leader when the connection to that leader breaks', () => {
+test('a follower stops extending its election timeout for a busy leader once that leader disconnects', () => {
   const node = waitingFollower();
   node.raft.peerLost(n3);
   node.wait(600);
@@ -51,7 +51,7 @@ test('a follower stops waiting for a busy leader when the connection to that lea
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a follower stops waiting for a busy leader when a new term begins', () => {
+test('a follower stops extending its election timeout for a busy leader once a new term begins', () => {
   const node = waitingFollower();
   node.step(appendEntries(n3, n2, 2));
   node.wait(600);
@@ -67,7 +67,7 @@ test('a follower ignores an "I will be busy" message (LongTurn) that is not from
   }
 });
 
-test('a leader tells all peers how long it will be busy, and never announces more than longTurnMsMax', () => {
+test('a leader announces the expected duration of a long-running command to all peers, capped at longTurnMsMax', () => {
   const node = new Node({ options: { longTurnMsMax: 1000 } });
   makeLeader(node);
   node.raft.announceLongTurn(800.2);
@@ -79,7 +79,7 @@ test('a leader tells all peers how long it will be busy, and never announces mor
   assert.equal(ofType(node.run(), 'LongTurn')[0]?.forMs, 1000);
 });
 
-test('a leader sends pending heartbeats before it announces that it will be busy', () => {
+test('a leader sends any heartbeats that are due before it announces a long-running command', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(800);
@@ -103,7 +103,7 @@ test("a leader's CheckQuorum deadline is extended by the time for which it annou
   assert.equal(node.state.role, 'follower');
 });
 
-test('a leader that extends its announced busy period does not step down during the extra time (6.2)', () => {
+test('a leader postpones its quorum check further when it announces a second, longer-running command (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(400);
@@ -114,7 +114,7 @@ test('a leader that extends its announced busy period does not step down during 
   assert.equal(node.state.role, 'leader');
 });
 
-test('a leader without responsive peers steps down even if it keeps announcing busy periods (6.2)', () => {
+test('an isolated leader cannot avoid stepping down by repeatedly announcing long-running commands (6.2)', () => {
   const node = new Node({ options: { longTurnMsMax: 2000 } });
   makeLeader(node);
   for (let turn = 0; turn < 2; turn += 1) {
@@ -125,7 +125,7 @@ test('a leader without responsive peers steps down even if it keeps announcing b
   assert.equal(node.state.role, 'follower');
 });
 
-test('a leader stays leader through repeated busy periods if a peer replies between them', () => {
+test('a leader does not step down during consecutive long-running commands if a follower replies between them', () => {
   const node = new Node();
   makeLeader(node);
   for (let turn = 0; turn < 5; turn += 1) {
@@ -150,7 +150,7 @@ test('a leader extends its CheckQuorum deadline when a follower announces that i
   assert.equal(leader.state.role, 'leader');
 });
 
-test("a leader's own short busy period does not shorten its wait for a busy follower (6.2)", () => {
+test('if a leader and a follower both announce long-running commands, the quorum check waits for the longer one (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.step(longTurn(n2, n1, 1, 2000));

@@ -250,7 +250,7 @@ test("a member's address is stored when it joins, survives promotion, and can be
 
 const initialAddresses = { n1: 'a:1', n2: 'a:2', n3: 'a:3' };
 
-test("adding or moving a member to another member's address is refused with addressTaken", () => {
+test('a membership change is refused with addressTaken if two members would share an address', () => {
   const node = leader({ addresses: initialAddresses });
   const { lastIndex } = node.state.log;
   for (const id of [n3, n4]) {

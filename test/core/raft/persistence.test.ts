@@ -106,7 +106,7 @@ test('a follower writes and acknowledges a large backlog in batches of at most p
   assert.deepEqual(acknowledged, [0, 2, 4, 6, 8, 10]);
 });
 
-test('a queued vote is dropped if the node moves to a newer term before sending it (3.3)', () => {
+test('a node discards an unsent vote reply when it moves to a newer term (3.3)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 1, [0, 0]));
   node.take();
@@ -191,7 +191,7 @@ test('a node queues at most outboxMessagesMax outgoing messages while it waits f
   assert.equal(node.take().length, 5);
 });
 
-test('persisted() throws when no disk write is in flight', () => {
+test('Raft throws if a disk write is reported as complete when none is in flight', () => {
   const node = new Node();
   assert.throws(() => node.raft.persisted(), { code: 'LETO_ASSERTION' });
 });

@@ -160,7 +160,7 @@ test('without PreVote, an isolated node that rejoins causes exactly one new lead
   assert.ok(cluster.leader.state.currentTerm > currentTerm);
 });
 
-test('a node with a higher term than the leader rejoins through a new election', () => {
+test('when a node reconnects with a higher term than the leader, the cluster holds a new election', () => {
   const cluster = clusterWith([{ currentTerm: 1 }, { currentTerm: 1 }, { currentTerm: 8 }]);
   cluster.isolate(n3);
   cluster.elect(n1);

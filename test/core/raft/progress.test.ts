@@ -202,7 +202,7 @@ test('duplicated or reordered replies never lower matchIndex or nextIndex (3.5)'
   assert.equal(progressOf(node).matchIndex, 9);
 });
 
-test('a leader remembers the newest heartbeat that a peer has answered, even if the replies arrive out of order (6.4)', () => {
+test('a late heartbeat reply does not lower the heartbeat number that the leader has recorded for that peer (6.4)', () => {
   const node = streaming();
   for (const round of [2, 3]) {
     node.wait(50);

@@ -51,13 +51,13 @@ test('reachedByMajority returns the highest value that more than half of the vot
   );
 });
 
-test('reachedByMajority does not change its argument', () => {
+test('computing the quorum index (reachedByMajority) does not modify the input array', () => {
   const values = [3, 1, 2];
   reachedByMajority(values);
   assert.deepEqual(values, [3, 1, 2]);
 });
 
-test('reachedByMajority throws on an empty list', () => {
+test('computing the quorum index (reachedByMajority) throws on an empty array', () => {
   assert.throws(() => reachedByMajority([]), { code: 'LETO_ASSERTION' });
 });
 

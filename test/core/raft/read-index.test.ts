@@ -46,7 +46,7 @@ test('a read waits until a majority has answered a heartbeat that was sent after
   assert.deepEqual(node.readResults, [{ readId: 7, index: 1 }]);
 });
 
-test('an entry that commits while a read awaits its heartbeat replies does not raise the read index (6.4)', () => {
+test('a pending read keeps its original read index when further entries are committed (6.4)', () => {
   const node = leader();
   node.raft.propose('later');
   node.raft.requestRead(7, 'round');
@@ -57,7 +57,7 @@ test('an entry that commits while a read awaits its heartbeat replies does not r
   assert.deepEqual(node.readResults, [{ readId: 7, index: 1 }]);
 });
 
-test('the read index may be ahead of lastApplied (6.4)', () => {
+test('a leader uses its commit index as the read index, even before it has applied those entries (6.4)', () => {
   const node = leader({ options: { applyEntriesMax: 1 } });
   for (const data of ['a', 'b', 'c']) node.raft.propose(data);
   node.run();
@@ -249,7 +249,7 @@ test('a leader refuses further reads when readsWaitingMax reads are waiting', ()
   ]);
 });
 
-test('after 500 unanswered heartbeats, a leader tracks at most 64 of them but has lost no pending read', () => {
+test('a leader limits its heartbeat history to 64 rounds without losing pending reads', () => {
   const node = leader({ options: { checkQuorum: false } });
   for (let beat = 1; beat <= 500; beat += 1) {
     if (beat % 2 === 0) node.raft.requestRead(beat, 'round');
@@ -292,7 +292,7 @@ test('a lease starts when the heartbeats are sent, not when the replies arrive (
   assert.deepEqual(node.readResults, []);
 });
 
-test('after timeDisturbed() reports an unreliable clock, a leader has no read lease until a majority answers a new heartbeat (6.4.1)', () => {
+test('after its clock becomes unreliable, a leader serves no lease read until a majority answers a new heartbeat (6.4.1)', () => {
   const node = leader();
   node.wait(50);
   node.run();

@@ -34,7 +34,7 @@ test('every Raft rule in the tables of src/core/raft/README.md names a source fi
   }
 });
 
-test("every file in src/core/raft imports only files that the folder's README lists in a lower layer", () => {
+test('imports in src/core/raft follow the module layers documented in its README', () => {
   const lines = readme.slice(readme.indexOf('## Layers')).match(/^\d+\. `.*$/gm) ?? [];
   const layers = lines.map((line) => [...line.matchAll(/`(.+?)`/g)].map(([, file = '']) => file));
   const files = sourceFiles('src/core/raft').map((file) => posix.relative('src/core/raft', file));

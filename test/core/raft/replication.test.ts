@@ -210,7 +210,7 @@ test('propose throws on a node that is not the leader (3.5)', () => {
   assert.throws(() => node.raft.propose('x'), { code: 'LETO_ASSERTION' });
 });
 
-test('step throws on a message that is addressed to another node', () => {
+test('a node throws when it receives a Raft message addressed to another node', () => {
   const node = new Node();
   assert.throws(() => node.step(appendEntries(n2, n3, 1)), { code: 'LETO_ASSERTION' });
 });
@@ -224,7 +224,7 @@ test('a node throws on AppendEntries from a second leader in the same term (3.4)
   assert.throws(() => leader.step(appendEntries(n3, n1, 1)), { code: 'LETO_ASSERTION' });
 });
 
-test('setClock throws when the time goes backwards', () => {
+test('a Raft node throws when its clock is set backwards', () => {
   const node = new Node();
   node.setClock(10);
   assert.throws(() => node.setClock(9), { code: 'LETO_ASSERTION' });

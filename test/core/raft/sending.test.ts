@@ -43,13 +43,13 @@ test('a leader sends a backlog of entries in batches limited by sendBytesPerTurn
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test("a batch of outgoing messages includes one for every peer, even if that exceeds the batch's byte limit", () => {
+test('a leader sends a new entry to all peers together, even if that exceeds its byte limit per batch', () => {
   const node = streaming({ sendBytesPerTurnMax: 1 });
   node.raft.propose('x'.repeat(500));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);
 });
 
-test('a due heartbeat reaches every peer without waiting for a large backlog of entries', () => {
+test('a leader sends heartbeats on time even when many entries are waiting to be sent', () => {
   const node = streaming({ appendBytesMax: 100, sendBytesPerTurnMax: 100 });
   for (let at = 0; at < 5; at += 1) node.raft.propose('x'.repeat(80));
   node.take();
@@ -61,7 +61,7 @@ test('a due heartbeat reaches every peer without waiting for a large backlog of 
   }
 });
 
-test('hasMoreToSend is false while every peer is at its limit of messages in flight', () => {
+test('a leader reports nothing to send while every peer has the maximum number of messages in flight', () => {
   const node = streaming({ inflightMessagesMax: 1, sendBytesPerTurnMax: 1 });
   for (let at = 0; at < 3; at += 1) node.raft.propose('x');
   node.take();
@@ -71,6 +71,6 @@ test('hasMoreToSend is false while every peer is at its limit of messages in fli
   assert.equal(node.raft.hasMoreToSend, true);
 });
 
-test('hasMoreToSend is false on a follower', () => {
+test('a follower reports that it has no entries waiting to be sent (hasMoreToSend)', () => {
   assert.equal(new Node().raft.hasMoreToSend, false);
 });

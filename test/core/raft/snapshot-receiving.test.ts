@@ -225,7 +225,7 @@ test('a follower abandons a partly received snapshot once its log has caught up 
   assert.deepEqual(node.restored, []);
 });
 
-test('a follower that catches up through AppendEntries just before installing a snapshot discards the snapshot (5.1)', () => {
+test('a follower discards a received snapshot if AppendEntries has meanwhile brought its log up to date (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -360,7 +360,7 @@ test("a follower completes its own nearly finished snapshot before it installs t
   assert.equal(node.state.snapshot.index, 9);
 });
 
-test('a follower does not acknowledge a chunk of its own snapshot as if the leader had sent it (chapter 5)', () => {
+test('a follower sends no InstallSnapshotReply for the disk writes of a snapshot that it takes locally (chapter 5)', () => {
   const node = takingOwnSnapshot('own,', false);
   node.take();
   node.step(snapshotOf()[0] as Message);

@@ -205,7 +205,7 @@ test("a leader switches a peer from pipelining to a snapshot when the peer's nex
   assert.equal(progressOf(node).mode, 'snapshot');
 });
 
-test('a leader sends no snapshot to a peer if the compacted entries are already in flight to it', () => {
+test('compacting entries that are already in flight to a peer does not trigger a snapshot transfer', () => {
   const node = new Node({ options: { trailingBytesMax: 0 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));

@@ -9,7 +9,7 @@ import { appendEntriesReply, installSnapshotReply, ofType } from './messages.js'
 import { n1, n2, n3 } from './node.js';
 import { answerHeartbeats, leader, many, numbersOf, progressOf } from './snapshot-leader.js';
 
-test('a leader first sends one snapshot chunk, and each acknowledged chunk raises the number allowed in flight by one (chapter 5)', () => {
+test('the send window of a snapshot transfer starts at one chunk, and grows by one per acknowledged chunk (chapter 5)', () => {
   const node = leader({ chunks: many });
   assert.deepEqual(numbersOf(node.run()), [0]);
   assert.deepEqual(numbersOf(node.run()), []);
@@ -54,7 +54,7 @@ test('a leader reads one snapshot chunk at a time from its disk for each peer', 
   );
 });
 
-test('after a timeout, a leader resends from the first unacknowledged chunk, with a window of one (chapter 5)', () => {
+test('when a snapshot transfer times out, the leader resends only the first unacknowledged chunk (chapter 5)', () => {
   const node = leader({ chunks: many });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -138,7 +138,7 @@ test("a stalled snapshot download delays the leader's next snapshot only until a
   assert.equal(node.state.snapshot.index, 11);
 });
 
-test('a leader whose log is filling up replaces its snapshot even though a peer is still downloading it (chapter 5)', () => {
+test("when its log grows too large, a leader replaces its old snapshot without waiting for a peer's download (chapter 5)", () => {
   const options = { trailingBytesMax: 0, logBytesMax: 10_000 };
   const node = leader({ chunks: many, options });
   node.run();
@@ -152,7 +152,7 @@ test('a leader whose log is filling up replaces its snapshot even though a peer 
   assert.equal(node.raft.isOverloaded, false);
 });
 
-test("a peer's unfinished snapshot download no longer delays the next snapshot once the leader is deposed (chapter 5)", () => {
+test('a deposed leader replaces its old snapshot without waiting for a peer to finish downloading it (chapter 5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0 } });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));

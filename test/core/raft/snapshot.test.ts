@@ -77,7 +77,7 @@ test("a snapshot's index stays fixed even if the node applies more entries while
   assert.deepEqual(indexesOf(node.store.state.entries), [6, 7]);
 });
 
-test('while log entries are arriving, a node queues its snapshot for writing one chunk at a time (chapter 5)', () => {
+test('a node throttles the writing of its snapshot while new log entries are arriving (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -123,7 +123,7 @@ test('snapshot chunks are numbered, and each carries a running checksum (chapter
   assert.equal(node.store.chunks.at(-1)?.checksum, 0xe3069283, 'that of 123456789');
 });
 
-test("the disk write with a snapshot's last chunk contains no log entries, which are deferred to the next write (chapter 5)", () => {
+test('a node writes the last chunk of its snapshot and new log entries in separate disk writes (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all', true);
@@ -154,7 +154,7 @@ test('after a snapshot, the log keeps up to trailingBytesMax bytes of the entrie
   }
 });
 
-test('raising the amount of log to keep after a snapshot does not bring back compacted entries (5.1)', () => {
+test('compacted entries stay compacted when a node restarts with a larger log retention limit (5.1)', () => {
   const before = follower();
   before.snapshot('all');
   const node = new Node({ base: before.state.snapshot, options: { trailingBytesMax: 1_000_000 } });
@@ -251,7 +251,7 @@ test('after a crash that follows the last snapshot chunk, a node restarts with t
   assert.deepEqual(node.log, []);
 });
 
-test('maySnapshot is false while a snapshot is being written, or when nothing new has been applied', () => {
+test('a node cannot start a snapshot while it is writing one, or if it has applied nothing new', () => {
   const node = follower();
   assert.ok(node.raft.maySnapshot);
   node.raft.beginSnapshot();
@@ -287,7 +287,7 @@ test('a term change does not abort the snapshot that a node is taking (5.1)', ()
   assert.equal(node.state.snapshot.index, 5);
 });
 
-test('entries after a snapshot may still be truncated (3.5, 5.1)', () => {
+test('a follower can truncate conflicting uncommitted entries while it is writing a snapshot (3.5, 5.1)', () => {
   const node = follower();
   node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1, 1], 6), commit: 5 }));
   node.run();

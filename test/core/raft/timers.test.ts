@@ -36,7 +36,7 @@ test('a node chosen as the initial leader (campaignsFirst) skips its election ti
   assert.equal(restarted.state.role, 'follower');
 });
 
-test('a node chosen as the initial leader (campaignsFirst) sends its first commit index without waiting for a heartbeat', () => {
+test("a new cluster's preselected leader announces its first commit as soon as all followers have the entry", () => {
   const commitsAfterReplies = (campaignsFirst: boolean) => {
     const node = new Node({ options: { campaignsFirst } });
     makeLeader(node);
@@ -50,7 +50,7 @@ test('a node chosen as the initial leader (campaignsFirst) sends its first commi
   assert.deepEqual(commitsAfterReplies(false), [[], [], []]);
 });
 
-test("a leader's next deadline is its next heartbeat", () => {
+test('a leader schedules its timer for the next heartbeat', () => {
   const node = new Node();
   makeLeader(node);
   node.run();
@@ -61,7 +61,7 @@ test("a leader's next deadline is its next heartbeat", () => {
   assert.equal(node.raft.nextDeadlineMs, nowMs + 100);
 });
 
-test("a leader's next deadline is the CheckQuorum deadline if that comes before the next heartbeat (6.2)", () => {
+test('a leader schedules its timer for the quorum check if that check is due before the next heartbeat (6.2)', () => {
   const node = new Node({ options: { heartbeatIntervalMs: 10_000 } });
   makeLeader(node);
   assert.equal(node.raft.nextDeadlineMs, node.state.nowMs + 600);
@@ -70,7 +70,7 @@ test("a leader's next deadline is the CheckQuorum deadline if that comes before 
   assert.equal(node.state.role, 'follower');
 });
 
-test('nextDeadlineMs includes the timeout of a leadership transfer (3.10)', () => {
+test('a leader schedules its timer to abort a leadership transfer that takes too long (3.10)', () => {
   const node = new Node({ options: { ...bare, heartbeatIntervalMs: 10_000 } });
   makeLeader(node);
   node.raft.transferLeadership(n2);

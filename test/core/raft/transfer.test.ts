@@ -124,7 +124,7 @@ test("a RequestVote with isTransfer set is still rejected if the candidate's log
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 2, false)]);
 });
 
-test('a transfer target whose election times out uses PreVote for its next attempt (9.6)', () => {
+test('if the election for a leadership transfer times out, the candidate retries with PreVote (9.6)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -241,7 +241,7 @@ test('a leader stops using its lease once it has sent TimeoutNow, even after the
   assert.equal(old.readResults.length, 1, 'the TimeoutNow may still be under way');
 });
 
-test('a leader that was unknowingly replaced through a delayed TimeoutNow serves no read from its lease (3.10)', () => {
+test('an old leader serves no lease read after a delayed TimeoutNow has made another node leader (3.10)', () => {
   const cluster = clusterOfThree();
   const { leader: old } = cluster;
   old.raft.transferLeadership(n2);

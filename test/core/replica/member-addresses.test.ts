@@ -52,7 +52,7 @@ test('a leader appends a configuration entry only when the address that a member
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex + 1);
 });
 
-test("a follower that learns a member's new address stores it only after becoming leader", () => {
+test('a new leader adds to the cluster configuration the address changes that it learned as a follower', () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n2, 'b:2');
@@ -79,7 +79,7 @@ test('an address change waits until the previous configuration change is committ
   assert.deepEqual(addressesOf(cluster.member(n2)), { ...addresses, n3: 'c:3' });
 });
 
-test('an isolated follower leaves its configuration unchanged when a member reports a new address', () => {
+test('a follower cut off from the leader does not update member addresses in the cluster configuration by itself', () => {
   const cluster = threeAtAddresses();
   const next = cluster.member(n2);
   cluster.isolate(n2);
@@ -88,7 +88,7 @@ test('an isolated follower leaves its configuration unchanged when a member repo
   assert.deepEqual(addressesOf(next), addresses);
 });
 
-test('a new leader does not store an outdated address that it learned over a connection that has since closed', () => {
+test("a new leader does not overwrite a member's current address with one learned from a closed connection", () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n3, 'b:3');
@@ -110,7 +110,7 @@ test('when two members swap addresses, the configuration changes only after both
   assert.deepEqual(addressesOf(cluster.leader), { n1: 'a:1', n2: 'a:3', n3: 'a:2' });
 });
 
-test("a member that reports another member's address as its own does not block the address changes of other members", () => {
+test('a leader ignores an address change that conflicts with another member, but still applies valid address changes', () => {
   const cluster = threeAtAddresses();
   announce(cluster.leader, n2, 'a:1');
   announce(cluster.leader, n3, 'b:3');
@@ -119,7 +119,7 @@ test("a member that reports another member's address as its own does not block t
   assert.deepEqual(addressesOf(cluster.leader), { ...addresses, n3: 'b:3' }, 'n4 is no member');
 });
 
-test('a leader whose configuration stores no addresses appends no entry when a member reports its address', () => {
+test("a leader ignores a member's new address if the cluster configuration stores no addresses", () => {
   const cluster = threeReplicas();
   const { lastIndex } = cluster.leader.state.log;
   announce(cluster.leader, n3, 'b:3');

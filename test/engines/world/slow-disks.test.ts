@@ -64,7 +64,7 @@ test("two nodes with slow disks do not prevent an election by repeatedly raising
   }
 });
 
-test('a leader whose disk hangs keeps committing writes, is reported as having a slow disk, and then transfers leadership exactly once', () => {
+test('a leader whose disk hangs keeps committing writes, and then transfers leadership to another node', () => {
   const world = worldWithSlowDisks([60_000, 0, 0]);
   assert.equal(write(world, 2000), 'done');
   assert.match(statusTable(statusOf(world)), /leader n1 .*; slow disk on n1\n/);
@@ -109,7 +109,7 @@ test('replaying a simulation reproduces a leadership transfer caused by a hung d
   assert.equal(statusOf(old.fork()).leader, 'n1');
 });
 
-test('a stopped leader can be restarted before its last disk write has completed', () => {
+test('a simulated cluster recovers when its leader is restarted while still shutting down', () => {
   const world = worldWithSlowDisks([5, 0, 0]);
   world.act({ type: 'stop', target: 'n1' });
   while (world.view.nodes[0]?.state === 'running') world.advance(1);

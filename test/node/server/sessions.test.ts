@@ -14,13 +14,13 @@ test('a command that is repeated with the same RAFT SESSION id and serial runs o
   assert.equal(await client.ask('incr n'), 2);
 });
 
-test('RAFT SESSION applies to one command only', async (t) => {
+test('RAFT SESSION deduplicates only the next command, not later ones', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('raft session c 1', 'incr n', 'incr n', 'incr n');
   assert.deepEqual(await client.values(4), ['+OK', 1, 2, 3]);
 });
 
-test('RAFT SESSION applies to its own connection only', async (t) => {
+test('RAFT SESSION does not affect commands sent on other connections', async (t) => {
   const node = await startLeader(t);
   const [one, other] = [await node.connect(t), await node.connect(t)];
   await one.ask('raft session c 1');
@@ -30,7 +30,7 @@ test('RAFT SESSION applies to its own connection only', async (t) => {
   assert.equal(await other.ask('incr n'), 2, 'the retry may come on another connection');
 });
 
-test('each pipelined command uses the RAFT SESSION that precedes it', async (t) => {
+test('pipelined commands are deduplicated by the RAFT SESSION serial number sent before each one', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const lines = [1, 2, 2, 3].flatMap((serial) => [`raft session c ${serial}`, 'incr n']);
   client.send(...lines);
@@ -75,7 +75,7 @@ for (const words of wrong) {
   });
 }
 
-test('RAFT SESSION accepts a 256-byte id and a 15-digit serial', async (t) => {
+test('the RAFT SESSION command accepts a 256-byte session id and a 15-digit serial number', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (let sent = 0; sent < 2; sent += 1) {
     client.write(encodeRequest(['raft', 'session', '\xff'.repeat(256), '9'.repeat(15)]));
@@ -93,7 +93,7 @@ test('a command sent to several nodes with one RAFT SESSION id and serial runs o
   }
 });
 
-test('RAFT SESSION applies only to the next command, even if that command is rejected', async (t) => {
+test('a RAFT SESSION serial number does not carry over from a rejected command to the next command', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const refused of ['incr', 'nonsense', 'set a b never']) {
@@ -104,7 +104,7 @@ test('RAFT SESSION applies only to the next command, even if that command is rej
   assert.equal(await client.ask('get n'), '3');
 });
 
-test('a command runs after a valid RAFT SESSION, even if a malformed RAFT SESSION came just before that', async (t) => {
+test('a malformed RAFT SESSION command does not affect a valid one that follows it', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('raft session c x', 'raft session c 1', 'incr n');
   assert.deepEqual((await client.values(3)).slice(1), ['+OK', 1]);

@@ -13,7 +13,7 @@ function shown(isTTY: boolean): string[] {
   return texts;
 }
 
-test('on a terminal the bar is overwritten once per percent, and cleared at the end', () => {
+test('on a terminal, the progress bar is redrawn at each percent and erased when done', () => {
   const texts = shown(true);
   assert.equal(texts.length, 1 + 101 + 1);
   assert.equal(texts[0], '\r\x1b[Kelecting');
@@ -21,7 +21,7 @@ test('on a terminal the bar is overwritten once per percent, and cleared at the 
   assert.equal(texts.at(-1), '\r\x1b[K');
 });
 
-test('without a terminal, progress is printed as a plain line every 25%', () => {
+test('when output is not a terminal, the progress bar prints a plain line every 25%', () => {
   const quarters = [0, 25, 50, 75, 100].map(
     (percent) => `inserting ${`${percent}`.padStart(3)} %\n`,
   );
