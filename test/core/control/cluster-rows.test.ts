@@ -45,7 +45,7 @@ for (const [name, row] of Object.entries({
   });
 }
 
-test('decoding a corrupt node status that claims 4 billion log terms returns only the maximum number of terms', () => {
+test('decodeRow caps the number of log terms when a corrupt node status claims 4 billion', () => {
   const numbers = encodeRow(rowOf({}));
   numbers[13] = 4e9;
   assert.equal(decodeRow(numbers).logTerms.length, termRunsMax);
@@ -71,7 +71,7 @@ test('when a leader steps down, its peers are removed from its displayed status'
   assert.deepEqual(nodes.slice(1), clusterView().nodes.slice(1));
 });
 
-test("a partial update of a leader's status keeps the replication progress of its peers", () => {
+test("updating a leader's lastLogIndex in the cluster view keeps the replication progress of its followers", () => {
   const row = rowOf({ ...leaderReport(), lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });

@@ -19,13 +19,13 @@ import {
 import { didYouMean } from '../../../src/core/control/verbs/did-you-mean.js';
 import { fc } from '../../helpers/fast-check.js';
 
-test('CLI subcommands have unique names, and their table is sorted by subcommand group', () => {
+test('CLI subcommands have unique names and are listed by group', () => {
   assert.equal(new Set(verbs.map(({ name }) => name)).size, verbs.length);
   const groups = verbs.map(({ group }) => group).filter((group, at, all) => group !== all[at - 1]);
   assert.deepEqual(groups, Object.keys(verbGroups));
 });
 
-test('the usage examples of each CLI subcommand that acts on the cluster parse, and format back to the same words', () => {
+test('the usage examples of the cluster control commands round-trip through parsing and formatting', () => {
   for (const { name, examples } of intentVerbs) {
     assert.ok(examples.length > 0, name);
     for (const example of examples) {

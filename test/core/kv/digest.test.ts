@@ -52,7 +52,7 @@ const differences = [
 ];
 
 for (const commands of differences) {
-  test(`the state digest detects a one-character difference, at the position marked "?": ${commands.slice(0, 90)}`, () => {
+  test(`the database digest changes when "?" is 2 instead of 1 in: ${commands.slice(0, 90)}`, () => {
     const digestWith = (digit: string) => machineAfter(commands.replace('?', digit)).digest();
     assert.equal(digestWith('1'), digestWith('1'));
     assert.notEqual(digestWith('1'), digestWith('2'));

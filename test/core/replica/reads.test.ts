@@ -103,7 +103,7 @@ test('a read sees the writes that its own connection sent before it', () => {
   }
 });
 
-test("a read sees its connection's previous write even if the read arrives just as that write reaches the disk", () => {
+test("a GET sees the same connection's SET that is already on disk but not yet answered", () => {
   const node = oneReplica();
   const client = connection();
   node.send(client, 'set k v');
@@ -303,7 +303,7 @@ test('a leader without a quorum refuses a read after the timeout', () => {
   assert.deepEqual(old.outcome(read), notLeader(null));
 });
 
-test('a read that timed out is not answered again once the leader is reachable', () => {
+test('a read that timed out at an isolated leader gets no second reply after the partition heals', () => {
   const cluster = threeReplicas({ checkQuorum: false, requestTimeoutMs: 200 });
   const old = cluster.leader;
   cluster.isolate(n1);

@@ -49,7 +49,7 @@ function snapshot(cluster: Replicas, node: ReplicaNode): void {
   cluster.advance(200);
 }
 
-test('a new version of the command rules takes effect with the first write after every member has announced support for it', () => {
+test('a cluster switches to new command semantics on the first write after all members announce support', () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2);
   write(cluster);
@@ -68,7 +68,7 @@ test('a new version of the command rules takes effect with the first write after
   );
 });
 
-test('a disconnected member, or a learner that has not announced support, blocks the upgrade to a new version of the command rules', () => {
+test('a cluster keeps its old command semantics while a voter is disconnected or a learner has not announced support', () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2, n3);
   announce(cluster, null, n3);
@@ -83,21 +83,21 @@ test('a disconnected member, or a learner that has not announced support, blocks
   assert.equal(cluster.member(n4).value('k'), 'v');
 });
 
-test('a leader upgrades the command rules only to the newest version that it supports, even if its peers support a newer one', () => {
+test('a leader switches to the newest command semantics that it supports, even if its followers support newer ones', () => {
   const cluster = threeUpgraded();
   announce(cluster, 3, n2, n3);
   write(cluster);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
 });
 
-test('if all nodes are known to run the same release, the first write upgrades the command rules, even if that write is large', () => {
+test('with peersRunSameVersion, a cluster switches to the newest command semantics on its first write, even a large one', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true, commandBytesPerEntryMax: 40 });
   write(cluster, `set k ${'v'.repeat(200)}`);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
   assert.equal(cluster.member(n3).value('k'), 'v'.repeat(200));
 });
 
-test('after a restart, each log entry is replayed under the version of the command rules that was active when it was written', () => {
+test('a node restarted after an upgrade replays older log entries with the old command semantics', () => {
   const cluster = threeUpgraded();
   write(cluster, `eval ${script} 1 before`);
   announce(cluster, 2, n2, n3);
@@ -112,7 +112,7 @@ test('after a restart, each log entry is replayed under the version of the comma
   }
 });
 
-test('the active version of the command rules survives snapshots, restarts and leader changes', () => {
+test('a cluster keeps its upgraded command semantics across snapshots, restarts and leader changes', () => {
   const cluster = threeUpgraded({ trailingBytesMax: 0 });
   announce(cluster, 2, n2, n3);
   write(cluster);
@@ -130,7 +130,7 @@ test('the active version of the command rules survives snapshots, restarts and l
   for (const node of cluster.members) assert.equal(node.value('later'), undefined);
 });
 
-test('a node fails with LETO_DATA_FOREIGN on a log or snapshot that uses a newer version of the command rules than it supports', () => {
+test('a downgraded node fails with LETO_DATA_FOREIGN if its log or snapshot needs newer command semantics', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true });
   write(cluster);
   snapshot(cluster, cluster.leader);

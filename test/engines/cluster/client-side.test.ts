@@ -35,7 +35,7 @@ async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Prom
   ];
 }
 
-test('the cluster state includes client requests and stored keys only while a watch() subscriber exists, and never includes passwords', async (t) => {
+test('cluster.view() lists client requests and stored keys only while watch() is active, and omits passwords', async (t) => {
   const cluster = await startReady(t, false);
   await withClient(cluster, 'n1', (client) => client.set('early', '1'));
   assert.ok(cluster.view().nodes.every(({ requests, store }) => !requests && !store));

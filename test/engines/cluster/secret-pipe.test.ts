@@ -27,14 +27,14 @@ async function startEcho(t: TestContext, path = join(temporaryFolder(t), 'contro
   return { path, pipe, stop, accepted };
 }
 
-test('a client that can read the secret file connects to the pipe, and the server receives its data without the secret', async (t) => {
+test('a client that authenticates with the secret file can exchange data over the named pipe', async (t) => {
   const { path } = await startEcho(t);
   const client = endWithTest(t, await connectToPipe(path));
   client.write('hello');
   assert.equal(String(await once(client, 'data')), 'hello');
 });
 
-test('a client that knows the pipe name but not the secret is disconnected', async (t) => {
+test('the named pipe server disconnects a client that sends a wrong secret', async (t) => {
   const { pipe, accepted } = await startEcho(t);
   for (const guess of ['0'.repeat(64), 'short']) {
     const client = endWithTest(t, connect(pipe)).on('error', () => {});
@@ -43,7 +43,7 @@ test('a client that knows the pipe name but not the secret is disconnected', asy
   assert.deepEqual(accepted, []);
 });
 
-test("a second pipe server cannot take over the first server's secret file, which is deleted when the first server stops", async (t) => {
+test('a named pipe server keeps its secret file from other servers, and deletes the file when it stops', async (t) => {
   const { path, stop } = await startEcho(t);
   const text = readFileSync(path, 'utf8');
   assert.equal((await startEcho(t, path)).stop, null);

@@ -77,7 +77,7 @@ for (const [fault, intent, cause] of [
   ['hangs', hang('n3'), /n3 is behind or not completing writes/],
   ['is full', { type: 'disk', target: 'n3', fault: { type: 'full' } }, /n3 is not answering/],
 ] as const) {
-  test(`removing n2 is rejected while the disk of n3 ${fault}, even in an idle cluster`, () => {
+  test(`a three-node cluster refuses to remove one follower while the other follower's disk ${fault}`, () => {
     const world = worldLedByN1();
     world.act(intent);
     world.act({ type: 'remove', target: 'n2' });
@@ -134,7 +134,7 @@ test('a follower that waits for a snapshot is shown as catching up, and redirect
   assert.equal(ask(world, 'n3', 'STRLEN k1', 1000).state, 'done');
 });
 
-test("a simulation saved in format version 4 keeps the old behaviour of removing a voter while another voter's disk hangs", () => {
+test('a simulation saved in format version 4 replays a node removal that newer versions refuse as unsafe', () => {
   const world = worldLedByN1();
   world.act(hang('n3'));
   world.act({ type: 'remove', target: 'n2' });
@@ -142,7 +142,7 @@ test("a simulation saved in format version 4 keeps the old behaviour of removing
   assert.deepEqual(votersOf(replayWorld({ ...world.recipe, version: 4 })), ['n1', 'n3']);
 });
 
-test('a restarted follower behind a slow link answers a read and is reported as healthy while writes keep arriving', () => {
+test('a restarted follower on a slow link can serve a read during continuous writes', () => {
   const world = worldLedByN1();
   world.act({ type: 'kill', target: 'n3' });
   ask(world, 'n1', 'SET a 1', 100);

@@ -71,7 +71,7 @@ test('lab check prints a failure and saves it to a file, replays that file on la
   assert.equal(existsSync(file), false);
 });
 
-test('lab check keeps a saved failure, and does not report it as fixed, if the changed node program can no longer replay it', async (t) => {
+test("lab check does not report a saved failing run as fixed if the student's new code cannot replay it", async (t) => {
   const cwd = writeNode(temporaryFolder(t), votesTwice);
   const options = { command, cwd, failuresDir: cwd };
   const { file } = await checkLab({ ...options, stages: ['replication'] });
@@ -133,7 +133,7 @@ test('a grade cut short by the time limit keeps the passed stages and any failur
   }
 });
 
-test('a failure file that is damaged, too new or unwritable causes a warning but does not change the grade', async (t) => {
+test('the grader warns, but gives the same grade, when it cannot load or save a failing run', async (t) => {
   const cwd = writeNode(temporaryFolder(t), votesTwice);
   const file = join(cwd, 'election.html');
   const plain = await checkLab({ command, cwd, stages: ['election'] });
@@ -173,7 +173,7 @@ test("when a student's node is non-deterministic, the failure names the output f
   assert.match(leak, /Done\.currentTerm.*state that survives Init/s);
 });
 
-test('a key-value store kept in a global across restarts is reported as non-determinism', async (t) => {
+test("the grader reports a student's node as non-deterministic if it keeps its data in a global variable", async (t) => {
   const cwd = writeNode(temporaryFolder(t), [
     'this.store = new Map();',
     'this.store = globalThis.store ??= new Map();',
@@ -198,19 +198,19 @@ test("when a student's node lets nextIndex fall below 1, the failure message say
   );
 });
 
-test('a node without snapshot support fails the snapshots stage with a hint to use --upgrade', async (t) => {
+test("grading snapshots for a student's node that does not support them fails with a hint to use --upgrade", async (t) => {
   const cwd = writeNode(temporaryFolder(t), ['onTakeSnapshot', 'unused']);
   const { failure } = await checkLab({ command, cwd, stages: ['snapshots'] });
   assert.match(failure?.text ?? '', /does not declare version 3.*--upgrade/);
 });
 
-test('a node that exits after answering one line fails with a hint to keep reading its input', async () => {
+test("the grader fails a student's node that exits early, with a hint to keep reading its input", async () => {
   const command = idleNode('setImmediate(() => process.exit(0))');
   const { failure } = await checkLab({ command, stages: ['election'] });
   assert.match(failure?.text ?? '', /^n1 exited with code 0\. A node must keep reading/);
 });
 
-test("a student's node fails the check if it sends a message after marking its output as done", async () => {
+test("the grader fails a student's node that prints a message after ending its response with a Done line", async () => {
   const late = `if (count > 1) setImmediate(() => console.log(JSON.stringify({ src: dest, dest: 'c1', body: { type: 'ClientReply', ok: false } })))`;
   const { failure } = await checkLab({ command: idleNode(late), stages: ['election'] });
   assert.match(failure?.text ?? '', /wrote after its Done line/);
@@ -231,7 +231,7 @@ test('the example scripts in lab-course.md work: one grades a folder of submissi
   assert.match(readFileSync(join(folder, 'forgotten-vote.html'), 'utf8'), /^<!doctype html>/);
 });
 
-test('invalid API options and command lines are rejected with a hint on how to fix them', async (t) => {
+test('checkLab, replayLab and `lab check` reject invalid arguments with a hint on how to fix them', async (t) => {
   const trace = (step: object) => ({ command, trace: { nodes: 3, seed: 1, steps: [step] } });
   const cases: [call: (options: never) => Promise<unknown>, options: unknown, message: RegExp][] = [
     [checkLab, undefined, /must be an object/],

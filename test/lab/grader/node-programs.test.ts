@@ -24,7 +24,7 @@ async function faultOf(programs: NodePrograms) {
   return answer;
 }
 
-test("a node's stderr output is attributed to the input that caused it, even after the file that collects stderr is truncated", async (t) => {
+test("the grader matches a student's stderr output to the input that caused it, even when the output is large", async (t) => {
   const node = idleNode('console.error(count, "x".repeat(count % 2 ? 10 : 20000), count)');
   const answers = await answersTo(programsOf(t, node), 200);
   assert.equal(answers.length, 201);
@@ -34,7 +34,7 @@ test("a node's stderr output is attributed to the input that caused it, even aft
   }
 });
 
-test('a crash is reported with its stack trace, and the next Init message starts a new process', async (t) => {
+test("when a student's node program crashes, the grader reports its exit code and stderr, and can start it again", async (t) => {
   const programs = programsOf(t, idleNode('if (count === 2) throw new Error("no " + "vote")'));
   for (const _ of ['first process', 'second process']) {
     const { fault, text, stderr } = await faultOf(programs);
@@ -56,7 +56,7 @@ test('a node program that exits early, hangs, floods stderr or does not exist fa
   for (const [programs, advice] of cases) assert.match((await faultOf(programs)).text, advice);
 });
 
-test("close() rejects a task that is still waiting for a node's answer", async (t) => {
+test("shutting down a student's hung node program rejects the pending request to it", async (t) => {
   const programs = programsOf(t, idleNode('if (count === 2) for (;;);'));
   await answersTo(programs, 0);
   const refused = assert.rejects(answersTo(programs, 0), { code: 'LETO_CLUSTER_GONE' });

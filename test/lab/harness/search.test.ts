@@ -22,7 +22,7 @@ import { electWith, setAt } from './short-steps.js';
 
 const losesWrite = (harm: Harm) => harm.losesWrite;
 
-test('for each Raft rule that a challenge removes, the grader finds a failing run, shrinks it and names the cause', () => {
+test('the grader catches Raft implementations that each omit one rule, such as persisting votes', () => {
   assertCaught(raftWithout['random-timeouts'], 'election', 1);
   assertCaught(raftWithout['vote-restriction'], 'replication', 1);
   assertCaught(raftWithout['own-term-commit'], 'replication', 1);
@@ -31,7 +31,7 @@ test('for each Raft rule that a challenge removes, the grader finds a failing ru
   assertCaught(raftWithout['persistent-vote'], 'persistence', 1);
 });
 
-test('the grader names a wrong read as the cause even if only a later read reveals it', () => {
+test('the grader blames the GET that returned a wrong value, even if the run fails only at a later step', () => {
   const NodeClass = plantedBugs.kv['the store is one entry ahead'];
   const failure = NodeClass && caught(NodeClass, 'kv', 1)?.failure;
   assert.ok(failure?.cause);
@@ -56,7 +56,7 @@ test('each random trial of the bug search gives the same result whatever order t
   assert.deepEqual(backwards.reverse(), traces);
 });
 
-test('shrinking a run that loses a write preserves the lost write, and renames node ids, keys and values to the simplest ones', () => {
+test('the grader shrinks a run that loses a write to three nodes and a single SET x 1', () => {
   const { failure } = caught(raftWithout['vote-restriction'], 'replication', 2) ?? {};
   assert.equal(failure?.harm.losesWrite, true);
   assert.equal(failure.trace.nodes, 3);
@@ -66,7 +66,7 @@ test('shrinking a run that loses a write preserves the lost write, and renames n
   assert.deepEqual(requests, [['x', '1']]);
 });
 
-test('a run in which a node crashes is shrunk to the few steps that trigger the crash', () => {
+test("the grader shrinks a run that crashes a student's node to the steps that trigger the crash", () => {
   const steps = [
     { type: 'calm', goal: 'write' },
     { type: 'restart', node: 'n1' },
@@ -82,7 +82,7 @@ test('a run in which a node crashes is shrunk to the few steps that trigger the 
   assert.deepEqual(types, ['timeout', 'deliver', 'set', 'deliver']);
 });
 
-test('a failing run in which a node hangs is replayed only once and is not shrunk', () => {
+test("the grader does not try to shrink a failing run in which a student's node hangs", () => {
   let hangs = 0;
   class Hanging extends CountedNodes {
     override answer(input: LabInput) {
@@ -101,7 +101,7 @@ test('replaying a run that violates no Raft guarantee produces no failure report
   assert.equal(nodesOfClass(PaperRaft)(explainTrace(trace)), null);
 });
 
-test('a failing run can be found and shrunk while its first steps are kept fixed', () => {
+test("the lab's bug search can start from given steps, and keeps those steps when it shrinks the failing run", () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
   const steps = [{ type: 'heartbeat', node: 'n1' } as const, ...electWith('n3', 'n2')];
   let found: LabTrace | null = null;

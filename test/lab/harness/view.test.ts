@@ -66,7 +66,7 @@ function watch(steps: readonly LabStep[], NodeClass: LabNodeClass = PaperRaft) {
 
 const firstWrite = [...electWith('n1', 'n2'), setAt('n1', '1'), sendAppend('n1', 'n2')];
 
-test("a committed write appears in the view's events, client replies, key-value store and log", () => {
+test("the lab's cluster view shows a committed write in its events, client replies, stored keys and log", () => {
   const { watcher, view, texts } = watch(firstWrite);
   assert.deepEqual(texts.slice(3), [
     'n1 is a candidate in term 1 and votes for itself: its election timer was made to expire',
@@ -94,7 +94,7 @@ test('the cluster view shows how a vote lost in a restart leads to two leaders i
   assert.equal(describeLeader(toStatus(view, 0)), 'leader n1 in term 1; n3 also leads in term 1');
 });
 
-test('when a node breaks a Raft rule, the event list describes the action without justifying it', () => {
+test("the lab's event list describes a buggy node's illegal vote or log truncation, but gives no reason for it", () => {
   const lastOf = (type: string, { events }: ClusterView) => {
     const { text, reason } = events.findLast(({ event }) => event === type) ?? {};
     return [text, reason];
@@ -111,7 +111,7 @@ test('when a node breaks a Raft rule, the event list describes the action withou
   ]);
 });
 
-test("a user's action on a pending message or timer is translated into a harness step, and an invalid action throws", () => {
+test('in the lab, a user can drop a pending message or fire a timer, but cannot drop a timer', () => {
   const { view, moment } = watch([...electWith('n1', 'n2'), { type: 'kill', node: 'n3' }]);
   const [message, ...others] = heldEventsOf(moment);
   assert.ok(message?.type === 'message');
@@ -249,7 +249,7 @@ test('the terminal UI and the web page show the actual logs and roles of buggy n
   }
 });
 
-test('a cluster whose leader appends no no-op entry is reported ready once all nodes follow that leader', () => {
+test('a lab cluster is reported as ready once all nodes follow the leader, even with an empty log', () => {
   assert.equal(toStatus(watch(electWith('n1', 'n2')).view, 0).ready, false);
   assert.equal(toStatus(watch([{ type: 'calm', goal: 'leader' }]).view, 0).ready, true);
 });

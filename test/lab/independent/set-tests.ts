@@ -11,14 +11,14 @@ import { independentNodes, stagesOfSet } from './sets.js';
 
 export async function testSet(set: string): Promise<void> {
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'harmful'))) {
-    test(`the grader catches this bug in the ${set} independently written Raft with the default seed: ${name}`, () => {
+    test(`the grader fails a buggy Raft implementation with the default seed: ${name} (${set} set)`, () => {
       assert.ok(
         stagesOfSet(set).some((stage) => new CountedNodes(NodeClass).run(searchStage(stage, 1))),
       );
     });
   }
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'correct'))) {
-    test(`this correct variant of the ${set} independently written Raft passes the grader without a warning: ${name}`, () => {
+    test(`the grader passes a correct Raft implementation without warnings: ${name} (${set} set)`, () => {
       for (const stage of stagesOfSet(set)) assertPassesCleanly(NodeClass, stage);
     });
   }

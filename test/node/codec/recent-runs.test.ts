@@ -56,7 +56,7 @@ test('the encoding cache does not confuse log entries that differ only in their 
   assert.deepEqual(decode(encode(others)), others);
 });
 
-test('slices of a log are encoded correctly while its tail is repeatedly overwritten', () => {
+test('the encoding cache never returns stale bytes for log entries that were overwritten', () => {
   const prng = new Prng(1);
   let log = entriesOf(1, 6, 1);
   for (let term = 2; term < 500; term += 1) {

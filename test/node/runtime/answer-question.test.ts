@@ -99,7 +99,7 @@ test('a log query marks an uncommitted entry as neither committed nor applied', 
   ]);
 });
 
-test('a key query returns the first keys with the prefix in sorted order, and the total count', async (t) => {
+test("listing a node's keys by prefix returns the first matches in sorted order and the total count", async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const line of ['set b:2 x', 'set a 0', 'set b:1 y', 'set b:3 z']) await client.ask(line);

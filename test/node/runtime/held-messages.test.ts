@@ -12,7 +12,7 @@ import { countUp } from './count-up.js';
 
 const vote = (term: number) => requestVote(n2, n1, term, [0, 0]);
 
-test('messages queued at different nodes while time is stopped are numbered in one shared sequence, in order of arrival', () => {
+test("messages queued while the cluster's clock is stopped are numbered in arrival order across all nodes", () => {
   const takeNumber = countUp();
   const [a, b] = [new HeldMessages(takeNumber), new HeldMessages(takeNumber)];
   a.add(vote(1));
@@ -32,7 +32,7 @@ test('removing one Raft message from the queue of held messages leaves the other
   assert.deepEqual(held.takeAll(), []);
 });
 
-test('messages that arrive while time is stopped are dropped once the queue holds its maximum number', () => {
+test("while the cluster's clock is stopped, a node queues a limited number of messages and drops the rest", () => {
   const held = new HeldMessages(countUp());
   for (let term = 1; term <= heldMessagesMax + 5; term += 1) held.add(vote(term));
   assert.equal(held.takeAll().length, heldMessagesMax);
@@ -40,7 +40,7 @@ test('messages that arrive while time is stopped are dropped once the queue hold
   assert.equal(held.takeAll().length, 1);
 });
 
-test("while time is stopped, an incoming message is dropped if it would exceed the queue's byte limit", () => {
+test("while the cluster's clock is stopped, a node drops incoming messages that would exceed its queue's byte limit", () => {
   const held = new HeldMessages(countUp());
   const half = append(heldBytesMax / 2 - mebibyte);
   for (const message of [half, half, half, vote(9)]) held.add(message);

@@ -164,7 +164,7 @@ test('a data folder counts as locked while other code in the same process has it
   assert.equal(await isLevelLocked(folder), true);
 });
 
-test('opening a data folder loads entries that another writer stored just before LevelDB was locked', async (t) => {
+test('a node loads log entries that another writer stored while the node was still opening its data folder', async (t) => {
   const folder = newFolder(t);
   await withData(dataOptions(folder), async () => {});
   const native = Level.prototype as unknown as { _open(options: object): Promise<void> };

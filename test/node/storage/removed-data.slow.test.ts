@@ -57,7 +57,7 @@ for (const [what, remove] of Object.entries(removals)) {
   });
 }
 
-test('a failed stat or readdir call is not mistaken for removed data', async (t) => {
+test('a node does not report its data folder as deleted just because stat or readdir fails', async (t) => {
   await withData(dataOptions(temporaryFolder(t)), async (data) => {
     const failures = [
       failCalls(t, { call: 'statSync', code: 'EIO', path: /raft-log/ }),

@@ -44,7 +44,7 @@ test('the send queue for an unresponsive peer is bounded, and excess messages ar
   assert.ok(frames >= 64 && frames <= 130, `${frames} frames wait`);
 });
 
-test('a peer that keeps reading can be sent any number of bytes', async (t) => {
+test('the MessagePort transport delivers 200 MiB without loss to a peer that keeps reading', async (t) => {
   const { transport, port } = linked(t);
   const peer = new Endpoint(receiver);
   const other = new PortTransport(receiver, peer);

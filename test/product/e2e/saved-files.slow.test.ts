@@ -69,7 +69,7 @@ test('a node can join a node of an earlier release when both read the same UTF-1
   await until(async () => (await nodes.leader(2)) > 0);
 });
 
-test('leto still finds its data if an earlier release mistook a comment in the settings file for part of the data path', async (t) => {
+test('after an upgrade, leto keeps using a data folder whose name accidentally includes a config file comment', async (t) => {
   const nodes = await LetoNodes.create(t);
   const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
   writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);

@@ -409,7 +409,7 @@ test(
 );
 
 test(
-  'q stops the cluster after confirmation, and every key binding has been pressed by some test in this file',
+  'q asks for confirmation and stops the cluster (also checks that this file tests every key binding)',
   options,
   async () => {
     await tui.waitForScreen(/stop the cluster\?/, 'q');

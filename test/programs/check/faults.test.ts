@@ -99,7 +99,7 @@ function assertNoFaults({ view, members, slowDisks }: FakeCluster): void {
   assert.deepEqual({ members, slowDisks }, { members: 3, slowDisks: 0 });
 }
 
-test('running all fault types together emits no Node process warning', async (t) => {
+test('starting the fault injector with all fault types causes no Node.js process warning', async (t) => {
   const warnings: Error[] = [];
   const take = (warning: Error) => warnings.push(warning);
   process.on('warning', take);
@@ -113,7 +113,7 @@ test('running all fault types together emits no Node process warning', async (t)
 });
 
 for (const name of faultNames) {
-  test(`the fault type "${name}" performs only its expected cluster actions, and leaves no fault active`, async () => {
+  test(`the fault injector performs only the expected actions for "${name}" faults, and leaves no fault active`, async () => {
     const cluster = new FakeCluster();
     await runFaults(cluster, [name], 100);
     const types = new Set(cluster.intents.map(({ type }) => type));
@@ -136,14 +136,14 @@ for (const name of faultNames) {
   });
 }
 
-test('the cluster returns to its initial state after all fault types run together', async () => {
+test('the fault injector leaves no fault active after a run with all fault types', async () => {
   const cluster = new FakeCluster();
   const counts = await runFaults(cluster, faultNames, 50);
   assertNoFaults(cluster);
   assert.deepEqual(Object.keys(counts), faultNames);
 });
 
-test('a fault that the cluster refuses to inject is not counted as injected', async () => {
+test('the fault injector does not count a fault that the cluster refuses', async () => {
   const cluster = new FakeCluster();
   const refused = new Set<number>();
   cluster.dispatch = async (intent) => {
@@ -158,7 +158,7 @@ test('a fault that the cluster refuses to inject is not counted as injected', as
   assert.equal(counts.pause, pauses - refused.size);
 });
 
-test('a fault whose injection times out is counted as injected, since it may still take effect', async () => {
+test('the fault injector counts a membership change that timed out, because the change may still take effect', async () => {
   const cluster = new FakeCluster();
   cluster.dispatch = async (intent) => {
     cluster.intents.push(intent);
@@ -168,7 +168,7 @@ test('a fault whose injection times out is counted as injected, since it may sti
   assert.equal(cluster.intents.length, 2 * (counts.member ?? 0));
 });
 
-test('a node that cannot restart ends the run with its error', async () => {
+test('fault injection stops with an error when a killed node cannot restart', async () => {
   const cluster = new FakeCluster();
   cluster.dispatch = async ({ type }) => {
     if (type === 'restart') throw new LetoError('LETO_DATA_DAMAGED', 'n1 is damaged');
@@ -177,7 +177,7 @@ test('a node that cannot restart ends the run with its error', async () => {
   await assert.rejects(runFaults(cluster, ['kill'], 10), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('no pause fault is generated without running nodes, and no network fault for a single node', () => {
+test('the fault injector skips pauses if all nodes are dead, and network faults if there is only one node', () => {
   const prng = new Prng(1);
   const dead = { state: 'dead', report: null } as const;
   const allDead = clusterView(...['n1', 'n2', 'n3'].map((id) => nodeView(id, dead)));

@@ -6,7 +6,7 @@ import { toHistoryLine } from '../../../src/programs/check/index.js';
 import { cas, expiring, failed, get, set, unknown } from '../../core/linearizability/operations.js';
 import { readHistory } from './read-history.js';
 
-test('an operation is written as one JSON object', () => {
+test('a history file stores a client operation as one JSON object', () => {
   assert.deepEqual(JSON.parse(toHistoryLine(set('a', 1, 2))), {
     process: 0,
     op: 'set',
@@ -19,7 +19,7 @@ test('an operation is written as one JSON object', () => {
   });
 });
 
-test('a written history is read back unchanged', () => {
+test('client operations written to a history file are read back unchanged', () => {
   const history = [
     set('a\nb\xff', 1, 2),
     unknown(set('b', 3, 4)),
@@ -34,7 +34,7 @@ test('a written history is read back unchanged', () => {
   assert.deepEqual(readHistory(text), history);
 });
 
-test('a write with a TTL is recorded with ttl_ms and its expiry window', () => {
+test("a history file records a write's TTL and the time range in which its key may expire", () => {
   const { ttl_ms, expires_ns } = JSON.parse(toHistoryLine(expiring(set('a', 1, 2), 3, 4)));
   assert.deepEqual({ ttl_ms, expires_ns }, { ttl_ms: 1, expires_ns: [3, 4] });
 });

@@ -37,7 +37,7 @@ test('a stress run writes each key once, and reports progress after each batch o
   assert.equal(done.at(-1), options.entries);
 });
 
-test('clients follow redirects to the leader and skip dead nodes', async () => {
+test('stress test clients follow redirects to the leader and skip dead nodes', async () => {
   const member = new FakeMember('n2');
   await using leader = await member.listen();
   const { host, port } = leader.address;
@@ -69,7 +69,7 @@ for (const [what, reaction] of failures) {
   });
 }
 
-test('a non-retryable error such as OOM stops all clients', async () => {
+test('a stress test stops on a non-retryable error such as OOM', async () => {
   let count = 0;
   const react = (): Reply => {
     count += 1;
@@ -82,7 +82,7 @@ test('a non-retryable error such as OOM stops all clients', async () => {
   });
 });
 
-test('aborting the signal stops the clients even when no node is reachable', async () => {
+test('a stress test can be aborted even when no node is reachable', async () => {
   const stopping = new AbortController();
   const inserting = insert([await deadAddress()], stopping.signal);
   stopping.abort(new Error('enough'));

@@ -162,7 +162,7 @@ for (const [name, { source, target, meanwhile, proxy, says }] of Object.entries(
   });
 }
 
-test('copying from a replica gives a warning, and fails only if its master link is known to be down', {
+test('copying data from a Redis replica warns, or fails if the replica reports that its master is down', {
   skip,
 }, async (t) => {
   const master = await startRedis(t, '--repl-diskless-sync', 'no');
@@ -183,7 +183,7 @@ test('copying from a replica gives a warning, and fails only if its master link 
   assert.match(await copy(t, breaking, to.port), refused('master is down'));
 });
 
-test('a Redis Cluster node is rejected even when INFO and HELLO are denied', {
+test('copying data from a Redis Cluster node is refused, even if that node denies INFO and HELLO', {
   skip,
 }, async (t) => {
   const busPort = `${await reservePorts(1)}`;

@@ -24,7 +24,7 @@ function inTerm(term: number, startedAtMs = 1000): LessonScene['view'] {
   return clusterView(nodeView('n2', { startedAtMs, report: report({ term: term as Term }) }));
 }
 
-test('a decreasing term is a violation while a node keeps running, but not across a restart', () => {
+test('the Raft safety checker reports a node whose term decreases, unless the node restarted', () => {
   const checker = new GuaranteeChecker();
   assert.equal(checker.findViolation(sceneOf(inTerm(4))), null);
   assert.equal(checker.findViolation(sceneOf(inTerm(3, 2000))), null);
@@ -45,7 +45,7 @@ test('two nodes applying different commands at the same index is a violation', (
   );
 });
 
-test('conflicting applied entries are not a violation once a disk has lied about syncing', () => {
+test('the Raft safety checker tolerates conflicting applied entries after a disk is set to fake its syncs', () => {
   const events = [{ at: '', node: 'n1', event: 'diskChanged', fault: 'lying' } as never];
   const checker = new GuaranteeChecker();
   const logs = { n1: [entry(1, 1, 'SET a 1')], n2: [entry(1, 2, 'SET a 2')] };

@@ -46,7 +46,7 @@ test('an indented "- key: value" line in a lesson file causes a warning, because
   assert.match(warnings.join(), /^my\.md:12: .* begin it with "- until: "$/);
 });
 
-test('ordinary prose with colons, lists or URLs causes no warning', () => {
+test('the lesson parser does not warn about ordinary prose with colons, lists or URLs', () => {
   const lines = [
     'Question: why?',
     '- **Leader**: leads',
@@ -73,7 +73,7 @@ test('a lesson file with a "- first:" or "- suppose:" line is rejected unless it
     assert.throws(() => parse(`- ${item}`, 3), { message: /^my\.md:11: .* - version: 4$/ });
 });
 
-test('a lesson step may highlight a hypothetical majority only if it states the assumption in a "- suppose:" line', () => {
+test('the lesson parser rejects "- point: majority of n1, n2" in a step that has no "- suppose:" line', () => {
   const point = '- point: majority of n1, n2';
   assert.throws(() => parse(point), { message: /^my\.md:11: .* needs an item suppose/ });
   assert.equal(parse(`${point}\n- suppose: so`).steps[0]?.cues?.after.supposition, 'so');

@@ -104,7 +104,7 @@ for (const [fault, words, repair] of [
   ['cut n1 n2', 'cut the link between n1 and n2', 'heal'],
   ['disk n2 full', 'broke the disk of n2', 'disk n2 ok'],
 ] as const) {
-  test(`after the user runs "${fault}", a lesson step that needs that node or link is blocked until the user runs "${repair}"`, async (t) => {
+  test(`a lesson step that the user blocks with "${fault}" can continue after "${repair}"`, async (t) => {
     const { press, offers, act } = open(t, write);
     await offers('see what happens');
     act(fault);
@@ -130,7 +130,7 @@ test('if a lesson step cannot finish because the user killed a node, its message
   assert.equal(news[0]?.text, 'You killed n3, and this step did not finish.');
 });
 
-test('if the user kills the leader that the next lesson step relies on, the Next button offers to repeat that step', async (t) => {
+test('a lesson offers "repeat the step" if the user kills and restarts the leader that the step needs', async (t) => {
   const { press, offers, act } = open(t, question, frame);
   await offers('see what happens');
   press();
@@ -148,7 +148,7 @@ for (const [verb, step] of [
   ['kill n1', ['do: kill leader', 'until: there is a new leader', ...question]],
   ['pause n1', ['do: kill n1', 'until: there is a new leader', ...question]],
 ] as const) {
-  test(`a lesson step that starts with "${step[0]}" still completes if the user has run "${verb}"`, async (t) => {
+  test(`a lesson step ("${step[0]}") still completes if the user runs "${verb}" first`, async (t) => {
     const { desk, press, offers, act } = open(t, step);
     await offers('see what happens');
     act(verb);
@@ -176,7 +176,7 @@ test('the workshop, a fixed series of lessons, runs them in order and ends with 
     assert.deepEqual(fromLessonLink(link, lessons)?.bookmark, bookmark);
 });
 
-test('a lesson step that is already running warns the user who isolates a node that the step needs', async (t) => {
+test('a lesson warns the user who isolates a node that the running step needs', async (t) => {
   const { desk, press, offers, act } = open(t, frame);
   await offers('finish the step');
   act('isolate n1');

@@ -92,11 +92,11 @@ function typeAll(lesson: Lesson): number {
   return Math.min(...counts);
 }
 
-test("typing a command as a built-in lesson displays it has the same effect as the lesson's own action", () => {
+test('each command in a built-in lesson can be typed exactly as shown', () => {
   for (const lesson of readLessons()) assert.ok(typeAll(lesson) > 0, lesson.name);
 });
 
-test('displayed commands with repeat counts, semicolons, size placeholders or quotes can be typed as shown', () => {
+test('a lesson\'s Redis commands can be typed as shown, even with syntax such as "3 x" or "<5 bytes>"', () => {
   const lines = ['3 x n2> incr a', '2 x n2> set a <5 bytes>; get a', `n2> mset "a b;c \\u0041 $é'`];
   const items = lines.map((line) => `- do: ${line}\n`).join('');
   const text = `# Mine\n\nNothing.\n\n## Type\n\nType.\n\n${items}- until: there is a leader\n`;
@@ -111,7 +111,7 @@ test('a typed Redis command is rejected if it is empty, names an unknown node or
   assert.throws(read('999999999999 x n2> get a'), /at most 100000 commands/);
 });
 
-test('a simulated node runs all commands of one line on the same connection', () => {
+test('in the simulator, Redis commands typed on one line and separated by semicolons share a connection', () => {
   const world = createWorld({ seed: 1 });
   world.advance(2000);
   const repliesTo = (line: string) => {

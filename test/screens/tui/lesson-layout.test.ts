@@ -59,7 +59,7 @@ test("at 80x24, a lesson shows the role, term and log of each of five nodes, and
   shown.close();
 });
 
-test("messages in flight are shown next to the client's request, grouped by type", async () => {
+test("a lesson screen shows heartbeats in flight on the same line as the client's pending request", async () => {
   const shown = await showLesson('logs');
   const [leader, ...others] = fiveNodes().nodes.map(({ id }) => id);
   assert.ok(leader);

@@ -55,19 +55,19 @@ test('a narrow log grid collapses ranges of entries, but still shows the newest 
   assert.equal(headOf(gridOf(partitioned(), 6)), '1-10 11 12 13-15 16 17');
 });
 
-test('the log grid uses extra, narrower columns to show a short log in full or to show where logs diverge', () => {
+test('the log grid narrows its columns to fit a whole short log, or to show where logs diverge', () => {
   const count = (view: ClusterView) => logGrid(view, { narrow: 30, wide: 4 }, null).columns.length;
   const upTo = (last: number) =>
     change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], last, last)) });
   assert.deepEqual([count(upTo(12)), count(upTo(500)), count(partitioned())], [13, 10, 11]);
 });
 
-test('scrolling to an index shows the entries around it, along with the newest entries and the index where the logs diverge', () => {
+test('a log grid scrolled to older entries still shows the newest entries and where the logs diverge', () => {
   assert.equal(headOf(gridOf(partitioned(), 10, 4)), '1 2 3 4 5 6-11 12 13-15 16 17');
   assert.equal(headOf(gridOf(partitioned(), 10, 15)), headOf(gridOf(partitioned(), 10)));
 });
 
-test("truncated indexes are marked on the node's row until the next leader is elected", () => {
+test('the log grid marks where a node truncated its log, until the next leader is elected', () => {
   const healed = withEvents(
     partitioned(),
     makeEvent(8, 'n3', 'truncated', { from: 15, to: 16 }),
@@ -81,12 +81,12 @@ test("truncated indexes are marked on the node's row until the next leader is el
   assert.deepEqual(gridOf(later).drops, []);
 });
 
-test('an entry whose term the node did not report is shown as unknown', () => {
+test('the log grid shows "?" for an entry whose term is unknown', () => {
   const report = makeReport({ ...logOf([[10, 3]], 12, 11), firstLogIndex: 4 as never });
   assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['___??????33c.']);
 });
 
-test('entries evicted from memory are shown as unknown, not as compacted, unless a snapshot covers them', () => {
+test('the log grid shows entries that are neither in memory nor in a snapshot as unknown', () => {
   const report = makeReport({ ...logOf([[10, 3]], 12, 11), snapshotIndex: 4 as never });
   assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['____?????33c.']);
 });
@@ -97,7 +97,7 @@ test('a node that has not reported its state yet has an empty row in the log gri
   assert.deepEqual(rowsOf({ ...view, nodes: [] }), []);
 });
 
-test('the matchIndex and nextIndex marks come from the leader with the highest term', () => {
+test('with two leaders, the log grid shows the matchIndex and nextIndex of the leader with the higher term', () => {
   const grid = gridOf(partitioned());
   const marks = (name: string) => grid.rows.map((_, row) => marked(grid, row, name));
   assert.deepEqual(marks('matchIndex'), [[], [], [15], [7], [16]]);
@@ -163,7 +163,7 @@ async function textsOf(world: World, id: string, charsSpare: number): Promise<re
   return logLabels(grid, commandsIn(view, known), charsSpare).texts[row] ?? [];
 }
 
-test('when log cells run out of room for labels, membership changes keep their labels longer than other commands', async () => {
+test('a narrow log grid hides the text of ordinary commands but still shows membership changes', async () => {
   const { world, leader } = started(3);
   world.act({ type: 'add', learner: false });
   world.advance(2000);
@@ -177,7 +177,7 @@ test('when log cells run out of room for labels, membership changes keep their l
   assert.equal(await row(12), '|+n4|+n4|-n4||');
 });
 
-test('the log of a node that has just joined does not show the founding members as newly added', () => {
+test("the log of a newly added node shows the same membership changes as the leader's log", () => {
   const { world, leader } = started(3);
   world.act({ type: 'add', learner: false });
   world.advance(2000);
@@ -189,7 +189,7 @@ test('the log of a node that has just joined does not show the founding members 
   assert.deepEqual(changesAt('n4'), ['+n4 learner', '+n4 voter']);
 });
 
-test('the command of an entry held only by a dead node is still fetched and shown', async () => {
+test("the log grid shows an entry's command even if only a dead node has that entry", async () => {
   const { world, leader } = started(3);
   world.act({ type: 'isolate', target: leader });
   world.request(leader, 'SET x 1');
@@ -205,7 +205,7 @@ test('a log cell reserves space for a command that is still being fetched', () =
   assert.deepEqual(logLabels(grid, commandOf, 4).chars, [4, 0, 0]);
 });
 
-test('after a lesson replaces its cluster, log entries that arrive late from the old cluster are not shown', async (t) => {
+test('after a lesson starts a new cluster, the log grid ignores late entries from the old cluster', async (t) => {
   const [former, next] = ['1', '2'].map((at) => {
     const { world, leader } = started(3);
     world.request(leader, `SET x ${at}`);

@@ -49,7 +49,7 @@ test('while time is stopped, pending messages and timers are listed at the top',
   checkPanelGolden('messages-held', messagesPanel, scene, 12);
 });
 
-test('pending events that do not fit are summarized as "and N more"', () => {
+test('the messages panel summarizes pending timers that do not fit as "and N more"', () => {
   const held = Array.from({ length: 20 }, (_, at) => timerOf('n2', at));
   const lines = textOf(
     linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0, held }), 80, 6),
@@ -63,7 +63,7 @@ test('pending events that do not fit are summarized as "and N more"', () => {
   ]);
 });
 
-test('the next pending event is shown even when there is room for only one line', () => {
+test('the messages panel shows the next pending timer even when it has room for only one', () => {
   const held = Array.from({ length: 9 }, (_, at) => timerOf('n2', at));
   const lines = textOf(
     linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0, held }), 80, 3),
@@ -93,7 +93,7 @@ test('control characters in message details do not corrupt the screen', () => {
   assert.match(lines, /term 4 {2}a \[2Jb$/);
 });
 
-test('repeated messages on a link are collapsed into one line, at the position of the first', () => {
+test('the messages panel collapses repeated messages between two nodes into one line with a count', () => {
   const runs = noteRuns([beat('n3'), beat('n2'), ...round, append, beat('n2'), ...round]);
   const summary = runs.map(({ note, count }) => [
     note.from,

@@ -23,7 +23,7 @@ test('no key is bound to two actions in the same mode, in the terminal or on the
   }
 });
 
-test('every keyboard shortcut for the cluster belongs to a help section, and every shortcut description fits in 25 columns', () => {
+test('the keyboard help has a section for each cluster shortcut, and no description exceeds 25 characters', () => {
   for (const { action, topic } of keyBindings('cluster')) assert.ok(topic, action);
   for (const { help } of modes.flatMap((mode) => keyBindings(mode))) {
     assert.ok(help.length <= 25, help);
@@ -103,7 +103,7 @@ test('each key that both the terminal UI and the web page bind has the same effe
   );
 });
 
-test('space resumes at the previous speed even if time was stopped by a command', () => {
+test("Space restarts the cluster's clock at its previous speed, even if a typed command stopped the clock", () => {
   const view = stoppedByVerb();
   for (const node of view.nodes) {
     assert.deepEqual(inTerminal(' ', view, node).intent, { type: 'speed', factor: 0.1 });

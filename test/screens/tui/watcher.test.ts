@@ -20,7 +20,7 @@ test('a read-only UI rejects only the keyboard shortcuts that would change the c
   }
 });
 
-test('a read-only UI opens the filter prompt but not the command prompt', () => {
+test('in a read-only terminal UI, the user can type a filter but not a command', () => {
   const filter = decideAsWatcher('/', initialUi, healthy());
   assert.equal(filter.type === 'update' && filter.ui.prompt?.type, 'filter');
   const command = decideAsWatcher(':', initialUi, healthy());
