@@ -33,7 +33,7 @@ for (const move of [
   'blmove k k right left 0',
   'brpoplpush k k 0',
 ])
-  test(`"${move}" keeps the TTL of a one-element list (since version 4 of the command rules)`, () => {
+  test(`"${move}" keeps the TTL of a one-element list (since state machine version 4)`, () => {
     assert.deepEqual(repliesAfter(`rpush k a, expire k 600, ${move}`, 'ttl k'), [
       '(integer) -1',
       '(integer) 600',
@@ -48,7 +48,7 @@ test('LMOVE to the same list rotates it', () => {
   ]);
 });
 
-test('RENAME of a list to its own name leaves the state digest unchanged (since version 4 of the command rules)', () => {
+test('RENAME of a list to its own name leaves the data checksum unchanged (since state machine version 4)', () => {
   const isChanged = (ruleSet: number) => {
     const client = clientAfter(ruleSet, 'rpush k a');
     const before = client.machine.digest();
@@ -75,7 +75,7 @@ for (const [what, commands, before, after] of [
   ['entries larger than a block', additions(9, `a ${'x'.repeat(5000)}`, 'maxlen ~ 2 '), 9, 2],
   ['small entries', additions(250, 'a 1', 'maxlen ~ 20 '), 50, 50],
 ] as const)
-  test(`trimming a stream with ~ removes whole blocks of 100 entries or 4 KiB (since version 4 of the command rules): ${what}`, () => {
+  test(`trimming a stream with ~ removes whole blocks of 100 entries or 4 KiB (since state machine version 4): ${what}`, () => {
     assert.deepEqual(repliesAfter(commands, 'xlen s'), [
       `(integer) ${before}`,
       `(integer) ${after}`,
@@ -110,7 +110,7 @@ for (const command of [
   'xclaim s g c 0 1-1',
   'xautoclaim s g c 0 0',
 ])
-  test(`"${command}" creates the consumer even if it delivers no entry (since version 4 of the command rules)`, () => {
+  test(`"${command}" creates the consumer even if it delivers no entry (since state machine version 4)`, () => {
     const commands = `xgroup create s g 0 mkstream, ${command}`;
     assert.deepEqual(repliesAfter(commands, 'xgroup createconsumer s g c'), [
       '(integer) 1',
@@ -121,7 +121,7 @@ for (const command of [
     assert.deepEqual(eventsOf(client, [words, words]), ['t xgroup-createconsumer s']);
   });
 
-test('XSETID rejects an ID below the highest deleted ID (since version 4 of the command rules)', () => {
+test('XSETID rejects an ID below the highest deleted ID (since state machine version 4)', () => {
   assert.deepEqual(repliesAfter('xadd s 5 a 1, xdel s 5', 'xsetid s 4'), [
     'OK',
     '(error) ERR The ID specified in XSETID is smaller than current max_deleted_entry_id',

@@ -18,7 +18,7 @@ const prefix = 'bull:welcome-emails:';
 const keys = ['wait', 'paused', 'delayed', 'prioritized', 'repeat'].map((name) => prefix + name);
 
 for (const state of ['wait', 'delayed', 'prioritized'])
-  test(`BullMQ's script to remove ${promisedJobCount} "${state}" jobs is estimated to stay within the Lua step limit`, () => {
+  test(`BullMQ's drain script can remove ${promisedJobCount} "${state}" jobs within the Lua execution limit (extrapolated from fewer jobs)`, () => {
     const machine = new StateMachine();
     const ask = (...words: string[]) => show(run(machine, words, { ...plain, ruleSet: 2 }));
     for (let id = promisedJobCount; id > promisedJobCount - jobCount; id -= 1) {

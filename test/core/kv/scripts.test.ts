@@ -115,7 +115,7 @@ test('a shebang with a million flags is rejected with the normal unknown-flag er
   assert.equal(reply, '(error) ERR Unexpected flag in script shebang: x');
 });
 
-test('a script that repeatedly reads or builds large collections hits the step limit', () => {
+test('a Lua script is aborted as too expensive if it repeatedly reads or builds large collections', () => {
   const machine = new StateMachine();
   const members = Array.from({ length: 10_000 }, (_, at) => `${at}`);
   ask(machine, 'sadd', 's', ...members);

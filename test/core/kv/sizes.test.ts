@@ -162,7 +162,7 @@ for (const [what, [stored, words]] of Object.entries(refusals))
   });
 
 for (const { number } of allRuleSets)
-  test(`XREAD, XREADGROUP and XCLAIM refuse to return a huge stream entry 20,000 times (version ${number} of the command rules)`, () => {
+  test(`XREAD, XREADGROUP and XCLAIM reject a request for 20,000 copies of a huge stream entry (state machine version ${number})`, () => {
     const machine = machineWith(wideEntry, number);
     const keys = times(20_000, 'x');
     for (const words of [
@@ -173,7 +173,7 @@ for (const { number } of allRuleSets)
       assert.match(show(run(machine, words, dated)), tooMany);
   });
 
-test('PFCOUNT of 40,000 keys is rejected as too expensive, even in a cluster that still uses the oldest command behavior', () => {
+test('PFCOUNT of 40,000 keys is rejected as too expensive, even in state machine version 1', () => {
   const machine = machineWith([['pfadd', 'h']], 1);
   assert.match(show(run(machine, ['pfcount', ...times(40_000, 'h')])), tooMany);
   const spec = findCommand('pfadd');
@@ -181,7 +181,7 @@ test('PFCOUNT of 40,000 keys is rejected as too expensive, even in a cluster tha
   assert.equal(machine.keyspace.rules.number, 1);
 });
 
-test('SORT STORE rejects a result that repeats a 1 MiB value 1,000 times', () => {
+test('SORT STORE rejects a 1,000 MiB result as too large, and stores nothing', () => {
   const machine = machineWith([
     ['set', 'v1', megabyte],
     ['rpush', 'l', ...times(1000, '1')],
@@ -234,7 +234,7 @@ test('the estimated CPU cost of XINFO and XTRIM is unchanged after the stream is
     assert.equal(stepsOf(restored, words), stepsOf(original, words));
 });
 
-test('scripts that set a few bits of a 16 MiB bitmap or run BITCOUNT on it stay within the script step limit', () => {
+test('a Lua script can run SETBIT or BITCOUNT on a 16 MiB bitmap without exceeding its execution limit', () => {
   const machine = machineWith([['setbit', 'bloom', `${2 ** 27}`, '1']]);
   const add = `for i = 1, 14 do
     if redis.call('getbit', 'bloom', i * 9e6) == 0 then redis.call('setbit', 'bloom', i * 9e6, 1) end

@@ -57,7 +57,7 @@ test('a script cannot bypass the size limits on commands and replies by reusing 
   assert.ok(reply("error(('\\n'):rep(1e6))").length < 70_000, 'an error is cut');
 });
 
-test('plain string.find returns the right position for a long needle with many near matches', () => {
+test('string.find with pattern matching turned off finds a long substring among many near matches', () => {
   const script = `local a = ('a'):rep(100) local s = a .. 'c' .. a .. 'b' .. a
     return {s:find(a .. 'b' .. a, 1, true), s:find(a .. 'b' .. a .. 'a', 1, true) or 0, s:find(a, 2, true)}`;
   assert.equal(

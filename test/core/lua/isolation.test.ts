@@ -64,7 +64,7 @@ const library = (body: string) =>
   `#!lua name=l\nlocal calls = 0 redis.register_function('f', function(KEYS, ARGV) calls = calls + 1 ${body} end)`;
 
 for (const rules of allRuleSets.map(withLowLimits)) {
-  test(`Lua state left by one script does not affect the next script (version ${rules.number} of the command rules)`, () => {
+  test(`Lua state left by one script does not affect the next script (state machine version ${rules.number})`, () => {
     const pairs = pollutingScripts.flatMap((left) => sensitiveScripts.map((next) => [left, next]));
     const scripts = pairs.flatMap(([left = '', next = ''], at) => [
       ['eval_ro', left, '1', `left ${at}`, 'a'],
@@ -78,7 +78,7 @@ for (const rules of allRuleSets.map(withLowLimits)) {
     compareWithNewEngines(rules, [...scripts, ...functions]);
   });
 
-  test(`random scripts behave the same on a reused Lua engine as on a fresh one (version ${rules.number} of the command rules)`, () => {
+  test(`random scripts behave the same on a reused Lua engine as on a fresh one (state machine version ${rules.number})`, () => {
     const prng = new Prng(Number(process.env.SEED ?? 1));
     compareWithNewEngines(rules, Array.from({ length: 50 }, () => drawCase(prng, 300)).flat());
   });

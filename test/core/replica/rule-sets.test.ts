@@ -49,7 +49,7 @@ function snapshot(cluster: Replicas, node: ReplicaNode): void {
   cluster.advance(200);
 }
 
-test('a cluster switches to new command semantics on the first write after all members announce support', () => {
+test('a cluster switches to a new state machine version on the first write after all members announce support for that version', () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2);
   write(cluster);
@@ -68,7 +68,7 @@ test('a cluster switches to new command semantics on the first write after all m
   );
 });
 
-test('a cluster keeps its old command semantics while a voter is disconnected or a learner has not announced support', () => {
+test("a cluster postpones a state machine upgrade while a voter is disconnected or a learner's supported version is unknown", () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2, n3);
   announce(cluster, null, n3);
@@ -83,21 +83,21 @@ test('a cluster keeps its old command semantics while a voter is disconnected or
   assert.equal(cluster.member(n4).value('k'), 'v');
 });
 
-test('a leader switches to the newest command semantics that it supports, even if its followers support newer ones', () => {
+test('a cluster upgrades only to state machine version 2 if the followers support 3 but the leader does not', () => {
   const cluster = threeUpgraded();
   announce(cluster, 3, n2, n3);
   write(cluster);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
 });
 
-test('with peersRunSameVersion, a cluster switches to the newest command semantics on its first write, even a large one', () => {
+test('the first write, even a large one, activates the newest state machine version if all nodes are known to run the same release', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true, commandBytesPerEntryMax: 40 });
   write(cluster, `set k ${'v'.repeat(200)}`);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
   assert.equal(cluster.member(n3).value('k'), 'v'.repeat(200));
 });
 
-test('a node restarted after an upgrade replays older log entries with the old command semantics', () => {
+test('a restarted node replays log entries from before an upgrade with the old state machine version', () => {
   const cluster = threeUpgraded();
   write(cluster, `eval ${script} 1 before`);
   announce(cluster, 2, n2, n3);
@@ -112,7 +112,7 @@ test('a node restarted after an upgrade replays older log entries with the old c
   }
 });
 
-test('a cluster keeps its upgraded command semantics across snapshots, restarts and leader changes', () => {
+test('a cluster stays on its upgraded state machine version across snapshots, restarts and leader changes', () => {
   const cluster = threeUpgraded({ trailingBytesMax: 0 });
   announce(cluster, 2, n2, n3);
   write(cluster);
@@ -130,7 +130,7 @@ test('a cluster keeps its upgraded command semantics across snapshots, restarts 
   for (const node of cluster.members) assert.equal(node.value('later'), undefined);
 });
 
-test('a downgraded node fails with LETO_DATA_FOREIGN if its log or snapshot needs newer command semantics', () => {
+test('a downgraded node fails with LETO_DATA_FOREIGN if its log or snapshot needs a newer state machine version', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true });
   write(cluster);
   snapshot(cluster, cluster.leader);

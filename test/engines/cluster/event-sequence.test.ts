@@ -12,7 +12,7 @@ function newSequence(t: TestContext) {
   return { released, sequence };
 }
 
-test('the ordered event stream holds back later events while an earlier one is five seconds late', (t) => {
+test('EventSequence delivers events in order even if one of them arrives five seconds late', (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 4]) sequence.add({ order });
   t.mock.timers.tick(5000);
@@ -21,7 +21,7 @@ test('the ordered event stream holds back later events while an earlier one is f
   assert.deepEqual(released, [1, 2, 3, 4]);
 });
 
-test('the ordered event stream skips the missing events of a dead worker thread after 250 ms', async (t) => {
+test("EventSequence stops waiting for a worker thread's missing events 250 ms after the thread exits", async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 5]) sequence.add({ order });
   sequence.threadEnded(3);
@@ -35,7 +35,7 @@ test('the ordered event stream skips the missing events of a dead worker thread 
   assert.deepEqual(released, [1, 3, 4, 5]);
 });
 
-test('the ordered event stream does not skip a late event that arrives exactly at the timeout', async (t) => {
+test('EventSequence still delivers a late event in order if it arrives exactly at the timeout', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3]) sequence.add({ order });
   t.mock.timers.tick(10_000);
@@ -44,7 +44,7 @@ test('the ordered event stream does not skip a late event that arrives exactly a
   assert.deepEqual(released, [1, 2, 3]);
 });
 
-test('the ordered event stream skips a missing event after a timeout and delivers the later ones', async (t) => {
+test('EventSequence stops waiting for a missing event after a timeout, and delivers the later ones', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [2, 4]) sequence.add({ order });
   const complete = sequence.complete();
@@ -56,7 +56,7 @@ test('the ordered event stream skips a missing event after a timeout and deliver
   assert.deepEqual(released, [2, 4]);
 });
 
-test('the ordered event stream skips a missing event when too many later events are queued', (t) => {
+test('EventSequence stops waiting for a missing event when too many later events are queued', (t) => {
   const { released, sequence } = newSequence(t);
   for (let order = 2; order < heldMax + 2; order += 1) sequence.add({ order });
   assert.equal(released.length, 0);

@@ -71,7 +71,7 @@ test('an add() interrupted by killing all nodes completes once the new node can 
   await untilListed(cluster, 'voters', 'n4');
 });
 
-test('a node that is removed after an interrupted add() is no longer scheduled to become a voter', async (t) => {
+test("remove() cancels a learner's promotion to voter that an interrupted add() left pending", async (t) => {
   const { start, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();
@@ -85,7 +85,7 @@ test('a node that is removed after an interrupted add() is no longer scheduled t
   assert.ok(!('promoting' in record()));
 });
 
-test('a cluster restart discards a partly added node if the leader never received the request to add it', async (t) => {
+test('a restarted cluster forgets a new node if add() was interrupted before the request reached the leader', async (t) => {
   const { start, file, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();

@@ -50,7 +50,7 @@ for (const [code, advice] of Object.entries({
   EAGAIN: 'try again',
   EMFILE: 'try again',
 })) {
-  test(`when connecting to a cluster's control socket fails with ${code}, the cluster counts as unreachable and its name cannot be reused`, async (t) => {
+  test(`a cluster counts as unreachable, and its name stays reserved, if connecting to its control socket fails with ${code}`, async (t) => {
     const path = failingSocket(t, code);
     const error = { code: 'LETO_CLUSTER_UNREACHABLE', message: new RegExp(`${code}.*${advice}`) };
     await assert.rejects(endWithTest(t, ControlClient.connect('demo')), error);
@@ -63,7 +63,7 @@ for (const [code, advice] of Object.entries({
 }
 
 for (const codes of [['ENOENT'], ['ECONNREFUSED'], ['ECONNRESET', 'ENOENT']]) {
-  test(`when connecting to a cluster's control socket fails with ${codes.join(' and then ')}, the cluster counts as stopped and its name can be reused`, async (t) => {
+  test(`a cluster counts as stopped, and its name can be reused, if connecting to its control socket fails with ${codes.join(' and then ')}`, async (t) => {
     const path = failingSocket(t, ...codes);
     await assert.rejects(endWithTest(t, ControlClient.connect('demo')), {
       code: 'LETO_NO_SUCH_CLUSTER',

@@ -115,7 +115,7 @@ for (const [name, start] of Object.entries(engines)) {
       await t.test(fact, () => play(subject, steps));
 
     await t.test(
-      'an action that is only for internal use, such as `links` or `disarm`, is rejected when a user sends it',
+      'a cluster rejects internal action types as unsupported when a user sends them',
       async () => {
         for (const type of ['links', 'disarm'])
           await assert.rejects(subject.dispatch({ type } as Intent), /does not support/);

@@ -158,7 +158,7 @@ test('when the disk is slow, a recording omits Raft messages but keeps state cha
   assert.equal(warnings.length, 1);
 });
 
-test("after the recorder drops changes because of a slow disk, it writes the cluster's full state so that the recording ends correctly", async () => {
+test("a recording ends with the cluster's full state if a slow disk made the recorder drop changes", async () => {
   const { source, disk, warnings, recorder } = record();
   disk.slow();
   source.emit(largeTraffic(messagesQueuedCharsMax));

@@ -41,19 +41,19 @@ test('a missing, outdated or broken redis-server gives an error that says how to
   await assert.rejects(start(), { message: /, but redis-server failed: libssl is missing; / });
 });
 
-test('`check` skips the default faults that an engine does not support, but throws if the user asks for an unsupported fault', () => {
+test('the linearizability check skips faults that the cluster cannot inject, but throws if the user explicitly requested one', () => {
   const engine = { supports: ['kill', 'pause', 'isolate'] } as const;
   assert.deepEqual(faultsFor(engine, defaultFaults), ['kill', 'pause', 'partition']);
   assert.deepEqual(faultsFor({}, defaultFaults), defaultFaults);
   assert.throws(() => faultsFor(engine, ['kill', 'link']), /does not support link/);
 });
 
-test("a lesson in format version 2 is rejected for Redis Sentinel, because Redis's clock cannot be paused", () => {
+test("a lesson that needs to pause the cluster's clock cannot use Redis Sentinel", () => {
   const text = '# A\n\nB.\n\n- version: 2\n- cluster: --engine sentinel\n\n## C\n\nD.\n';
   assert.throws(() => parseLesson(text, 'a.md', 'a'), /a\.md:6: Redis's time cannot be stopped/);
 });
 
-test('a lesson on real Redis is rejected if it sends MIGRATE, REPLICAOF or EVAL', () => {
+test('a lesson file is rejected if it would send MIGRATE, REPLICAOF or EVAL to a real Redis server', () => {
   const onRedis = '- cluster: --engine sentinel';
   const parse = (head: string, step: string, action: string) =>
     parseLesson(

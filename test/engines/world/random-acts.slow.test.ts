@@ -56,7 +56,7 @@ function act(doIt: () => void): void {
   }
 }
 
-test('under random user actions a simulated cluster never shows a state impossible in Raft, and its replay reproduces its events', () => {
+test('random user actions never put a simulated cluster into an impossible Raft state, and produce the same events when replayed', () => {
   for (let seed = 1; seed <= seeds; seed += 1) {
     const prng = new Prng(seed);
     const world = createWorld({ seed, nodes: prng.between(1, 6) });

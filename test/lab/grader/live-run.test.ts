@@ -134,7 +134,7 @@ test('a slow link delays messages, and cutting the link drops the messages in fl
   assert.deepEqual(logs(), [1, 1, 0]);
 });
 
-test('a violation of Leader Completeness is recorded in the cluster view', () => {
+test("the lab reports a Leader Completeness violation when a student's Raft elects a leader that lacks a committed entry", () => {
   const { act, ask, pass, board, run } = liveLab(raftWithout['vote-restriction']);
   act('kill n3');
   assert.equal(ask('n1', 'set', 'a', '1'), '+OK');
@@ -159,7 +159,7 @@ test('a lab cluster whose Raft log is full rejects writes with OOM and still ser
   assert.equal(ask('n1', 'get', 'a'), `$1024\r\n${value}`);
 });
 
-test('a lab cluster rejects unsupported commands, invalid arguments and excess requests with an explanatory error', () => {
+test('a cluster of student nodes returns distinct errors for unsupported commands, invalid arguments and too many pending requests', () => {
   const { ask, act, send } = liveLab();
   assert.match(ask('n1', 'incr', 'a'), /^-ERR unknown command 'incr'.* GET and SET/);
   assert.match(ask('n1', 'set', 'a', '1', 'nx'), /without options/);
@@ -171,14 +171,14 @@ test('a lab cluster rejects unsupported commands, invalid arguments and excess r
   assert.match(ask('n1', 'get', 'a'), /^-BUSY/);
 });
 
-test("a student's node can send one reply per entry of a maximum-length log without exceeding the grader's output limit", () => {
+test("the grader's output limit is large enough for a student's node to acknowledge a full log of writes at once", () => {
   const line = (dest: string, body: object) => `${JSON.stringify({ src: 'n1', dest, body })}\n`;
   const reader = new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] });
   const replies = line('c1', { type: 'ClientReply', ok: true }).repeat(liveLimits.logEntriesMax);
   assert.equal(reader.take(replies), null);
 });
 
-test("a lab cluster's clock runs at the configured speed, but never gets far ahead of slow nodes", () => {
+test("the lab's clock runs at the configured speed, but waits when the student's nodes cannot keep up", () => {
   const clock = new PacedClock();
   clock.set(0, 0.5, 1000);
   assert.equal(clock.waitMs(50, 1000), 100);
@@ -203,7 +203,7 @@ test("a student's follower can forward client requests to the leader in custom m
   assert.match(liveLab(PaperRaft, false).ask('n2', 'set', 'a', '1'), /^-UNCERTAIN .* ok: false/);
 });
 
-test("while no node has set an election timer, the cluster view shows a hint that includes the nodes' stderr", () => {
+test("the lab shows a hint with the stderr of a student's nodes until one of them sets an election timer", () => {
   const Starter = class extends PaperRaft {
     override onStart(): void {}
     override answer(...input: Parameters<PaperRaft['answer']>) {

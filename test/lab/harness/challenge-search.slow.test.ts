@@ -31,7 +31,7 @@ for (const challenge of challenges) {
   });
 }
 
-test("the solver for break-Raft challenges discards the player's moves if they already use up the maximum number of moves", () => {
+test('the challenge solver searches from the starting position if the player has no moves left', () => {
   const challenge = assertPresent(challenges[0], 'there are challenges');
   const own = Array.from({ length: challengeStepsMax }, () => stepsOfText('r2')).flat();
   const { steps, keptSteps } = searched(challenge, own);

@@ -102,7 +102,7 @@ const extended: Readonly<Record<string, LabNodeClass>> = {
 };
 
 for (const stage of labStages) {
-  test(`correct nodes get no warning about Figure 2 in the ${stage} stage`, () => {
+  test(`the grader's ${stage} stage does not warn correct implementations about deviating from Figure 2 of the Raft paper`, () => {
     const nodes = { ...correctVariants[stage], ...(stage === 'kv' && extended) };
     for (const [name, NodeClass] of Object.entries(nodes))
       assert.equal(warningsOf(NodeClass, stage), '', name);
@@ -155,7 +155,7 @@ test('the grader blames a failure on the Raft bug that caused it, not on an earl
   assert.match(cause?.text ?? '', /^n2 voted for n3, whose log is empty/);
 });
 
-test('when a node rejects an AppendEntries but raises its commitIndex anyway, that increase is reported as the cause of the failure', () => {
+test('the grader traces a failure to a node that raised its commitIndex on an AppendEntries that it rejected', () => {
   class Commits extends PaperRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       super.onAppendEntries(from, request);
@@ -175,7 +175,7 @@ test('when a node rejects an AppendEntries but raises its commitIndex anyway, th
   assert.match(failureOf(steps, Commits).cause?.text ?? '', /^n1 raised commitIndex to 1 on/);
 });
 
-test('the grader traces a stale read to a leader that counted a heartbeat sent before the read arrived', () => {
+test('the grader explains a stale read: the leader confirmed its leadership with a heartbeat sent before the read arrived', () => {
   class TrustsAnyReply extends ReadIndexRaft {
     #isReply = false;
     override answer(input: LabInput) {

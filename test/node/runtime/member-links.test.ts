@@ -67,7 +67,7 @@ test('the HTTP address of a member is forgotten when it reconnects without one',
   assert.deepEqual([resp.get(n2), http.get(n2)], [{ host: 'c', port: 8 }, undefined]);
 });
 
-test('a node that has no cluster configuration yet dials back a leader that connects to it', () => {
+test('a node opens a return connection to the leader even before it has a cluster configuration', () => {
   const { configure, links, take } = start();
   configure();
   links.handlePeerConnected(n3, at(7));
@@ -98,7 +98,7 @@ test('an unreachable member is also dialled at addresses that other members repo
   );
 });
 
-test('a node dials back a non-member that connects to it, but does not redial if that connection is lost', () => {
+test('a node opens a return connection when a non-member connects, but does not reopen it once it is lost', () => {
   const { configure, links, take } = start();
   configure({ n2: 'a:2' });
   take();

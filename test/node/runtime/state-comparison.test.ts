@@ -52,7 +52,7 @@ for (const [role, id, others] of [
   ['follower', n2, 'n1 and n3'],
   ['leader', n1, 'n2 and n3'],
 ] as const) {
-  test(`a ${role} whose state differs from the majority stops with repair instructions, and no other node stops`, () => {
+  test(`a ${role} stops if its data differs from the majority's, and its error says how to replace the node`, () => {
     const { compare, plant } = comparedCluster();
     plant(id, 'wrong');
     const [error, ...more] = compare();
@@ -80,7 +80,7 @@ test("a node detects that its data differs from its peers' even while writes kee
   assert.throws(() => hearAfterWrite(n3), { code: 'LETO_STATE_DIVERGED' });
 });
 
-test("when the nodes' data differs and no version has a majority, the nodes warn once and keep running", () => {
+test('nodes warn once and keep running when their data differs and no majority agrees', () => {
   const two = comparedCluster();
   two.plant(n2, 'wrong');
   assert.deepEqual([...two.compare([n1, n2]), ...two.compare([n1, n2])], []);
@@ -99,7 +99,7 @@ test("when the nodes' data differs and no version has a majority, the nodes warn
   assert.equal(three.warnings.length, 6);
 });
 
-test('a node with a corrupted value keeps running if a later write overwrites that value', () => {
+test('a corrupted value causes no divergence error if it is overwritten before the nodes compare checksums', () => {
   const { write, compare, plant } = comparedCluster();
   plant(n2, 'wrong');
   for (let count = 0; count < 3; count += 1) write('incr n', 700);

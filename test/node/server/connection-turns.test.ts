@@ -36,7 +36,7 @@ class Pipelines {
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
-test('all connections share one time budget per event loop turn, and the remaining requests wait', async () => {
+test('the server defers requests to the next event loop turn once all connections together have used up the time budget', async () => {
   const pipelines = new Pipelines();
   for (const name of names) pipelines.turns.serve(pipelines.newConnection(name, 4096));
   let turns = 0;
@@ -105,7 +105,7 @@ test('accepting a flood of new connections delays a long pipeline but does not s
   assert.equal(newClients, newClientsPerTurnMax);
 });
 
-test('time spent idle does not make the server defer the next request to a later event loop turn', () => {
+test("idle time does not count against the server's time budget for one event loop turn", () => {
   const pipelines = new Pipelines();
   pipelines.turns.serve(pipelines.newConnection('a', 1));
   pipelines.nowMs += 1000;

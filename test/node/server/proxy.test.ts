@@ -187,7 +187,7 @@ test('closing the server closes its connections to the leader', async (t) => {
   await nodes[0].until(() => nodes[0].service.connections.size === 0);
 });
 
-test('a write forwarded to a leader at its client limit fails with "max number of clients reached", not UNCERTAIN', async (t) => {
+test('a follower returns "max number of clients reached" for a write if the leader accepts no more connections', async (t) => {
   const { nodes } = await proxying(t);
   const [leader, follower] = nodes;
   leader.service.connectionsMax = 0;

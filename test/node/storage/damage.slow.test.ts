@@ -153,7 +153,7 @@ for (const end of ['close', 'kill'] as const) {
     );
   });
 
-  test(`a missing LevelDB CURRENT file is rejected without deleting other files, after a ${end}`, async (t) => {
+  test(`a data folder without LevelDB's CURRENT file is rejected as damaged but loses no data (after a ${end})`, async (t) => {
     const { folder, state } = await writeData(t, end);
     const current = fileOf(folder, /^CURRENT$/);
     const content = readFileSync(current);
@@ -224,7 +224,7 @@ test('a torn write is dropped even when a later part of it reached the disk', as
   assert.deepEqual(await openAndLoad(folder), stateBeforeLastWrite);
 });
 
-test('a write to the MANIFEST that a power loss has garbled is dropped', async (t) => {
+test("a data folder still loads when a power loss has garbled the last record of LevelDB's MANIFEST", async (t) => {
   const { folder, state } = await writeData(t, 'kill');
   const torn = Buffer.from([1, 2, 3, 4, 5, 0, 1, 2, 99, 0, 0, 0]);
   writeFileSync(fileOf(folder, /^MANIFEST/), torn, { flag: 'a' });

@@ -72,7 +72,7 @@ test('an oversized frame is rejected as soon as its header is read', () => {
   assert.deepEqual([...new FrameDecoder(1001).decode(header)], []);
 });
 
-test('a frame size limit that is raised while decoding applies to the very next frame, even within one chunk of bytes', () => {
+test('FrameDecoder applies a raised size limit to the next frame, even in the middle of a chunk', () => {
   const decoder = new FrameDecoder(10);
   const bytes = Buffer.concat([framed(Buffer.alloc(10)), framed(Buffer.alloc(5000))]);
   const lengths: number[] = [];

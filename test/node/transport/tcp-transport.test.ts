@@ -91,7 +91,7 @@ test("when a peer's address changes, messages go to the new address even if the 
   assert.equal(await Promise.race([old, moved].map(heardBy)), moved);
 });
 
-test("setting the same peer addresses again does not close the connection to the peer's fallback address", async (t) => {
+test("a connection to a peer's second-choice address stays open when the same two addresses are configured again", async (t) => {
   const network = new TcpNetwork(t);
   const b = new Endpoint(receiver);
   const fromA = await network.start(new Endpoint(sender));
@@ -108,7 +108,7 @@ function turn(): Promise<false> {
   return new Promise((resolve) => setTimeout(() => resolve(false), 2));
 }
 
-test('a peer that has not started yet is dialled until it has', async (t) => {
+test('the transport keeps trying to connect until the peer starts listening', async (t) => {
   const network = new TcpNetwork(t);
   const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
   const fromA = await network.start(a);
@@ -121,7 +121,7 @@ test('a peer that has not started yet is dialled until it has', async (t) => {
   assert.deepEqual(a.lost, [], 'a peer that was never connected cannot be lost');
 });
 
-test('redials to a peer that keeps closing the connection back off to at most 1 s', async (t) => {
+test('the reconnect delay grows to at most 1 s when a peer keeps closing the connection', async (t) => {
   const delaysMs: number[] = [];
   const { setTimeout: realSetTimeout } = globalThis;
   mock.method(globalThis, 'setTimeout', (callback: () => void, delayMs: number) => {

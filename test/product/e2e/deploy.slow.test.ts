@@ -34,7 +34,7 @@ test('systemd-analyze accepts deploy/leto.service', { skip: missing('systemd-ana
   assert.deepEqual([status, stderr], [0, '']);
 });
 
-test('with deploy/leto.conf, the bootstrap node rejoins the cluster after losing its disk', {
+test("a cluster's first node rejoins after losing its disk, using the sample configuration deploy/leto.conf", {
   skip: missing('curl') || withoutHosts(),
 }, async (t) => {
   const folder = temporaryFolder(t, 'machines');
@@ -77,7 +77,7 @@ test('with deploy/leto.conf, the bootstrap node rejoins the cluster after losing
   await ask('/readyz', / 503$/);
 });
 
-test('/healthz and a password-protected /metrics check the Host header only for requests to a loopback address', {
+test('/healthz and a password-protected /metrics accept any Host header, except on a loopback address', {
   skip: missing('curl') || withoutHosts(),
 }, async (t) => {
   const folder = temporaryFolder(t, 'names');
@@ -104,7 +104,7 @@ test('/healthz and a password-protected /metrics check the Host header only for 
   assert.equal(await statuses(2, '127.0.0.1', guarded), '403 403 403');
 });
 
-test('compose.yaml builds the image in one service and never pulls it', {
+test('only one service in compose.yaml builds the Docker image, and no service pulls the image', {
   skip: missing('docker-compose'),
 }, () => {
   const words = ['--file', join(root, 'deploy/compose.yaml'), 'config', '--format', 'json'];

@@ -88,7 +88,7 @@ test('a failed `up` removes a data folder that it created, and leaves an existin
   assert.equal(existsSync(join(program.home, 'home')), false);
 });
 
-test('a failed `up` does not touch the --ready-file of another cluster', async (t) => {
+test('a failed `up` does not overwrite or delete an existing file at the path given in --ready-file', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'ready.json');
   writeFileSync(file, 'theirs');
@@ -99,7 +99,7 @@ test('a failed `up` does not touch the --ready-file of another cluster', async (
   assert.deepEqual(readdirSync(program.home), ['ready.json']);
 });
 
-test('an unwritable --history, --report or --ready-file is reported before any work starts', async (t) => {
+test('`check`, `lesson` and `up` fail before doing any work if their output file cannot be written', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'missing', 'file');
   for (const args of [
@@ -114,7 +114,7 @@ test('an unwritable --history, --report or --ready-file is reported before any w
   }
 });
 
-test('a failed `check` neither creates nor overwrites its --history file', async (t) => {
+test('the linearizability check neither creates nor overwrites its history file when it finds no cluster to test', async (t) => {
   const program = Program.create(t);
   const [present, absent] = [join(program.home, 'present'), join(program.home, 'absent')];
   writeFileSync(present, 'mine');
@@ -153,7 +153,7 @@ test('destroy refuses to delete a data folder that another running cluster uses'
   assert.equal(existsSync(dataDir), false);
 });
 
-test('an unusable LETO_CLUSTER_HOME fails `up` with a one-line error, while ps, down and destroy succeed', async (t) => {
+test('`up` fails with a one-line error if LETO_CLUSTER_HOME is not a folder, but `ps`, `down` and `destroy` still succeed', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'home');
   writeFileSync(file, 'a file');

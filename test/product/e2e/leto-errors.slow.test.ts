@@ -55,7 +55,7 @@ test('leto stores its data directly in -raftdir, accessible only to the owner', 
   assert.equal((await stat(folder)).mode & 0o777, 0o700);
 });
 
-test('-verify describes the data of a folder, and exits with 1 when it is in use or damaged', async (t) => {
+test('`leto -verify` summarizes a data folder, and exits with code 1 if the folder is in use or damaged', async (t) => {
   const nodes = await LetoNodes.create(t);
   const node = nodes.run(1);
   await nodes.leader(1);
@@ -182,7 +182,7 @@ test('without -raftdir, leto stores its data in the current folder', async (t) =
   assert.deepEqual((await readdir(cwd)).sort(), ['node.json', 'raft-log']);
 });
 
-test('a leader with no live follower to hand over to exits with code 0 after one or two SIGTERMs', async (t) => {
+test('a leader exits with code 0 after one or two SIGTERMs, even if its only follower is dead', async (t) => {
   const nodes = await LetoNodes.create(t);
   for (const signalCount of [1, 2]) {
     const one = nodes.run(1);

@@ -137,7 +137,7 @@ test('a node finishes an interrupted join once the other members are back up', a
   await assertJoins(nodes, 3, again);
 });
 
-test('a node whose join was interrupted refuses to finish it when -join points to a different cluster', async (t) => {
+test('a node that was interrupted while joining one cluster refuses to join a different one', async (t) => {
   const { nodes } = await interruptJoin(t);
   const again = nodes.run(3, '-join', `:${nodes.respPort(4)}`);
   await again.waitForLog(/is running/);
@@ -146,7 +146,7 @@ test('a node whose join was interrupted refuses to finish it when -join points t
   assert.deepEqual(await fieldOf(nodes, 4, 'learners'), []);
 });
 
-test('a node that was removed during an interrupted join joins again when restarted with -join', async (t) => {
+test('a node can join again after its first join was interrupted and LEAVE removed it', async (t) => {
   const { nodes, viaFirst, runVoters } = await interruptJoin(t);
   await runVoters();
   await nodes.command(1, 'leave', 'id3');
@@ -178,7 +178,7 @@ test('a join completes through another member when the leader given in -join is 
   await assertJoins(nodes, 4, joiner);
 });
 
-test('a node that restarts before it learns of its promotion catches up as a voter', async (t) => {
+test('a learner catches up and becomes a voter even if it restarts before receiving the entry that promotes it', async (t) => {
   const { nodes, viaFirst } = await startVoters(t, 2);
   // Write a few large entries. The leader measures a learner's lag in entries, so it promotes the node while they are
   // still in transit.
@@ -223,7 +223,7 @@ test('a node that was removed while it was down logs its removal, and JOIN adds 
   assert.equal(again.log.match(/has left/g)?.length, 1);
 });
 
-test('a node that saw its own removal rejoins only if it is restarted with -cluster-id as well as -join', async (t) => {
+test("a node that knows it was removed ignores -join on restart, unless it is also given the cluster's id", async (t) => {
   const { nodes, get, viaFirst } = await startVoters(t, 2);
   await nodes.command(1, 'leave', 'id2');
   await get(2).waitForLog(/has left/);
@@ -251,7 +251,7 @@ test('a node that was removed and added again while it was down becomes a voter'
   await assertJoins(nodes, 3, nodes.run(3));
 });
 
-test('a restarted node logs an AUTH error if a wrong password keeps it from checking whether it is still a member', async (t) => {
+test('a node restarted with the wrong password logs "cannot confirm its membership" with the AUTH error', async (t) => {
   const { nodes, get } = await startVoters(t, 3);
   await get(3).end('SIGTERM');
   await nodes.command(1, 'leave', 'id3');
@@ -260,7 +260,7 @@ test('a restarted node logs an AUTH error if a wrong password keeps it from chec
   await nodes.run(3, '-password-file', file).waitForLog(/cannot confirm its membership.*AUTH/);
 });
 
-test('a member listed in --cluster that was removed while it was down logs its removal when it restarts', async (t) => {
+test('a node of a statically configured cluster logs "has left the cluster" on restart if it was removed while down', async (t) => {
   const nodes = await LetoNodes.create(t);
   const run = (number: number) =>
     nodes.runStatic(number, '-listen', `:${nodes.respPort(number)}`, ...steady);

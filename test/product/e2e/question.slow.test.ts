@@ -73,7 +73,7 @@ test('the `why` subcommand explains a dropped log entry with the text that docs/
     assert.match(history, fact);
 });
 
-test('a terminal UI that attaches after a log entry was dropped can still explain why it was dropped', {
+test('the terminal UI explains why Raft discarded a log entry, even if the UI was started afterwards', {
   skip: missing('tmux'),
   timeout: 120_000,
 }, async (t) => {

@@ -26,7 +26,7 @@ test("`leto-cluster --help` loads only the commander package, and selects React'
   assert.ok(files.includes('react/cjs/react.production.js'));
 });
 
-test('importing the library loads only valibot, and does not change NODE_ENV', async () => {
+test('importing the library loads no npm dependency except valibot, and does not change NODE_ENV', async () => {
   const files = await filesLoadedBy(`
     require('leto-cluster');
     require('node:assert').equal(process.env.NODE_ENV, 'development')`);

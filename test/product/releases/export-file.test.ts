@@ -40,7 +40,7 @@ for (const commit of ['34a1317', 'e392ced', 'f3c0a47', '1bd065a']) {
   });
 }
 
-test('a truncated, modified or extended export is rejected as damaged when it is opened', async (t) => {
+test('an export file is rejected as damaged if bytes were cut off, changed or appended', async (t) => {
   const open = opener(t);
   const damaged = [
     fixture.replace('low', 'lov'),

@@ -113,7 +113,7 @@ test('the linearizability check records INCR\'s "not an integer" error as a vali
   assert.equal(operation.result, text);
 });
 
-test("after a write with an unknown outcome, the history records the client's later operations under a new client id", async () => {
+test('the linearizability check gives a client a new id after a write with an unknown outcome', async () => {
   const reactions: Reaction[] = [okReply, 'hang up', okReply, errorReply('not leader'), okReply];
   await using node = await FakeNode.listen(() => reactions.shift() ?? 'garbage');
   const recorder = new HistoryRecorder();

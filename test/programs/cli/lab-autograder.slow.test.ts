@@ -146,7 +146,7 @@ async function assertNoPoints(files: ReadonlyMap<string, string>, reason: RegExp
 if (!skip) before(setUp);
 
 describe('autograder scoring', { skip }, () => {
-  test('the Go solution earns full points, even in a subfolder, and is compiled as user nobody', async () => {
+  test('the autograder compiles the Go reference solution as user nobody and gives it full points, even when submitted in a subfolder', async () => {
     await submit(solution('go'), 'my raft');
     const { names, scores } = gradescope();
     assert.deepEqual(names, labStages);
@@ -154,7 +154,7 @@ describe('autograder scoring', { skip }, () => {
     assert.equal(statSync(join(cwd, 'submission/my raft/raft')).uid, nobody);
   });
 
-  test('Gradescope and GitHub both credit the passed stages of a partial solution, and report its failure', async () => {
+  test('the autograder credits the stages that a submission passes and shows why the next one failed, on Gradescope and GitHub', async () => {
     await submit(solution('js', 'this.log.push(', 'this.log.psuh('));
     const { scores, output } = gradescope();
     assert.deepEqual(scores, [20, 0, 0, 0, 0, 0]);
@@ -249,7 +249,7 @@ describe('autograder setup', { skip }, () => {
     assert.match(github().stdout, /0 of 6 stages passed/);
   });
 
-  test('a broken grader setup fails without a result, instead of awarding 0 points', async (t) => {
+  test('a misconfigured autograder exits with an error instead of giving the student 0 points', async (t) => {
     await submit(solution('python'));
     edit(t, 'grade.mjs', "'python3'", "'no-such-python'");
     assert.throws(gradescope, /Install no-such-python in setup\.sh/);

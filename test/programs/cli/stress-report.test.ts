@@ -40,7 +40,7 @@ test('when all nodes agree, the stress test report lists what was compared and e
   assert.deepEqual(lines.slice(-2), ['5000 entries in 1.25 s: 4000 entries/s', 'ok']);
 });
 
-test('the stress test report says when log entries were no longer in memory to be compared across nodes', () => {
+test('the stress test report says when it could not compare log entries because they had been evicted from memory', () => {
   const stages = [phase('a', { log: { from: 4000, to: 5001 } }), phase('b', { log: null })];
   const text = stressText(report({ stages }));
   assert.match(text, /entries 4000 to 5001 of the log \(earlier ones have left the memory\)/);

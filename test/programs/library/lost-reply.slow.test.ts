@@ -175,7 +175,7 @@ check('reset() cancels a pending loseNextReply(), whose promise rejects', async 
   assert.equal(await redis.incr('a'), 1);
 });
 
-test('loseNextReply() drops only one reply when client() and primaryUrl send concurrently', async (t) => {
+test('loseNextReply() drops only one reply when two clients send commands concurrently', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   const clients = [cluster.client(), endWithTest(t, new Redis(cluster.primaryUrl))];
   for (let round = 1; round <= 5; round += 1) {
@@ -185,7 +185,7 @@ test('loseNextReply() drops only one reply when client() and primaryUrl send con
   }
 });
 
-test('`await loseNextReply()` does not hang when no command has been sent yet', async (t) => {
+test('`await loseNextReply()` returns an empty array instead of hanging when no command has been sent yet', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   const client = cluster.client();
   assert.deepEqual(await cluster.loseNextReply(), []);
@@ -195,7 +195,7 @@ test('`await loseNextReply()` does not hang when no command has been sent yet', 
   assert.equal(await hit, 'incr,count');
 });
 
-test('loseNextReply() throws on an invalid filter, and rejects when the cluster closes', async (t) => {
+test('loseNextReply() throws on invalid options, and its promise rejects if the cluster closes first', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   for (const [aim, message] of [
     [{ comand: 'incr' }, /no option comand; the nearest is command/],

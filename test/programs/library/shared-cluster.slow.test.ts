@@ -82,7 +82,7 @@ test('connectCluster returns the same API as startCluster, but close() only disc
   assert.equal(await host.client().get('a'), 'b');
 });
 
-test('loseNextReply() works through connectCluster() on a cluster that runs in another process', async (t) => {
+test('loseNextReply() drops a reply from a cluster in another process when called through connectCluster()', async (t) => {
   const passwordFile = join(program.home, 'password');
   await writeFile(passwordFile, 'secret\n', { mode: 0o600 });
   const flags = ['--port', '0', '--primary-port', '0', '--password-file', passwordFile];
@@ -110,7 +110,7 @@ test('a second cluster with the same name starts with a warning, and the name st
   assert.equal((await connect(t)).url, first.url);
 });
 
-test('the deprecated ControlServer.take(name) still works after startCluster({ name }) has registered that name', async (t) => {
+test('the deprecated ControlServer.take(name) accepts a name that startCluster() has already registered in the same process', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   const server = await ControlServer.take(name, () => {});
   await server.serve(cluster);
@@ -161,13 +161,15 @@ test("loseNextReply() drops the reply to another process's command even while th
   assert.deepEqual(await program.run('ps', '--json'), before);
 });
 
-test('reset() rejects with instructions if the default user may not run ACL', async (t) => {
+test('reset() fails with NOPERM and suggests a fix if the default user lacks permission for the ACL command', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   await cluster.client().acl('SETUSER', 'default', '-acl');
   await assert.rejects(cluster.reset(), /NOPERM .* let the default user run ACL again/);
 });
 
-test('reset() works on the Redis Sentinel engine', { skip }, async (t) => {
+test('reset() brings a Redis Sentinel cluster back to a healthy, empty state', {
+  skip,
+}, async (t) => {
   await start(t, { engine: 'sentinel' });
   const cluster = await connect(t);
   const client = cluster.client();

@@ -119,7 +119,7 @@ for (const [fault, words, repair] of [
   });
 }
 
-test('if a lesson step cannot finish because the user killed a node, its message names that node', async (t) => {
+test('a lesson says "You killed n3" when a step cannot finish without that node', async (t) => {
   const until = 'until: `SET a 1` is in the log of 3 nodes';
   const { press, offers, act } = open(t, ['do: n1> set a 1', until, ...question]);
   await offers('see what happens');
@@ -148,7 +148,7 @@ for (const [verb, step] of [
   ['kill n1', ['do: kill leader', 'until: there is a new leader', ...question]],
   ['pause n1', ['do: kill n1', 'until: there is a new leader', ...question]],
 ] as const) {
-  test(`a lesson step ("${step[0]}") still completes if the user runs "${verb}" first`, async (t) => {
+  test(`the lesson step "${step[0]}" completes even if the user runs "${verb}" just before that step`, async (t) => {
     const { desk, press, offers, act } = open(t, step);
     await offers('see what happens');
     act(verb);
@@ -176,7 +176,7 @@ test('the workshop, a fixed series of lessons, runs them in order and ends with 
     assert.deepEqual(fromLessonLink(link, lessons)?.bookmark, bookmark);
 });
 
-test('a lesson warns the user who isolates a node that the running step needs', async (t) => {
+test('a lesson shows a warning when the user isolates a node that the current step needs', async (t) => {
   const { desk, press, offers, act } = open(t, frame);
   await offers('finish the step');
   act('isolate n1');
@@ -187,7 +187,7 @@ test('a lesson warns the user who isolates a node that the running step needs', 
   await offers('next');
 });
 
-test('killing a node that the next lesson step does not need does not block that step', async (t) => {
+test('a lesson continues to its next step after the user kills a node that has no part in it', async (t) => {
   const { press, offers, act } = open(t, [], write);
   await offers('next');
   act('kill n3');

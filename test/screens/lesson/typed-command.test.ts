@@ -96,7 +96,7 @@ test('each command in a built-in lesson can be typed exactly as shown', () => {
   for (const lesson of readLessons()) assert.ok(typeAll(lesson) > 0, lesson.name);
 });
 
-test('a lesson\'s Redis commands can be typed as shown, even with syntax such as "3 x" or "<5 bytes>"', () => {
+test('a lesson\'s Redis commands can be typed as shown, including repeat counts ("3 x") and value placeholders ("<5 bytes>")', () => {
   const lines = ['3 x n2> incr a', '2 x n2> set a <5 bytes>; get a', `n2> mset "a b;c \\u0041 $é'`];
   const items = lines.map((line) => `- do: ${line}\n`).join('');
   const text = `# Mine\n\nNothing.\n\n## Type\n\nType.\n\n${items}- until: there is a leader\n`;

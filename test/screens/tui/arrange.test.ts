@@ -78,14 +78,14 @@ test('a panel opened with Tab closes again when Tab moves on', () => {
   );
 });
 
-test('sending a command opens the client panel and stopping time opens the messages panel, at any size', () => {
+test("the client panel opens when a command is sent, and the messages panel opens when the cluster's clock is paused", () => {
   for (const size of sizes) {
     assert.match(shownAfter([...':ping', 'Enter'], size), /client/);
     assert.match(shownAfter([], size, { ...healthy(), speed: 0 }), /messages/);
   }
 });
 
-test('on the smallest terminal, the log panel replaces the timeline and events when it has the focus', () => {
+test('focusing the log panel hides the timeline and events panels on a 60x15 terminal', () => {
   const size = { columns: 60, rows: 15 };
   assert.equal(shownAfter([], size), 'nodes timeline events');
   assert.equal(shownAfter(['2'], size), 'nodes log');

@@ -101,7 +101,7 @@ for (const [keys, intent] of [
   });
 }
 
-test("pressing r restarts only a dead node, and otherwise shows the node's current state", () => {
+test('pressing r restarts a dead node, but only shows a message for a running, paused or starting node', () => {
   for (const state of ['running', 'paused', 'starting'] as const) {
     const ui = uiAfter(['r'], {}, change(healthy(), 'n1', { state }));
     assert.match(ui.note?.text ?? '', new RegExp(`^n1 is ${state}: `));
@@ -115,7 +115,7 @@ test('pressing p on a paused node resumes it', () => {
   assert.deepEqual(intentAfter(['p'], {}, paused), { type: 'resume', target: 'n1' });
 });
 
-test('pressing L to kill the leader also selects it, so that r restarts it', () => {
+test('pressing L (kill the leader) moves the selection to the killed node', () => {
   const decision = press(['L'], { selected: n3 });
   assert.ok(decision.type === 'dispatch');
   assert.equal(decision.ui.selected, n1);
@@ -127,7 +127,7 @@ test('pressing c on a link that is already cut heals it', () => {
   assert.equal(intentAfter(['c', '2'], {}, view).type, 'cut');
 });
 
-test('pressing C heals the chosen direction of a link if that direction is cut, and otherwise cuts it', () => {
+test('pressing C toggles a one-way network cut from the selected node to another node', () => {
   const [first] = cutBetween('n1', 'n3').links;
   const view = { ...healthy(), links: first ? [first] : [] };
   assert.equal(intentAfter(['C', '3'], {}, view).type, 'heal');
@@ -140,7 +140,7 @@ test('pressing R while recording stops the recording', () => {
   assert.deepEqual(intentAfter(['R'], {}, view), { type: 'record', isOn: false });
 });
 
-test('prompt input is sent to the selected node as a Redis command if it starts with > or is not a cluster command', () => {
+test('the prompt sends input to the selected node if the input starts with > or is not a built-in command like "snapshot"', () => {
   const commandOf = (...keys: readonly string[]) => {
     const decision = press([...keys, 'Enter'], { selected: n2 });
     return decision.type === 'sendCommand' && decision.line.text;
@@ -157,7 +157,7 @@ test(':help opens the help, and :q quits with the same confirmation as the q key
   assert.deepEqual(uiAfter([':', 'q', 'Enter'], { quitMode: 'delete' }).prompt, { type: 'quit' });
 });
 
-test('a cluster command with missing arguments shows its usage', () => {
+test('typing :kill without a node shows the usage of that command', () => {
   const { note } = uiAfter([':', ...'kill', 'Enter']);
   assert.match(note?.text ?? '', /write it as: kill <node\|leader\|all>/);
 });
@@ -182,7 +182,7 @@ test('only y confirms the removal of a node', () => {
   }
 });
 
-test('Esc cancels a menu prompt, and its selection does not wrap around at the ends', () => {
+test('a menu closes on Esc, and does not wrap around past its first or last item', () => {
   assert.equal(uiAfter(['c', 'Esc']).prompt, null);
   assert.deepEqual(uiAfter(['D', 'k']).prompt, uiAfter(['D']).prompt);
   assert.deepEqual(uiAfter(['c', 'j', 'j']).prompt, uiAfter(['c', 'j']).prompt);
@@ -226,7 +226,7 @@ test('digits jump to panels, and Tab cycles through them', () => {
   assert.equal(uiAfter(['3', '1']).opened[0], 'links');
 });
 
-test('the up and down keys select a node in the nodes panel, and scroll the events panel no further than its ends', () => {
+test('the up and down keys move the selection in the nodes panel, and scroll within bounds in the events panel', () => {
   assert.equal(uiAfter(['j']).selected, n2);
   const { length } = healthy().events.filter(({ event }) => event !== 'started');
   const scrollAfter = (...keys: readonly string[]) => uiAfter(['5', ...keys]).scroll.events;
@@ -249,7 +249,7 @@ test('in the log panel, arrow keys select an entry, and moving past the newest o
   assert.equal(entryAfter('←', 'Esc'), null);
 });
 
-test('Enter opens the history of the selected Raft log entry, defaulting to the most recently discarded entry', () => {
+test('Enter opens the history of the selected Raft log entry, or of the last discarded entry if none is selected', () => {
   const chosen = uiAfter(['2', '←', '←', 'Enter']);
   assert.deepEqual([chosen.entry, chosen.entryHistory], [1206, { result: null, top: 0 }]);
   const dropped = ['SET a 1', 'SET b 2'].map((command, at) =>
@@ -278,7 +278,7 @@ for (const panel of panelNames.filter((name) => name !== 'log')) {
   });
 }
 
-test("+ and _ toggle a panel's zoom, and repeated Esc presses reset the zoom, then the scroll position, then the filter", () => {
+test('the + and _ keys zoom a panel, and Esc undoes zooming, scrolling and filtering in that order', () => {
   assert.ok(uiAfter(['+']).isZoomed && uiAfter(['_']).isZoomed);
   assert.ok(!uiAfter(['+', '+']).isZoomed);
   const deep = { focus: 'events', isZoomed: true, filter: 'x', scroll: { events: 2 } } as const;
@@ -289,7 +289,7 @@ test("+ and _ toggle a panel's zoom, and repeated Esc presses reset the zoom, th
   assert.equal(uiAfter(['Esc', 'Esc', 'Esc'], deep).filter, '');
 });
 
-test('the event filter applies as it is typed, and Enter keeps it while Esc clears it', () => {
+test('the event filter updates on every keystroke, is confirmed by Enter, and is cleared by Esc', () => {
   const typed = uiAfter(['/', 'w', 'o', 'n', 'x', 'Backspace']);
   assert.equal(typed.filter, 'won');
   assert.equal(typed.focus, 'events');
@@ -379,7 +379,7 @@ test('pressing w starts or stops the background write load without resetting its
   assert.deepEqual(uiAfter(['w', 'w'], { writes }), { ...initialUi, writes });
 });
 
-test('while the help is open, only the keys to scroll or close it, redraw, suspend and quit work', () => {
+test('the help screen ignores every shortcut except scroll, close, redraw, suspend and quit', () => {
   const open = { ...initialUi, isHelpOpen: true };
   for (const { keys, action } of keyBindings('cluster', 'terminal')) {
     const decision = decide(keyOf(keys[0] ?? ''), open, healthy());

@@ -38,12 +38,12 @@ test("the inspector shows a leader's peers, stored keys and log output", () => {
   checkPanelGolden('inspector-leader', inspectorPanel, scene, 22);
 });
 
-test('with few rows, the inspector divides them among node details, keys and log output', () => {
+test('the node inspector fits node details, keys and log output into 11 rows', () => {
   const scene = sceneOf(partitioned(), { selected, inspection });
   checkPanelGolden('inspector-low', inspectorPanel, scene, 11);
 });
 
-test('when space is tight, the node inspector shows log output, and switches to stored keys during a key search', () => {
+test("an eight-row node inspector shows the node's log output, but shows matching keys instead during a key search", () => {
   const textWith = (prefix: string) => {
     const filtered = { ...inspection, prefix };
     return textOf(

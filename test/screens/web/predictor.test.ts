@@ -37,7 +37,7 @@ test('the "What next?" feature predicts nothing for a stable cluster, and does n
   assert.deepEqual([world.nowMs, world.view.speed], [2000, 0]);
 });
 
-test('the simulator\'s "What next?" prediction is not reused after the user restarts nodes or forks the simulation', () => {
+test('the simulator discards its prediction of the next event when the user restarts nodes or forks the simulation', () => {
   const [world, predictor] = [settledWorld(), new Predictor()];
   world.act({ type: 'kill', target: 'leader' });
   assert.equal(whatNext(predictor, world)?.length, 1);

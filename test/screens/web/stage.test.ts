@@ -85,7 +85,7 @@ function clientTexts({ view }: Pick<World, 'view'>): string[] {
   );
 }
 
-test("each node's label has at least one line, and overlaps no link, node or other label", () => {
+test("each node's label has room for a line of text, and overlaps no link, node or other label", () => {
   for (const size of [desk, phone, { width: 740, height: 330 }, ...slideSizes]) {
     const isSlide = slideSizes.includes(size);
     for (let count = 1; count <= 9; count += 1) {
@@ -161,7 +161,7 @@ test('for any partition of five nodes, the line drawn between the sides crosses 
   assert.deepEqual(separatedPairs(world.view), []);
 });
 
-test('on a three-node slide, the partition line around an isolated node does not cross the link between the other two nodes', () => {
+test('a lesson draws the partition line around an isolated node without crossing the link between the other two nodes', () => {
   const world = createWorld({ nodes: 3 });
   world.act({ type: 'isolate', target: 'n1' });
   for (const size of [...slideSizes, { width: 370, height: 300 }]) {
@@ -181,7 +181,7 @@ test('reconnecting one isolated node leaves another isolated node cut off', () =
   assert.deepEqual(separatedPairs(world.view).map(String), ['n1,n2', 'n2,n3', 'n2,n4', 'n2,n5']);
 });
 
-test("when only some of a node's keys fit in its drawing, a key with a stale value is shown first", () => {
+test("a node's drawing shows keys with stale values first when there is no room for all keys", () => {
   const { world, leader } = readyWorld({ checkQuorum: false });
   for (let at = 0; at < 12; at += 1) world.request(leader, `SET key${at} ${at}`);
   run(world, leader, 'SET x old');
@@ -235,7 +235,7 @@ test('rewinding a recording hides the requests, replies and stored values that c
   assert.deepEqual(shown, [['SET x 1: OK', '1'], ['SET x 1: waiting'], []]);
 });
 
-test('withoutClients keeps the values that clients write out of a cluster recording', () => {
+test('withoutClients() strips the values of client writes from a cluster recording', () => {
   const { world, leader } = readyWorld();
   run(world, leader, 'SET x secret');
   const changes = world.takeChanges();
@@ -289,7 +289,7 @@ test('each Raft message is shown with a short label and with the fields that Fig
   ]);
 });
 
-test('in a three-node cluster, pending AppendEntries messages are shown with unabbreviated labels', () => {
+test('a drawing of three nodes has room for the full label "AppendEntries #2" on undelivered messages, even on a phone', () => {
   const { world, leader } = readyWorld();
   world.act({ type: 'speed', factor: 0 });
   world.request(leader, 'SET x 1');
@@ -305,7 +305,7 @@ test('in a three-node cluster, pending AppendEntries messages are shown with una
   }
 });
 
-test('the marker of a pending message is moved aside so that it does not overlap the arrow from the client to a node', () => {
+test('an undelivered Raft message is drawn clear of the arrow from the client to a node', () => {
   const layout = layoutStage(idsOf(3), { width: 400, height: 500 }, plain);
   const message = toMessageNote(
     appendEntries(n2, nodeId('n3'), 2, { entries: entriesOf([2], 1) }),
@@ -341,7 +341,7 @@ test("a lesson slide keeps showing the previous step's SET command until another
   }
 });
 
-test('while time is stopped, messages dropped on a cut link are still reported as lost', () => {
+test("an isolated leader's AppendEntries messages are marked as lost immediately, even while the simulation is paused", () => {
   const { world, leader } = readyWorld();
   world.act({ type: 'speed', factor: 0 });
   world.act({ type: 'isolate', target: leader });
