@@ -4,7 +4,7 @@ import { type ClusterOptions, planCluster } from '../../../src/core/control/inde
 
 const mebibyte = 1024 ** 2;
 
-test('without options a cluster has three nodes and every default', () => {
+test('a cluster defaults to three nodes, port 5379 and linearizable reads', () => {
   assert.deepEqual(planCluster({}), {
     name: 'default',
     isSizeGiven: false,
@@ -105,7 +105,7 @@ test('a cluster option set to undefined gets its default value', () => {
   assert.deepEqual(planCluster(options as unknown as ClusterOptions), planCluster({}));
 });
 
-test('with the TCP transport, the default Raft port is the Redis port plus 10,000, unless the Redis port is 0', () => {
+test('with the TCP transport, the Raft port defaults to the Redis port plus 10,000, or to 0 for Redis port 0', () => {
   assert.equal(planCluster({ transport: 'tcp' }).raftPort, 15379);
   assert.equal(planCluster({ transport: 'tcp', port: 0 }).raftPort, 0);
   assert.equal(planCluster({ transport: 'tcp', raftPort: 0 }).raftPort, 0);

@@ -48,7 +48,7 @@ test('the cluster is shown as serving as long as the leader can reach a majority
   assert.equal(serviceIn(others), 'serving, 3 of 3 nodes');
 });
 
-test('the status line says why writes cannot complete: the clock is stopped, or there is no quorum', () => {
+test('the status line says "writes wait" while the cluster\'s clock is paused, and "writes fail" without a quorum', () => {
   assert.equal(serviceIn({ ...clusterView(), speed: 0 }), 'time is stopped: writes wait');
   const dead = (id: string) => nodeView(id, { state: 'dead' });
   assert.equal(serviceIn(clusterView(dead('n1'), dead('n2'))), 'no quorum: writes fail');

@@ -61,7 +61,7 @@ test('the status of a dead node shows its last known term and log index, but no 
   assert.equal(ready, false);
 });
 
-test("the status of a paused leader keeps its last reported role, but the cluster's status names no leader", () => {
+test('while the leader is paused, the status still shows its role as leader, but reports the cluster as leaderless', () => {
   const { node, leader, ready } = statusOf('paused');
   const { role, leader: its, peers, uptimeMs, lastLogIndex } = node;
   assert.deepEqual(
@@ -111,7 +111,7 @@ test('uptime is whole milliseconds, and never negative', () => {
   assert.equal(statusOf('running', { startedAtMs: nowMs + 5 }).node.uptimeMs, 0);
 });
 
-test("the cluster's status lists the injected faults and the recording in progress", () => {
+test("the cluster's status lists injected faults, and names the file that the run is being recorded to", () => {
   const disk = { node: nodeId('n2'), type: 'lying' } as const;
   const recording = { file: '/run.jsonl', startedAtMs: 1000 };
   const faults = { disks: [disk], alignArmed: true, recording };

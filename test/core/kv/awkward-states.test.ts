@@ -33,7 +33,7 @@ function snapshotOf(...fields: readonly (string | number)[]): string[] {
   return fields.map((field) => encodeBytes(`${field}`));
 }
 
-test('PFCOUNT of a forged HyperLogLog returns a 64-bit integer that survives a snapshot', () => {
+test('PFCOUNT returns a 64-bit integer for a forged HyperLogLog, and a retry after a snapshot restore gets the same reply', () => {
   const replies = forgedCounters.map((counter) => {
     const machine = new StateMachine();
     run(machine, ['set', 'h', counter]);
@@ -55,7 +55,7 @@ test("a stream's entries-added counter wraps around at 64 bits in replies, and s
   assert.match(reply, /entries-added\r\n:-9223372036854775808\r\n/);
 });
 
-test('a huge error reply is truncated before it is cached for retries', () => {
+test('a client session caches only the start of a huge error reply, so snapshots stay small', () => {
   const machine = new StateMachine();
   const words = ['xclaim', 'x', 'g'.repeat(valueBytesMax), 'c', '0', '1'];
   assert.match(cachedReply(machine, words), /^-NOGROUP/);
@@ -68,7 +68,7 @@ test('a snapshot can be restored even if a client session in it holds an oversiz
   assert.equal(sessions.has('me'), true);
 });
 
-test('a retried command gets a "too long to keep" error if its original reply held ten huge errors', () => {
+test('a retried command gets a "too long to keep" error if its first reply, an array of errors, was too large to cache', () => {
   const failing = ['xclaim', 'x', 'g'.repeat(60_000_000), 'c', '0', '1'];
   const { sessions } = new StateMachine();
   const error = run(new StateMachine(), failing);
@@ -77,7 +77,7 @@ test('a retried command gets a "too long to keep" error if its original reply he
   assert.match(show(sessions.runOnce(inSession.session, 0, () => reply)), /too long to keep/);
 });
 
-test('SCRIPT CONSTRUCTOR is an unknown subcommand, although every JavaScript object has that property', () => {
+test("SCRIPT CONSTRUCTOR is rejected as an unknown subcommand, not mistaken for JavaScript's Object.prototype.constructor", () => {
   const reply = cachedReply(new StateMachine(), inTransaction([['script', 'constructor']]));
   assert.match(reply, /unknown subcommand 'constructor'/);
 });

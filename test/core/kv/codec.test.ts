@@ -82,7 +82,7 @@ test('the log encoding of a command matches fixed reference bytes', () => {
   );
 });
 
-test('a log entry encodes the memory limit first, then the version of the command rules, then the command', () => {
+test('encodeCommand prefixes a command with the memory limit and the version of the command semantics, in that order', () => {
   const command = { spec: assertPresent(findCommand('copy'), 'copy'), args: ['a', 'b'] };
   const metadata = { ...plain, ruleSet: 2, usedBytesMax: 300 };
   const data = encodeCommand(command, metadata);

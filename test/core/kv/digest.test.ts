@@ -52,7 +52,7 @@ const differences = [
 ];
 
 for (const commands of differences) {
-  test(`the database digest changes when "?" is 2 instead of 1 in: ${commands.slice(0, 90)}`, () => {
+  test(`substituting 1 and 2 for "?" gives different database digests: ${commands.slice(0, 90)}`, () => {
     const digestWith = (digit: string) => machineAfter(commands.replace('?', digit)).digest();
     assert.equal(digestWith('1'), digestWith('1'));
     assert.notEqual(digestWith('1'), digestWith('2'));

@@ -52,7 +52,7 @@ test("estimatedVisits never throws, whatever the command's arguments", () => {
   );
 });
 
-test('the estimated number of elements that SORT visits includes the lookups for its GET patterns', () => {
+test('the cost estimate for SORT includes one lookup per GET pattern and returned element', () => {
   const patterns = ' get k*'.repeat(100);
   assert.equal(estimate('sort_ro s alpha'), size);
   assert.equal(estimate(`sort_ro s alpha${patterns}`), size + 100 * size);
@@ -89,7 +89,7 @@ for (const line of [
   'xinfo stream x',
   'xinfo stream x full',
 ])
-  test(`the command "${line}" is estimated to visit at most 100 elements`, () => {
+  test(`the cost estimate for "${line}" is low: at most 100 elements accessed`, () => {
     const visits = estimate(line);
     assert.ok(visits <= 100, String(visits));
   });
@@ -113,7 +113,7 @@ for (const line of [
   'xgroup delconsumer x read c',
   'xinfo stream x full count 0',
 ])
-  test(`the command "${line}" is estimated to visit thousands of elements`, () => {
+  test(`the cost estimate for "${line}" is high: thousands of elements accessed`, () => {
     const visits = estimate(line);
     assert.ok(visits >= size - 10, String(visits));
   });

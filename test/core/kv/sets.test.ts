@@ -74,7 +74,7 @@ test('SMOVE takes a member out of the source and puts it into the destination', 
   `);
 });
 
-test('SINTER, SUNION and SDIFF combine sets, and store the result', () => {
+test('SINTER, SUNION and SDIFF combine sets, and their STORE variants save the result', () => {
   play(`
     > sadd a 1 2 3 4
     (integer) 4

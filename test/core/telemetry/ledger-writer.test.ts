@@ -76,7 +76,7 @@ test("a follower's telemetry records the 500 entries of one AppendEntries as a s
   assert.deepEqual([received?.from, received?.to], [2, 501]);
 });
 
-test("a follower's history of a log index shows that its entry was truncated, and that a replacement was received", () => {
+test("a follower's telemetry records both the truncation of a conflicting log entry and the arrival of its replacement", () => {
   const turns = new Turns({ log: [1, 1, 1], currentTerm: 2 });
   const entries = entriesOf([2], 2);
   turns.take({ type: 'message', message: appendEntries(n2, n1, 2, { prev: [1, 1], entries }) });
@@ -85,7 +85,7 @@ test("a follower's history of a log index shows that its entry was truncated, an
   assert.deepEqual(turns.kindsOf(3), ['began', 'recovered', 'dropped']);
 });
 
-test("heartbeats add nothing to a follower's history of its log entries", () => {
+test("a follower's telemetry records no log entry events for heartbeats", () => {
   const turns = new Turns({ log: [1], currentTerm: 2 });
   const heartbeat = {
     type: 'message',

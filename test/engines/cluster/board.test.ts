@@ -55,7 +55,7 @@ test("eventsComplete() resolves when the sequence numbers of the cluster's event
   await boardOf([1, 1]).eventsComplete();
 });
 
-test("the cluster's event list stops waiting for a delayed event, but inserts it in order when it arrives", async (t) => {
+test("the cluster's event list skips a missing sequence number after a timeout, and fills the gap if that event arrives later", async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1], [5, 1]);
   await passTimeUntil(t, board.eventsComplete());
@@ -64,7 +64,7 @@ test("the cluster's event list stops waiting for a delayed event, but inserts it
   assert.deepEqual(ordersOf(board), [1, 2, 3, 5], 'late, it still gets its place');
 });
 
-test('eventsComplete() stops waiting for a missing event after a timeout, even while newer events keep arriving', async (t) => {
+test('the wait for a missing cluster event times out even while newer events keep arriving', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1]);
   let order = 4;

@@ -42,7 +42,7 @@ async function keysAfterRestart(cluster: Cluster): Promise<string[]> {
 }
 
 for (const flush of [false, true]) {
-  test(`with flush=${flush}, writes and log segment rollover continue while Node's thread pool is blocked`, async (t) => {
+  test(`a node keeps writing and starting new log segments while the libuv thread pool is blocked (fsync enabled: ${flush})`, async (t) => {
     await using cluster = await startCluster({ nodes: 1, flush });
     const snapshotIndex = () => cluster.view().nodes[0]?.report?.snapshotIndex ?? 0;
     await withBusyPool(t, async () => {
@@ -57,7 +57,7 @@ for (const flush of [false, true]) {
     assert.deepEqual(await keysAfterRestart(cluster), ['key']);
   });
 
-  test(`with flush=${flush}, a disk that fakes fsync loses writes in a crash, and a full or failing disk stops the node`, async () => {
+  test(`a node loses writes in a crash if its disk fakes fsync, and stops if its disk fills or fails (fsync enabled: ${flush})`, async () => {
     await using cluster = await startCluster({ nodes: 1, flush });
     for (const fault of [
       { type: 'ok' },

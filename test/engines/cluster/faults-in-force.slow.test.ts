@@ -23,7 +23,7 @@ function keepBusy(client: Redis): Promise<unknown> {
 }
 
 for (const transport of ['message-port', 'tcp'] as const) {
-  test(`with the ${transport} transport, no message passes between two nodes once cut() of their link has resolved`, async (t) => {
+  test(`no message gets from n1 to n2 after cluster.cut('n1', 'n2') resolves (${transport} transport)`, async (t) => {
     const cluster = await endWithTest(
       t,
       LocalCluster.start({ ...steadyTiming, port: 0, transport }),

@@ -66,7 +66,7 @@ async function recordRun(t: TestContext, cluster: LocalCluster): Promise<() => P
   };
 }
 
-test('the cluster state that UIs receive never contradicts itself while faults are injected', async (t) => {
+test('while faults are injected, UIs never receive an impossible cluster state, such as a commit index beyond the last log entry', async (t) => {
   await using cluster = await LocalCluster.start({ nodes: 5, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const endRecording = await recordRun(t, cluster);

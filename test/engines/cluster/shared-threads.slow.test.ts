@@ -33,7 +33,7 @@ test('a released thread pool is reused for the next cluster of the same size', a
   assert.equal(take(1), first);
 });
 
-test('nodes with flush off share one disk thread, and each node with flush on gets its own', async (t) => {
+test('nodes share one disk thread when fsync is off, and get one each when fsync is on', async (t) => {
   const folder = temporaryFolder(t);
   const open = (clusterId: string, nodeId: string, flush = false) => {
     const place = { folder: join(folder, clusterId, nodeId), clusterId, nodeId, flush };
@@ -51,7 +51,7 @@ test('nodes with flush off share one disk thread, and each node with flush on ge
   assert.equal(new Set([first, open('c', 'n1', true), open('c', 'n2', true)]).size, 3);
 });
 
-test('a node that crashes in a thread reused from an earlier cluster is reported as dead with its error', async (t) => {
+test("a node's crash is reported with its error even if the node's thread was reused from an earlier cluster", async (t) => {
   const calm = await endWithTest(t, LocalCluster.start({ name: 'calm', port: 0 }, threads));
   await calm.close();
   await using cluster = await LocalCluster.start({ name: 'throws', port: 0 }, threads);

@@ -32,7 +32,7 @@ test('a timestamp more than ten years into a recording is rejected', () => {
   assertRefused(['{"t":1e12,"missed":{"messages":0,"changes":0}}'], /line 3: the time is beyond/);
 });
 
-test('a recording with more than 64 nodes is rejected, even if they never exist at the same time', () => {
+test('a recording is rejected if it has more than 64 nodes in total, counting removed nodes', () => {
   const lines = Array.from({ length: 62 }, (_, at) => [
     { t: 1, telemetry: { type: 'nodeAdded', node: { ...view.nodes[0], id: `x${at}` } } },
     { t: 1, telemetry: { type: 'nodeRemoved', id: `x${at}` } },

@@ -50,7 +50,7 @@ function withSnapshotForN3(): World {
   return world;
 }
 
-test('a cluster is not ready while the disk of a follower hangs', () => {
+test("the cluster's status reports ready: false while a follower's disk hangs", () => {
   const world = worldLedByN1();
   world.act(hang('n3'));
   ask(world, 'n1', 'SET a 1', 1000);
@@ -65,7 +65,7 @@ test('a cluster is not ready while the disk of a follower hangs', () => {
   assert.match(statusTable(statusOf(world)), /1 of 3 nodes healthy: writes wait/);
 });
 
-test('a cluster is not ready while the replies of a follower are lost', () => {
+test("the cluster's status reports ready: false while a follower's replies to the leader are dropped", () => {
   const world = worldLedByN1();
   world.act({ ...link, from: 'n3', to: 'n1', drop: 1 });
   world.advance(1000);
@@ -88,7 +88,7 @@ for (const [fault, intent, cause] of [
   });
 }
 
-test("a follower is not removed while the leader's own disk hangs", () => {
+test("the cluster refuses to remove a follower while the leader's disk hangs", () => {
   const world = worldLedByN1();
   world.act(hang('n1'));
   world.act({ type: 'remove', target: 'n2' });
@@ -112,7 +112,7 @@ test('a voter can be removed from the cluster while its own disk hangs', () => {
 
 for (const type of ['stop', 'remove'] as const)
   for (const deadMs of [0, 5000])
-    test(`running "${type}" on the leader ${deadMs} ms after a follower dies transfers leadership to a running follower`, () => {
+    test(`a request to ${type} the leader hands leadership to a live follower, not to one that died ${deadMs} ms earlier`, () => {
       const world = worldLedByN1({ nodes: 5 });
       world.act({ type: 'kill', target: 'n2' });
       world.advance(deadMs);
@@ -134,7 +134,7 @@ test('a follower that waits for a snapshot is shown as catching up, and redirect
   assert.equal(ask(world, 'n3', 'STRLEN k1', 1000).state, 'done');
 });
 
-test('a simulation saved in format version 4 replays a node removal that newer versions refuse as unsafe', () => {
+test('replaying an old saved simulation (format 4) still performs a node removal that is now refused as unsafe', () => {
   const world = worldLedByN1();
   world.act(hang('n3'));
   world.act({ type: 'remove', target: 'n2' });
@@ -154,14 +154,14 @@ test('a restarted follower on a slow link can serve a read during continuous wri
   assert.deepEqual([read.state, statusOf(world).ready], ['done', true]);
 });
 
-test('without CheckQuorum, a cluster is reported as ready even if its round trips take longer than an election timeout', () => {
+test("with CheckQuorum off, the cluster's status reports ready: true even if followers take longer than an election timeout to reply", () => {
   const world = worldLedByN1({ checkQuorum: false });
   for (const from of ['n2', 'n3']) world.act({ ...link, from, to: 'n1', delayMs: 700 });
   world.advance(3000);
   assert.equal(statusOf(world).ready, true);
 });
 
-test('an idle leader transfers leadership if its hung disk keeps it from sending a snapshot to a follower', () => {
+test('an idle leader hands over leadership when its disk hangs and a follower needs a snapshot', () => {
   const world = withSnapshotForN3();
   ask(world, 'n1', 'SET a 1', 100);
   world.act(hang('n1'));

@@ -35,7 +35,7 @@ function isRunning(pid: number): boolean {
   }
 }
 
-test('lab up with the reference solution keeps writes across a kill and a crash, and leaves no process behind', async (t) => {
+test("`lab up` runs the lab's reference Raft as a cluster that keeps its data when nodes are killed or crash", async (t) => {
   const [program, folder, port] = [Program.create(t), temporaryFolder(t), await reservePorts(3)];
   await program.run('lab', 'init', folder, '--solution');
   writeFileSync(join(folder, 'node.mjs'), wrapper);

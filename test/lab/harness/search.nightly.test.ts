@@ -26,7 +26,7 @@ for (const stage of labStages) {
   }
 }
 
-test("the reference Raft passes the grader's first four stages with at most 105,000 inputs sent to its nodes", () => {
+test('the grader sends at most 105,000 inputs, such as messages and timeouts, to check the reference Raft in its first four stages', () => {
   const nodes = new CountedNodes(PaperRaft);
   for (const stage of stagesOfVersion(2)) assert.equal(nodes.run(searchStage(stage, 1)), null);
   assert.ok(nodes.inputs <= 105_000, `${nodes.inputs} inputs`);

@@ -31,7 +31,7 @@ test('the grader catches Raft implementations that each omit one rule, such as p
   assertCaught(raftWithout['persistent-vote'], 'persistence', 1);
 });
 
-test('the grader blames the GET that returned a wrong value, even if the run fails only at a later step', () => {
+test('the grader names a wrong GET reply as the cause of a failure that is detected only later', () => {
   const NodeClass = plantedBugs.kv['the store is one entry ahead'];
   const failure = NodeClass && caught(NodeClass, 'kv', 1)?.failure;
   assert.ok(failure?.cause);
@@ -39,7 +39,7 @@ test('the grader blames the GET that returned a wrong value, even if the run fai
   assert.ok(failure.cause.step < failure.harm.step);
 });
 
-test('random runs report no failure or warning for any correct variant of Raft', () => {
+test("the grader's randomized tests report no failure or warning for any correct variant of Raft", () => {
   for (const stage of labStages) {
     for (const NodeClass of Object.values(correctVariants[stage])) {
       for (let seed = 1; seed <= 4; seed += 1) assertBlameless(NodeClass, stage, seed);
@@ -47,7 +47,7 @@ test('random runs report no failure or warning for any correct variant of Raft',
   }
 });
 
-test('each random trial of the bug search gives the same result whatever order the trials run in', () => {
+test("the grader's randomized trials give the same results when run in reverse order", () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
   const trials = trialsOf('replication', 7).slice(16, 20);
   const traces = trials.map((trial) => run(trial()));
@@ -56,7 +56,7 @@ test('each random trial of the bug search gives the same result whatever order t
   assert.deepEqual(backwards.reverse(), traces);
 });
 
-test('the grader shrinks a run that loses a write to three nodes and a single SET x 1', () => {
+test('the grader minimizes a lost-write failure until it needs only three nodes and one write, SET x 1', () => {
   const { failure } = caught(raftWithout['vote-restriction'], 'replication', 2) ?? {};
   assert.equal(failure?.harm.losesWrite, true);
   assert.equal(failure.trace.nodes, 3);
@@ -66,7 +66,7 @@ test('the grader shrinks a run that loses a write to three nodes and a single SE
   assert.deepEqual(requests, [['x', '1']]);
 });
 
-test("the grader shrinks a run that crashes a student's node to the steps that trigger the crash", () => {
+test("when a student's node crashes, the grader reports only the steps needed to reproduce the crash", () => {
   const steps = [
     { type: 'calm', goal: 'write' },
     { type: 'restart', node: 'n1' },
@@ -101,7 +101,7 @@ test('replaying a run that violates no Raft guarantee produces no failure report
   assert.equal(nodesOfClass(PaperRaft)(explainTrace(trace)), null);
 });
 
-test("the lab's bug search can start from given steps, and keeps those steps when it shrinks the failing run", () => {
+test('the grader can search for a failure after a fixed prefix of steps, and keeps the prefix when minimizing the failure', () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
   const steps = [{ type: 'heartbeat', node: 'n1' } as const, ...electWith('n3', 'n2')];
   let found: LabTrace | null = null;

@@ -57,7 +57,7 @@ async function assertAccessible(page: Page): Promise<void> {
 }
 
 test(
-  'a challenge can be solved on a phone-sized screen, with a page reload halfway through',
+  'a player can solve a Raft puzzle on a phone-sized screen, even after reloading the page halfway through',
   options,
   async () => {
     const page = await openChallenges('');
@@ -85,7 +85,7 @@ test(
 );
 
 test(
-  'a challenge\'s "Find it for me" button finds a solution that continues the player\'s steps and can be shared as a link',
+  'in a Raft puzzle, "Find it for me" completes the solution from the moves made so far, and "Copy link" shares that solution',
   options,
   async () => {
     const page = await openChallenges('#challenge=vote-restriction&v=1&steps=s1_x_1');
@@ -107,7 +107,7 @@ test(
 );
 
 test(
-  'the main page links to the challenges page, which shows an error for an invalid challenge link',
+  'the main page links to the Raft puzzles, and a malformed puzzle URL shows an error',
   options,
   async () => {
     const linked = { '?challenges': challengesDocument() };
@@ -123,7 +123,7 @@ test(
 );
 
 test(
-  "a saved failure can be replayed from a local file, and HTML in a node's output is escaped",
+  "the grader's HTML report replays a failed run from a local file, and escapes HTML that a node printed",
   options,
   async (t) => {
     const file = join(temporaryFolder(t), 'failure.html');

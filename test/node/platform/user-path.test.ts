@@ -21,7 +21,7 @@ test('userPath expands only a leading ~, $HOME or Windows equivalent to the home
     assert.equal(userPath(path), path);
 });
 
-test('~ in a path is not expanded if the existing data is in a folder literally named ~', (t) => {
+test("~ in a path is not expanded if a folder literally named ~ already holds a node's data", (t) => {
   const folder = temporaryFolder(t);
   const [literal, intended] = [join(folder, '~'), join(folder, 'home')];
   const warnings: string[] = [];

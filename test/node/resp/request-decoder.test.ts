@@ -44,7 +44,7 @@ test('the RESP decoder accepts command names and arguments that are empty or con
   assert.deepEqual(decodeAll(encodeAll(requests)).requests, requests);
 });
 
-test('commands are decoded correctly wherever the input is split in two', () => {
+test('splitting the input in two at any byte does not change the decoded commands', () => {
   const text = `${encodeAll([set, ['GET', ''], ['INCR', 'n']])}ECHO "a b"\r\n${encodeAll([set])}*-1\r\n${ping}`;
   const whole = decodeAll(text);
   assert.equal(whole.requests.length, 6);

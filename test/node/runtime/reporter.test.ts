@@ -40,7 +40,7 @@ test('a node sends a state report when it starts', (t) => {
   assert.deepEqual(posts, [reported(node.report)]);
 });
 
-test('a node whose state keeps changing reports at most every 100 ms', (t) => {
+test('a node sends at most one state report per 100 ms, even if its state changes more often', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   for (const keys of [1, 2, 3]) {
@@ -73,7 +73,7 @@ test("a node's status reporter schedules a report only when reportSoon() is call
   assert.ok(!reporter.isReportDue);
 });
 
-test('a node sends an event to its supervisor immediately, followed by its updated state', (t) => {
+test('a node reports an event to its supervisor immediately, and then sends an updated state report', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   posts.length = 0;
@@ -85,7 +85,7 @@ test('a node sends an event to its supervisor immediately, followed by its updat
   ]);
 });
 
-test('a node that sends an event to its supervisor does not resend its unchanged state', (t) => {
+test('a node reports an event without an accompanying state report if its state has not changed', (t) => {
   const { posts, reporter } = newReporter(t);
   reporter.start();
   posts.length = 0;
@@ -105,7 +105,7 @@ test('a node sends no state report after reporting is stopped, even if one was s
   assert.equal(posts.length, 1);
 });
 
-test('when only its election timer has changed, a node sends a state report only if a UI is watching', (t) => {
+test('a node reports the countdown of its election timer only while a UI is watching', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   const waiting = (leftMs: number) => report({ electionTimer: { leftMs, timeoutMs: 400 } });

@@ -73,7 +73,7 @@ test('an HTTP GET on the RESP port closes the connection at its Host line', asyn
   assert.equal(await (await node.connect(t)).ask('exists a'), 0);
 });
 
-test('repeated HTTP requests on the RESP port log one warning a minute', async (t) => {
+test('the server warns at most once a minute about HTTP requests on the RESP port', async (t) => {
   const node = await startLeader(t);
   // A whole number, so that the sums below are exact.
   let nowMs = Math.ceil(performance.now());
@@ -91,7 +91,7 @@ test('repeated HTTP requests on the RESP port log one warning a minute', async (
   assert.equal(await warningsAfter(59_999), 2);
 });
 
-test('a client that half-closes after complete commands still gets their replies', async (t) => {
+test('a client still gets its replies if it half-closes the connection right after sending its commands', async (t) => {
   const [node, client] = await connected(t);
   node.isDiskWorking = false;
   client.socket.end(setA + encodeRequest(['get', 'a']), 'latin1');
@@ -119,7 +119,7 @@ test('a client that half-closes without sending anything is disconnected', async
   assert.equal(await client.closed(), '');
 });
 
-test('a connection reset in the middle of a command discards it and does not affect other clients', async (t) => {
+test('the server discards a half-received command when its connection is reset, and keeps serving other clients', async (t) => {
   const [node, client] = await connected(t);
   const other = await node.connect(t);
   client.write(setA.slice(0, -3));
@@ -168,7 +168,7 @@ test('a client that stays connected after QUIT is closed after 1 s', async (t) =
   await node.until(() => node.service.connections.size === 0);
 });
 
-test('closing the server closes all connections at once', async (t) => {
+test('closing the server disconnects every client without sending anything more', async (t) => {
   const node = await startLeader(t);
   const clients = [await node.connect(t), await node.connect(t)];
   await clients[0]?.ask('ping');

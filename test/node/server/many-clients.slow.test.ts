@@ -36,7 +36,7 @@ test('a client beyond the connection limit gets an error and is disconnected, wh
   assert.equal(await (await node.connect(t)).ask('ping'), '+PONG');
 });
 
-test('a refused client that stays connected does not keep the server from closing', async (t) => {
+test('the server can shut down even if a client rejected by the connection limit keeps its socket open', async (t) => {
   const node = await startLeader(t);
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
@@ -123,7 +123,7 @@ test('incomplete large requests share one memory limit, and small requests still
   await node.until(() => node.service.clientMemory.bytes === others);
 });
 
-test('the server stops reading from a client when large replies queue up behind a slow write', async (t) => {
+test('the server stops reading from a client when large replies pile up behind a SET that is waiting for the disk', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];
   node.isDiskWorking = false;

@@ -44,7 +44,7 @@ test('a large block of socket input is parsed over several event loop turns befo
   assert.equal(parsed.length, 10);
 });
 
-test('a socket is paused and keeps its new data if earlier input has not been parsed yet', () => {
+test('PacedInput pauses a socket and pushes new data back onto it while earlier input is still unparsed', () => {
   const socket = new FakeSocket();
   // Imitate Node's HTTP server, which resumes the socket for each piece of a body that it has parsed.
   socket.on('data', () => socket.resume());

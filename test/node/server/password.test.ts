@@ -63,7 +63,7 @@ for (const line of [
   'auth default sesame x',
   'hello 3 auth bob x',
 ]) {
-  test(`an authenticated client is logged out when its command "${line}" fails`, async (t) => {
+  test(`a failed attempt to log in again ("${line}") logs out an authenticated client`, async (t) => {
     const client = await (await withPassword(t)).connect(t);
     await client.ask('auth sesame');
     assert.match(String(await client.ask(line)), /^-/);
@@ -73,7 +73,7 @@ for (const line of [
   });
 }
 
-test('a login rejected by the password throttle also logs out the previous user', async (t) => {
+test('an authenticated client is logged out when its next AUTH is refused with "too many wrong passwords"', async (t) => {
   const node = await withPassword(t);
   const client = await node.connect(t);
   await client.ask('auth sesame');
@@ -110,7 +110,7 @@ for (const [what, words, error] of excesses) {
     assert.equal(await client.closed(), `-ERR Protocol error: ${error}\r\n`);
   });
 
-  test(`after a wrong password, ${what} is a protocol error`, async (t) => {
+  test(`the limits for unauthenticated clients still apply after a failed AUTH: ${what} is a protocol error`, async (t) => {
     const client = await (await withPassword(t)).connect(t);
     client.write(encodeRequest(['auth', 'open']) + encodeRequest(words));
     assert.equal(await client.closed(), `${wrong}\r\n-ERR Protocol error: ${error}\r\n`);
@@ -138,7 +138,7 @@ test('a 1 MiB command is accepted even if the client starts sending it before AU
   assert.equal(await client.line(), '+OK');
 });
 
-test('the AUTH command that a node sends to the leader is cached until the password changes', async (t) => {
+test('a node caches the AUTH command for logging in to the leader, and rebuilds the command when the password changes', async (t) => {
   const { access, settings } = (await startLeader(t, { settings: { password: 'first' } })).service;
   const before = access.login();
   assert.deepEqual(before, ['auth', 'first']);

@@ -67,7 +67,7 @@ const refusals: readonly [line: string, reply: RegExp][] = [
 ];
 
 for (const [line, reply] of refusals) {
-  test(`EXEC aborts the transaction after "${line}" is rejected while queuing`, async (t) => {
+  test(`"${line}" is rejected inside MULTI, and EXEC then aborts the whole transaction`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     await client.ask('multi');
     await client.ask('set a 1');

@@ -216,7 +216,7 @@ test('a disk that fakes fsync loses its cached writes when the node restarts wit
 });
 
 for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full' }] as const) {
-  test(`a disk that fakes fsync flushes its confirmed writes when its fault changes to "${fault.type}"`, async (t) => {
+  test(`a disk writes out its cached writes when it is switched from faking fsync to "${fault.type}"`, async (t) => {
     const disk = new Disk(t, dataOptions(temporaryFolder(t)));
     const node = disk.begin();
     await node.client.load();
@@ -230,7 +230,7 @@ for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full
   });
 }
 
-test('a disk that fakes fsync keeps its writes after a clean node stop, even if the node restarts immediately', async (t) => {
+test('a clean stop and immediate restart of a node lose no writes, even on a disk that only pretends to fsync', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   disk.setFault({ type: 'lying' });
   const { client } = disk.begin();

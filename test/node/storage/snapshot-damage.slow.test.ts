@@ -211,7 +211,7 @@ const damages: readonly [what: string, words: RegExp, damage: (db: Database) => 
 ];
 
 for (const [what, words, damage] of damages) {
-  test(`a store with a snapshot ${what} is rejected as damaged on two consecutive opens`, async (t) => {
+  test(`opening a store fails with LETO_DATA_DAMAGED, also on a retry, if it holds a snapshot ${what}`, async (t) => {
     const location = await withSnapshot(t);
     await withDatabase(location, damage);
     for (let start = 1; start <= 2; start += 1) {
@@ -223,7 +223,7 @@ for (const [what, words, damage] of damages) {
   });
 }
 
-test('a store whose LevelDB metadata record was rolled back to before the latest snapshot is rejected as damaged', async (t) => {
+test('opening a store fails with LETO_DATA_DAMAGED if its LevelDB metadata record is older than its latest snapshot', async (t) => {
   const location = await withSnapshot(t);
   const old = await withDatabase(location, (database) => database.get(metaKey));
   const store = await DiskStore.open(location);

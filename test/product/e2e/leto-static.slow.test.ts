@@ -24,7 +24,7 @@ async function startAll(t: TestContext) {
   return { nodes, get };
 }
 
-test('leto serves the /set and /get HTTP routes of the goraft project on every node, also with only two of three nodes up', async (t) => {
+test('every node serves /set and /get over HTTP, and both routes still work with one of three nodes down', async (t) => {
   const { nodes, get } = await startAll(t);
   for (const number of [1, 2, 3]) {
     const path = `/set?key=k${number}&value=v${number}`;
@@ -43,7 +43,7 @@ test('leto serves the /set and /get HTTP routes of the goraft project on every n
   assert.equal((await nodes.http(3, '/set?key=k2&value=again')).status, 200);
 });
 
-test('a member that lost its data folder refuses to start, and rejoins after LEAVE and -join', async (t) => {
+test('a node that lost its data folder refuses to start, but can be removed from the cluster and join again', async (t) => {
   const { nodes, get } = await startAll(t);
   assert.equal((await nodes.http(1, '/set?key=a&value=1')).status, 200);
   await get(2).end('SIGKILL');
@@ -68,7 +68,7 @@ test('a member that lost its data folder refuses to start, and rejoins after LEA
   assert.equal((await nodes.http(2, '/get?key=a')).text, '1');
 });
 
-test('leto refuses a data folder created with a different --cluster list, and exits with code 0 on SIGINT while it waits for peers', async (t) => {
+test('a node refuses a data folder that was created with a different member list (--cluster)', async (t) => {
   const { nodes, get } = await startAll(t);
   assert.equal(await get(1).end('SIGTERM'), 0);
   const other = ['--cluster', `1,:${nodes.raftPort(1)};2,:${nodes.raftPort(2)}`];

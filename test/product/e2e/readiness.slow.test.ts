@@ -34,7 +34,7 @@ test("/readyz on a lagging follower succeeds only after it has installed the lea
   assert.equal(JSON.parse(await askN3(cluster, '/status')).snapshotIndex, snapshotIndex);
 });
 
-test('a follower with a hung disk is unhealthy in status, /readyz and attach until the disk recovers', async (t) => {
+test("the cluster's status, /readyz and a remote monitor all report a follower as unhealthy while its disk hangs", async (t) => {
   await using cluster = await ledByN1();
   const address = { host: '127.0.0.1', port: cluster.status().nodes[0]?.respPort ?? 0 };
   const access = { password: null, passwordAlias: null, tls: null };

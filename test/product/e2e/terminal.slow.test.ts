@@ -61,7 +61,7 @@ function acknowledgedOn(screen: string): number {
 }
 
 test(
-  'the terminal UI handles key presses and resizing in a real terminal, and restores it on exit',
+  'the UI handles key presses and resizing in a real terminal, and restores the terminal on exit',
   options,
   async (t) => {
     const terminal = await open(t, 80, 24);
@@ -173,7 +173,7 @@ test(
 );
 
 test(
-  'q asks for confirmation before it deletes a temporary cluster that holds keys',
+  'the quit key (q) asks for confirmation if quitting would delete a temporary cluster that holds data',
   options,
   async (t) => {
     const terminal = await open(t, 80, 24);

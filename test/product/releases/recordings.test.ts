@@ -55,7 +55,7 @@ function oldEventLine(event: object, later?: number) {
 }
 
 for (const [at, text] of [version1, version2].entries()) {
-  test(`a version ${at + 1} recording can be rewound to earlier cluster states and rendered as an HTML report`, () => {
+  test(`a recorded cluster run in format version ${at + 1} can be rewound and rendered as an HTML report`, () => {
     const recording = open(text);
     assert.equal(recording.head.version, at + 1);
     assert.equal(recording.durationMs, linesOf(text).at(-1).t);
@@ -87,7 +87,7 @@ test('the events of a version 1 recording keep their fields when converted to th
   }
 });
 
-test('the events of a version 1 recording keep the order in which that version displayed them', () => {
+test('events that arrived late in a version 1 recording are replayed in display order, not in file order', () => {
   const [, { view }, ...lines] = linesOf(version1);
   const shown: ClusterEvent[] = view.events;
   for (const { telemetry } of lines.filter((line) => line.telemetry.type === 'event')) {
@@ -100,7 +100,7 @@ test('the events of a version 1 recording keep the order in which that version d
   );
 });
 
-test('replaying a version 1 recording shows its disk faults and pending Raft messages', () => {
+test('replaying a version 1 recording shows the disk faults and undelivered Raft messages of the recorded cluster', () => {
   const views = [...open(version1).moments()].map(({ view }) => view);
   const faults = views.map(({ faults }) => faults.disks.map(({ type }) => type).join());
   const changes = faults.filter((now, at) => now !== faults[at - 1]);
@@ -109,12 +109,12 @@ test('replaying a version 1 recording shows its disk faults and pending Raft mes
   assert.ok(held.length > 0 && held.every(({ number }) => number > 0));
 });
 
-test("a log entry's history names the node that dropped it, even in a version 1 recording", () => {
+test('replaying a version 1 recording can still show which node discarded a given log entry', () => {
   const { note } = entryHistoryInView(open(version1).viewAt(Number.POSITIVE_INFINITY), 3);
   assert.match(note ?? '', /^n1 dropped an entry at this index/);
 });
 
-test('events missed during a gap in a version 1 recording are recovered without duplicates', () => {
+test('events missing from a version 1 recording are recovered from the next full cluster state in the file, without duplicates', () => {
   const warning = oldEvent('warned', { reason: 'a stranger called' });
   const missedEvent = oldEvent('diskChanged', { fault: 'slow', delayMs: 5 });
   const recording = open(

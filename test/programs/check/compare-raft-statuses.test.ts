@@ -21,7 +21,7 @@ function raftStatus(node: string, change: Partial<RaftStatus> = {}): RaftStatus 
   };
 }
 
-test('two nodes whose Raft statuses differ only in firstLogIndex and the order of voters are reported as equal', () => {
+test('the consistency check ignores differences between nodes in firstLogIndex and in the order of voters', () => {
   const other = raftStatus('n2', { firstLogIndex: 5, voters: ['n2', 'n1'] });
   assert.deepEqual(compareRaftStatuses([raftStatus('n1'), other]), []);
 });
@@ -47,7 +47,7 @@ for (const [change, expected] of differing) {
   });
 }
 
-test('the consistency check reports uncommitted log entries, even if all nodes have the same Raft status', () => {
+test('the consistency check treats uncommitted log entries as a problem, even if all nodes agree', () => {
   const behind = { commitIndex: 8, lastApplied: 8 };
   assert.deepEqual(compareRaftStatuses([raftStatus('n1', behind), raftStatus('n2', behind)]), [
     'n1: only 8 of 9 entries are committed',

@@ -58,7 +58,7 @@ async function checkNodes(
   }
 }
 
-test('a check of correctly working nodes records a linearizable history that ends with a read of every key', async () => {
+test('the linearizability check passes on healthy nodes, and ends by reading every key', async () => {
   const machine = new StateMachine();
   const react = (args: string[]) => run(machine, args);
   const { history, tally, gap, ...rest } = await checkNodes([react, react], 500);
@@ -117,7 +117,7 @@ test('the linearizability check reports which nodes crashed and why', async () =
   assert.deepEqual(crashes, ['n2 crashed: out of memory']);
 });
 
-test('an error from the fault injector aborts the check run', async () => {
+test('the linearizability check aborts if injecting a fault throws an error', async () => {
   const machine = new StateMachine();
   const dispatch = async () => {
     throw new LetoError('LETO_CLUSTER_GONE', 'the cluster hung up');
@@ -128,7 +128,7 @@ test('an error from the fault injector aborts the check run', async () => {
   await assert.rejects(check, { code: 'LETO_CLUSTER_GONE' });
 });
 
-test("a check's longest write outage includes the time before the first write and after the last", () => {
+test('the linearizability check counts the time before the first write and after the last when it measures the longest write outage', () => {
   const longestGapMs = (history: readonly Operation[], endMs: number) => {
     const inNs = history.map((each) => ({ ...each, endNs: each.endNs * 1e6 }));
     return new WriteGaps().longest(inNs, endMs * 1e6).longestMsWithoutWrite;

@@ -32,13 +32,13 @@ test('the workload never writes the same value twice', () => {
   assert.equal(new Set(values).size, values.length);
 });
 
-test('the linearizability workload sets a TTL only on operations that acquire a lock', () => {
+test('in the linearizability workload, only the writes that acquire a lock set a TTL', () => {
   const { plans } = draw(9000, 4);
   for (const { op, key, ttlMs } of plans)
     assert.equal(ttlMs !== undefined, op === 'cas' && key.startsWith('l'));
 });
 
-test('a few generated values are large enough to be split across several log entries', () => {
+test('the linearizability workload includes a few values that are too large for one log entry', () => {
   const values = draw(9000, 4).plans.map(({ value }) => toSentValue(value ?? '').length);
   const large = values.filter((bytes) => bytes > defaultRaftOptions.commandBytesPerEntryMax);
   assert.ok(large.length > 0 && large.length < 0.01 * values.length, `${large.length}`);

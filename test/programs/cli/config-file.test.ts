@@ -97,7 +97,7 @@ const spellings: Readonly<Record<string, readonly string[]>> = {
   [join(homedir(), 'no such data')]: ['raftdir ~/no such data', 'raftdir "$HOME/no such data"'],
 };
 
-test('a path setting parses the same with any style of separator, quotes and comment', (t) => {
+test('the settings file reads the same path from "name path", "name = path" and "name: path", ignoring quotes and comments', (t) => {
   for (const [raftdir, texts] of Object.entries(spellings))
     for (const text of texts) assert.deepEqual(read(t, text), { raftdir }, text);
 });
@@ -127,7 +127,7 @@ function putFile(path: string): void {
   writeFileSync(path, '');
 }
 
-test('a data folder path in the settings file keeps its quotes or # if a folder with that exact name holds data', (t) => {
+test('the settings file treats quotes and # in a path literally if a data folder with that exact name already exists', (t) => {
   workIn(t);
   const values = [
     'data # keys',

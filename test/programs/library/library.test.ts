@@ -33,7 +33,7 @@ test('cluster.client() keeps writing after the leader is killed and after a lead
   assert.equal(await client.incr('count'), 3);
 });
 
-test("kill('leader') returns the killed node, which is replaced as leader and restarts on the same port", async () => {
+test("kill('leader') returns the killed node's id, another node takes over, and restart() brings the killed node back on the same port", async () => {
   await cluster.leader();
   const { nodes: killed } = await cluster.kill('leader');
   const old = cluster.node(killed[0] ?? '');
@@ -48,7 +48,7 @@ test("kill('leader') returns the killed node, which is replaced as leader and re
   assert.equal(old.url, url);
 });
 
-test("node.log() returns log entries, and why() returns an entry's history", async () => {
+test('node.log() returns log entries, and why(index) reports what happened to the entry at that index', async () => {
   const leader = await cluster.leader();
   const [first] = await leader.log({ from: 1, to: 1 });
   assert.equal(first?.index, 1);
@@ -114,7 +114,7 @@ test('waitFor rejects with the error that its predicate throws, and the cluster 
   await cluster.waitForReady();
 });
 
-test('a waitFor timeout error includes the `what` description', async () => {
+test("waitFor's timeout error includes the caller's description of the awaited condition", async () => {
   const wait = cluster.waitFor(() => false, { timeoutMs: 20, what: 'a miracle' });
   await assert.rejects(wait, {
     code: 'LETO_TIMED_OUT',
@@ -182,7 +182,7 @@ test('transfer() to a dead node rejects with a hint to restart it', async () => 
   await cluster.waitForReady();
 });
 
-test('aborting `signal` closes the cluster, and startCluster rejects if it is already aborted', async (t) => {
+test('an AbortSignal passed to startCluster closes the cluster on abort, and an already aborted signal makes startCluster reject', async (t) => {
   const controller = new AbortController();
   const other = await endWithTest(t, startCluster({ nodes: 1, signal: controller.signal }));
   const events = other.events();

@@ -36,7 +36,7 @@ test('a null httpPort, dataDir or password option is treated as not set', () => 
   assert.deepEqual(checkOptions(options as unknown as StartOptions), {});
 });
 
-test("the library's error messages name its options and methods in place of CLI flags and subcommands", () => {
+test('library error messages use JavaScript API names instead of CLI names, such as dataDir for --data-dir', () => {
   assert.equal(inLibraryWords('choose another --data-dir'), 'choose another `dataDir`');
   assert.equal(inLibraryWords('clear them: leto-cluster heal'), 'clear them: cluster.heal()');
   assert.equal(

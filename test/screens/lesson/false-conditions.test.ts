@@ -33,7 +33,7 @@ async function outcomeOf(lesson: Lesson, stepTimeoutMs: number): Promise<string>
 }
 
 for (const lesson of readLessons()) {
-  test(`no step of the lesson ${lesson.name} completes unless all of its completion conditions hold`, async () => {
+  test(`each step of the lesson ${lesson.name} times out if even one of the conditions that it waits for stays false`, async () => {
     for (const step of lesson.steps) {
       assert.equal(await outcomeOf(lessonOf(lesson, step, null), 60_000), 'done', step.title);
       for (const at of step.until.keys()) {

@@ -34,7 +34,7 @@ function open() {
   return { cluster, desk, shows, goKeyDoes };
 }
 
-test('a student can advance from a step to its answer, to the end of the lesson, and to the next lesson', async () => {
+test("a student can complete a lesson's last step, finish the lesson and move on to the next lesson", async () => {
   const { cluster, desk, goKeyDoes } = open();
   desk.take({ type: 'begin', name: 'first' });
   await goKeyDoes('do it for me');
@@ -56,7 +56,7 @@ test('a student can advance from a step to its answer, to the end of the lesson,
   assert.equal((await desk.close())?.type, 'stopped');
 });
 
-test('starting a second lesson while the first is still starting cancels the first, and only one cluster is set up', async () => {
+test('opening a second lesson cancels one that is still loading, and sets up only one cluster', async () => {
   const { cluster, desk, goKeyDoes } = open();
   desk.take({ type: 'begin', name: 'first' });
   desk.take({ type: 'begin', name: 'second' });

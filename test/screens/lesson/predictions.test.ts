@@ -83,7 +83,7 @@ test("answering a lesson's question again after the result is shown does not cha
   assert.ok(desk.state().report?.includes(`## My predictions\n\n${own}\n0 of 1 prediction right.`));
 });
 
-test('resuming a lesson keeps saved predictions and drops those for steps or choices that do not exist', async (t) => {
+test("resuming a lesson restores the student's quiz answers, except those that refer to a nonexistent step or choice", async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz', step: 2, predictions: { 1: 1, 2: 4, 9: 0 } });
   await shows(2, 'asking');
@@ -92,7 +92,7 @@ test('resuming a lesson keeps saved predictions and drops those for steps or cho
   assert.equal((await go(2, 'ended')).verdict, '1 of 1 prediction right');
 });
 
-test("an audience member sees neither a question's answer nor the class's vote counts until the step is done", async (t) => {
+test("students see neither a quiz question's answer nor the class's vote counts while voting is open", async (t) => {
   const { desk, shows, go } = open(t);
   desk.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
@@ -151,7 +151,7 @@ test('once 1000 students have voted on a question, no other student can vote, bu
   assert.deepEqual(votes.tally, [votersMax - 1, 0, 0, 1]);
 });
 
-test('in the terminal, a student can pick an answer with a digit key until the step starts to run', () => {
+test('in the terminal, digit keys choose a quiz answer, and are ignored once the student has pressed Enter', () => {
   const guide = new LessonGuide(clusterView, null);
   const lines = () => {
     const text = guide.current();
@@ -191,7 +191,7 @@ test('after a wrong quiz answer, a lesson slide shows the correct answer and exp
   assert.deepEqual(guide.current()?.evidence, []);
 });
 
-test("in plain-text mode, typing a choice's number records the prediction and runs the step", async (t) => {
+test("in a plain-text lesson, typing a choice's number answers the quiz question and continues the lesson", async (t) => {
   const input = new PassThrough();
   const shown: string[] = [];
   const textOf = lessonNarrator(false);

@@ -77,7 +77,7 @@ Done by the program at 2000-01-01T12:00:07.000Z.
 Two nodes.
 `;
 
-test("a lesson's report shows each step with its commands, their replies, the observed result and the times", () => {
+test("a lesson's report shows each step's commands, replies, observed result and timestamps", () => {
   const outcome = {
     type: 'done',
     promises: ['each term had at most one leader', 'no node went back'],

@@ -21,7 +21,7 @@ function blockOf(language: string): string {
   return blocks.find((block) => block.language === language)?.text ?? '';
 }
 
-test('writing-lessons.md lists every condition, event and node keyword', () => {
+test('writing-lessons.md lists every keyword that a lesson file can use for conditions, events and nodes', () => {
   assert.deepEqual(blockOf('text').split('\n'), conditionForms);
   const events = /The events are those of `leto-cluster events`: ([^.]+)\./.exec(text)?.[1];
   assert.deepEqual(events?.match(/\w+/g), [...eventNames]);

@@ -51,18 +51,18 @@ test('a lesson step that kills a node is replayed in a loop, starting from the s
   assert.ok(Number(frames.at(-1)?.jumps) >= 2);
 });
 
-test('a lesson slide repeats its heartbeat animation seamlessly, without labelling it a replay', () => {
+test('a lesson slide that shows only heartbeats loops its animation with no visible jump and no "replay" label', () => {
   const { shown, frames } = play([step, step, step]);
   assert.deepEqual(shown.slice(0, 6), [3, 0, 1, 2, 3, 0]);
   assert.ok(frames.every(({ jumps, isReplay }) => jumps === 0 && !isReplay));
 });
 
-test("with looping off, a lesson slide shows the cluster's latest state without animation", () => {
+test("a lesson slide shows a still picture of the cluster's latest state when animation looping is turned off", () => {
   const { shown, frames } = play([kill, step], false);
   assert.deepEqual([shown, frames.at(-1)?.endMs], [[2], Infinity]);
 });
 
-test('the looping animation of a step stops as soon as the student acts on the cluster', () => {
+test('a lesson slide switches from its looping animation to the live cluster as soon as the student changes the cluster', () => {
   const { world, loop, played } = play([kill, step]);
   world.act({ type: 'restart', target: 'all' });
   const { view } = world;

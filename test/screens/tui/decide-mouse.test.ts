@@ -51,7 +51,7 @@ test("a click anywhere on a node's card, including its corners, selects the node
   assert.equal(uiAfter(click(70, 2), { view: healthy(1) }).selected, null);
 });
 
-test('a click selects a node in the node table, in a second row of cards, and in the links panel', async () => {
+test('clicking a node selects it, whether it appears in the node table, a second row of node cards or the links panel', async () => {
   for (const size of [small, wide]) {
     const shown = await show(healthy(9), size);
     clickOn(shown, ':5385');
@@ -65,7 +65,7 @@ test('a click selects a node in the node table, in a second row of cards, and in
   }
 });
 
-test('a click in the logs selects the node of its row and the entry of its column', async () => {
+test("in the Raft logs panel, clicking a log index selects that entry, and clicking a node's name selects that node", async () => {
   const shown = await show(healthy(), small);
   clickOn(shown, '1204');
   await shown.sees('[1204]');
@@ -75,14 +75,14 @@ test('a click in the logs selects the node of its row and the entry of its colum
   shown.close();
 });
 
-test('a click focuses the correct one of two side-by-side panels', () => {
+test('a click next to the border between two panels focuses the panel under the pointer', () => {
   const options = { size: wide, ui: { opened: ['links', 'events'] } } as const;
   assert.equal(uiAfter(click(59, 38), options).focus, 'links');
   assert.equal(uiAfter(click(60, 38), options).focus, 'events');
   assert.equal(uiAfter(click(5, 500), options).focus, 'nodes');
 });
 
-test('a click in the messages panel selects a pending message or timer', () => {
+test("while the cluster's clock is paused, clicking an undelivered Raft message or a node's timer in the messages panel selects it", () => {
   const message = noteOf('n1', 'n2', 'PreVote', '');
   const held = [
     { type: 'message', node: nodeId('n2'), number: 7, message } as const,

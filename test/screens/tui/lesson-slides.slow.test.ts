@@ -34,7 +34,7 @@ function checkFit(still: Still, columns: number, rows: number): void {
 }
 
 for (const lesson of readLessons().filter((one) => !needsRedis(one))) {
-  test(`each step of the lesson ${lesson.name} fits an 80x24 and a 120x35 terminal with all the text of its picture visible`, async () => {
+  test(`each step of the lesson ${lesson.name} fits 80x24 and 120x35 terminals without losing any text from the cluster diagram`, async () => {
     const stills = await stillsOf(lesson);
     assert.equal(new Set(stills.map(({ card }) => card.number)).size, lesson.steps.length);
     for (const still of stills) {

@@ -39,7 +39,7 @@ test('under heavy traffic, repeated heartbeats are collapsed into a count, while
   checkPanelGolden('messages-many', messagesPanel, sceneOf(view), 14);
 });
 
-test('while time is stopped, pending messages and timers are listed at the top', () => {
+test("while the cluster's clock is paused, the messages panel lists undelivered Raft messages and upcoming timeouts first", () => {
   const held = [
     { type: 'message' as const, node: append.to, number: 7, message: append },
     timerOf('n1', 120),
@@ -49,7 +49,7 @@ test('while time is stopped, pending messages and timers are listed at the top',
   checkPanelGolden('messages-held', messagesPanel, scene, 12);
 });
 
-test('the messages panel summarizes pending timers that do not fit as "and N more"', () => {
+test('the messages panel ends its list of upcoming Raft timeouts with "and N more" when they do not all fit', () => {
   const held = Array.from({ length: 20 }, (_, at) => timerOf('n2', at));
   const lines = textOf(
     linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0, held }), 80, 6),
@@ -63,7 +63,7 @@ test('the messages panel summarizes pending timers that do not fit as "and N mor
   ]);
 });
 
-test('the messages panel shows the next pending timer even when it has room for only one', () => {
+test('with room for only one upcoming Raft timeout, the messages panel shows the earliest instead of "and N more"', () => {
   const held = Array.from({ length: 9 }, (_, at) => timerOf('n2', at));
   const lines = textOf(
     linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0, held }), 80, 3),
@@ -111,7 +111,7 @@ test('the messages panel collapses repeated messages between two nodes into one 
   ]);
 });
 
-test('the lines that summarize heartbeats keep their order as new heartbeats replace old ones', () => {
+test('the messages panel does not reorder its heartbeat summary rows as new heartbeats arrive', () => {
   const kept = [0, 1, 2, 3].map((at) => noteRuns(rounds.slice(at, at + 80)));
   for (const runs of kept) assert.deepEqual(runs, kept[0]);
 });

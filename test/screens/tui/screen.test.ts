@@ -45,7 +45,7 @@ test('mouse reporting is enabled when hasMouse is set', () => {
   restoreScreen(terminal.stdout);
 });
 
-test('restoreScreen does nothing if the screen was never acquired or is already restored', () => {
+test('restoreScreen writes nothing to the terminal when called before acquireScreen or a second time', () => {
   const terminal = new FakeTerminal();
   restoreScreen(terminal.stdout);
   assert.equal(terminal.take(), '');

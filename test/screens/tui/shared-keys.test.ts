@@ -23,14 +23,14 @@ test('no key is bound to two actions in the same mode, in the terminal or on the
   }
 });
 
-test('the keyboard help has a section for each cluster shortcut, and no description exceeds 25 characters', () => {
+test('every shortcut of the cluster screen belongs to a help section, and no shortcut description exceeds 25 characters', () => {
   for (const { action, topic } of keyBindings('cluster')) assert.ok(topic, action);
   for (const { help } of modes.flatMap((mode) => keyBindings(mode))) {
     assert.ok(help.length <= 25, help);
   }
 });
 
-test('key bindings are looked up by exact key name, including browser names such as ArrowLeft', () => {
+test('actionOf maps key names such as ArrowLeft to UI actions, and returns null for unbound keys', () => {
   for (const key of ['z', 'X', 'Ctrl-X', '8', 'constructor']) {
     assert.equal(actionOf(key, 'cluster', 'terminal'), null, key);
   }
@@ -103,7 +103,7 @@ test('each key that both the terminal UI and the web page bind has the same effe
   );
 });
 
-test("Space restarts the cluster's clock at its previous speed, even if a typed command stopped the clock", () => {
+test('Space resumes a paused cluster at its previous speed, even if it was paused by a typed command', () => {
   const view = stoppedByVerb();
   for (const node of view.nodes) {
     assert.deepEqual(inTerminal(' ', view, node).intent, { type: 'speed', factor: 0.1 });

@@ -8,7 +8,7 @@ import { healthy } from './fixtures.js';
 const changing =
   /kill|restart|pause|leadership|snapshot|add a|promote|remove|cut|partition|\blose|isolate|heal|undo|disk|time|timer|recording|writes|verb|command|event/;
 
-test('a read-only UI rejects only the keyboard shortcuts that would change the cluster', () => {
+test('a read-only UI rejects keyboard shortcuts that would change the cluster, and allows all others', () => {
   for (const { keys, help } of keyBindings('cluster', 'terminal')) {
     for (const key of keys) {
       const decision = decideAsWatcher(key === 'space' ? ' ' : key, initialUi, healthy());

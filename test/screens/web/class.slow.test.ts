@@ -19,7 +19,7 @@ import { FakeSource } from './fake-source.js';
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
 test(
-  "a student's phone has one vote even after a reload, and shows the vote counts only once the answer is revealed",
+  'in a class quiz, a student cannot vote twice by reloading, and sees vote counts only after the answer is revealed',
   options,
   async (t) => {
     const cluster = Object.assign(new FakeCluster(), { untilChange: () => pause(20) });

@@ -143,7 +143,7 @@ test(
 );
 
 test(
-  'the page of a Raft challenge is legible on every screen size, and a phone shows the action buttons of all nodes',
+  "a Raft puzzle page is legible on every screen size, and shows every node's buttons even on a phone",
   options,
   async (t) => {
     const page = await openDocument(t, '#challenge=vote-restriction', challengesDocument());
