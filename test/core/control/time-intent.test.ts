@@ -12,7 +12,7 @@ const accepted: readonly TimeIntent[] = [
 ];
 
 for (const intent of accepted) {
-  test(`the request ${JSON.stringify(intent)} to control the cluster's clock is accepted`, () =>
+  test(`a valid request to control the cluster's clock is accepted: ${JSON.stringify(intent)}`, () =>
     checkTimeIntent(intent));
 }
 
@@ -30,7 +30,7 @@ const refused: readonly (readonly [TimeIntent, string])[] = [
 ];
 
 for (const [intent, message] of refused) {
-  test(`the request ${JSON.stringify(intent)} to control the cluster's clock is refused: ${message}`, () => {
+  test(`an invalid request to control the cluster's clock is refused: ${JSON.stringify(intent)} (${message})`, () => {
     assert.throws(() => checkTimeIntent(intent), { code: 'LETO_BAD_OPTION', message });
   });
 }

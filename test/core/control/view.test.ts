@@ -150,7 +150,7 @@ for (const { why, node } of reasons) {
   });
 }
 
-test('a node that is not a member does not keep the cluster from being ready', () => {
+test('a cluster counts as ready if its only dead node is not a member', () => {
   const learners = [nodeId('n2')];
   const voters = [nodeId('n1')];
   const leader = leaderIs({ voters, learners });

@@ -23,7 +23,7 @@ function send(
   return show(run(machine, line.split(' '), { logTimeMs, session: { id, serial } }));
 }
 
-test('a retry with the same serial number returns the cached reply without running again', () => {
+test('retrying a command in a client session returns the cached reply without running the command again', () => {
   const machine = new StateMachine();
   assert.equal(send(machine, 'incr n', 1), '(integer) 1');
   assert.equal(send(machine, 'incr n', 1), '(integer) 1');
@@ -74,7 +74,7 @@ test('a client session expires sessionTtlMs after its last use, measured by the 
   assert.equal(machine.sessions.size, 0);
 });
 
-test("a client session's last-used time is the highest timestamp in the log, even if its command's timestamp is older", () => {
+test('a command with an old timestamp marks its client session as used at the newest timestamp in the log', () => {
   const machine = new StateMachine();
   run(machine, ['set', 'k', 'v'], { logTimeMs: 5000, session: null });
   send(machine, 'incr n', 1, 'me', 10);
@@ -97,7 +97,7 @@ test('the least recently used client session is evicted when the session limit i
   assert.ok(sessions.has('0') && !sessions.has('1') && sessions.has('2'));
 });
 
-test('a retry of a command whose reply was too long to cache gets an error and does not run again', () => {
+test('a retried command returns an error instead of running again if its first reply was too long to cache', () => {
   const machine = new StateMachine();
   for (const [length, isKept] of [
     [keptReplyBytesMax, true],
@@ -118,7 +118,7 @@ test('a retry of a command whose reply was too long to cache gets an error and d
   }
 });
 
-test('a huge reply is returned the first time, but a retry gets a "too long to keep" error', () => {
+test('a client session does not cache a huge reply, so retrying the command returns an error', () => {
   const sessions = new Sessions();
   const large = bulkReply('v'.repeat(valueBytesMax));
   const reply = arrayReply(Array.from({ length: 10 }, () => large));

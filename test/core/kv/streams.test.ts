@@ -130,7 +130,7 @@ test('a consumer group delivers each entry to one consumer, and tracks it until 
   `);
 });
 
-test('pending entries report how long they have been idle', () => {
+test('XPENDING reports how long each unacknowledged stream entry has been idle', () => {
   play(`
     > xadd s 1 a 1
     "1-0"

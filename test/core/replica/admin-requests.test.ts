@@ -69,7 +69,7 @@ test('a leader that is asked to remove itself reports success, although the remo
   assert.deepEqual(votersOf(cluster), [n2, n3]);
 });
 
-test('an admin command that is already in effect succeeds without appending an entry', () => {
+test('an admin command that changes nothing, such as adding an existing voter, succeeds without appending an entry', () => {
   const cluster = threeReplicas();
   const { lastIndex } = cluster.leader.state.log;
   assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n2 }), done);
@@ -140,7 +140,7 @@ test('addVoter times out, and the new member stays a learner, if it never catche
   assert.deepEqual(cluster.leader.state.configuration, { voters: [n1, n2, n3], learners: [n4] });
 });
 
-test('adding a learner with the force option times out without a quorum, but commits once the quorum returns (4.1)', () => {
+test('a request to add a learner can time out without a quorum and still take effect once the quorum returns (4.1)', () => {
   const cluster = threeReplicas({ checkQuorum: false });
   cluster.isolate(n2, n3);
   const request = cluster.member(n1).sendAdmin({ type: 'addLearner', id: n4, force: true });
@@ -244,7 +244,7 @@ test('a leader rejects writes during a leadership transfer, and accepts writes a
   assert.deepEqual(leader.outcome(taken), ok, 'it failed, so all is as before');
 });
 
-test('all writes that a leader received before a leadership transfer succeed, and none is left with an unknown outcome (3.10)', () => {
+test('a leadership transfer lets all writes that are already in flight succeed (3.10)', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const client = connection();
@@ -288,7 +288,7 @@ test('a snapshot command answers nothingNew when no entry was applied since the 
   assert.deepEqual(node.adminOutcome(again), { type: 'nothingNew' });
 });
 
-test('a snapshot command that arrives while a snapshot is being written causes a second snapshot, which includes the latest write (5)', () => {
+test('requesting a snapshot while one is being written produces a second snapshot that includes the latest write (5)', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 10 });
   const client = connection();
   node.send(client, `set a ${'x'.repeat(100)}`);
@@ -325,7 +325,7 @@ test('promoting an unreachable learner is refused if the reachable voters would 
   assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n4 }), refused);
 });
 
-test('a remove command and an immediately following addVoter command for one node take effect in that order', () => {
+test('a node ends up as a voter if it is removed and immediately added again', () => {
   const cluster = threeReplicas();
   cluster.leader.sendAdmin({ type: 'remove', id: n3 });
   assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n3 }), done);

@@ -17,7 +17,7 @@ test("an idle follower's next timer is its election timeout", () => {
   assert.equal(node.replica.nextDeadlineMs, node.state.electionDeadlineMs);
 });
 
-test('a leader wakes at the timeout of an uncommitted write, and answers that the outcome of the write is unknown', () => {
+test('a leader schedules a timeout for an uncommitted write, and replies UNCERTAIN when the timeout fires', () => {
   const { leader } = threeReplicas({ requestTimeoutMs: 20 });
   const write = leader.send(connection(), 'set a b');
   assert.equal(leader.replica.nextDeadlineMs, leader.state.nowMs + 20);
@@ -28,7 +28,7 @@ test('a leader wakes at the timeout of an uncommitted write, and answers that th
   assert.deepEqual(leader.uncertain, [{ from: 2, to: 2, reason }]);
 });
 
-test('a follower sets timers to retry an unanswered ReadIndex request and to time out the read', () => {
+test('a follower resends an unanswered ReadIndex request, then fails the read when it times out', () => {
   const options = { requestTimeoutMs: 150, electionTimeoutMsMin: 1000, electionTimeoutMsMax: 2000 };
   const node = new ReplicaNode({ options });
   node.step(appendEntries(n2, n1, 1));
@@ -44,7 +44,7 @@ test('a follower sets timers to retry an unanswered ReadIndex request and to tim
   assert.deepEqual(node.outcome(read), notLeader(null));
 });
 
-test('a follower sets a timeout timer for a read that is waiting for entries to be applied', () => {
+test('a follower schedules a timeout for a read that is waiting for entries to be applied', () => {
   const options = { requestTimeoutMs: 150, electionTimeoutMsMin: 1000, electionTimeoutMsMax: 2000 };
   const node = new ReplicaNode({ options });
   node.step(appendEntries(n2, n1, 1));

@@ -88,7 +88,7 @@ test('a follower cut off from the leader does not update member addresses in the
   assert.deepEqual(addressesOf(next), addresses);
 });
 
-test("a new leader does not overwrite a member's current address with one learned from a closed connection", () => {
+test("a new leader keeps a member's current address instead of restoring one that the member announced before disconnecting", () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n3, 'b:3');

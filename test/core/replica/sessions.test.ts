@@ -11,7 +11,7 @@ import { bulk, connection, ok, oneReplica, threeReplicas } from './replica-node.
 const session = (serial: number, id = 'client') => ({ id, serial });
 const integer = (value: bigint): Outcome => ({ type: 'integer', value });
 
-test('a command that is sent twice with one session serial number gets identical replies and takes effect once (6.3)', () => {
+test('a command takes effect once and returns the same reply if a client resends it with the same serial number (6.3)', () => {
   const node = oneReplica();
   const outcomes = [1, 1, 2, 2].map((serial) => {
     const request = node.send(connection(), 'incr n', session(serial));
@@ -36,7 +36,7 @@ test('the serial numbers of different sessions are independent (6.3)', () => {
   assert.equal(node.value('n'), '3');
 });
 
-test('a write with unknown outcome takes effect once when its session retries it on the next leader (6.3)', () => {
+test('a write takes effect only once if the client gets UNCERTAIN and retries on the next leader (6.3)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   const first = old.send(connection(), 'incr n', session(1));
@@ -54,7 +54,7 @@ test('a write with unknown outcome takes effect once when its session retries it
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('a write that only an isolated old leader has logged takes effect once when its session retries it on the new leader (6.3)', () => {
+test('a write takes effect only once if a client sends it to an isolated leader, then retries on the new leader (6.3)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);

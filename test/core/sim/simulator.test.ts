@@ -43,7 +43,7 @@ test('the simulated workload sends every supported data command', () => {
   assert.deepEqual([...unsent], []);
 });
 
-test("at least one simulation seed makes a node's disk fail to save a snapshot", () => {
+test("the simulator's random faults include a disk that fails to save a snapshot", () => {
   const seeds = Array.from({ length: quickSeeds }, (_, at) => at + 1);
   assert.ok(seeds.some((seed) => tracedRun(seed).text.includes('snapshot dropped')));
 });

@@ -12,7 +12,7 @@ test('repeated PreVote refusals for one candidate, term and reason produce only 
   for (const nowMs of [400, 4000, 8000]) assert.deepEqual(filter.filter([later], nowMs), []);
 });
 
-test('RefusalFilter keeps a vote refusal event that differs from the previous one or comes 6 seconds later', () => {
+test('a vote refusal is not filtered out as a duplicate event if its details differ or 6 seconds have passed', () => {
   const filter = new RefusalFilter();
   const news = [
     refusal,
@@ -25,7 +25,7 @@ test('RefusalFilter keeps a vote refusal event that differs from the previous on
   assert.deepEqual(filter.filter(news.slice(-1), 6000), news.slice(-1));
 });
 
-test('RefusalFilter keeps repeated events that are not vote refusals', () => {
+test('the event filter that drops repeated vote refusals keeps other repeated events', () => {
   const votes = [exampleEvent('votedFor'), exampleEvent('votedFor')];
   assert.deepEqual(new RefusalFilter().filter(votes, 0), votes);
 });

@@ -29,7 +29,7 @@ async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await shortPause();
 }
 
-test('a client that subscribes to cluster updates on the control socket is disconnected if it stops reading them', async (t) => {
+test("the cluster's control socket disconnects a subscriber that stops reading its updates", async (t) => {
   const socket = endWithTest(t, connect(socketPath(name))).on('error', () => {});
   let isCut = false;
   socket.once('close', () => {

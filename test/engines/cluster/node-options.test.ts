@@ -25,7 +25,7 @@ test('a worker thread inherits Yarn PnP hooks, even from a Windows path with spa
   ]);
 });
 
-test('a worker thread inherits warning and permission flags, and adds LETO_THREAD_OPTIONS', () => {
+test("a worker thread gets its parent's warning and permission flags, plus the flags in the LETO_THREAD_OPTIONS environment variable", () => {
   const host = ['--no_warnings', '--allow-fs-read=/a=b', '--disable-warning', 'X', '--expose-gc'];
   assert.deepEqual(threadOptions(host, { LETO_THREAD_OPTIONS: '-r "a b"' }).execArgv, [
     ...['--no-warnings', '--allow-fs-read', '/a=b', '--disable-warning', 'X'],

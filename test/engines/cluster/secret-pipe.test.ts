@@ -43,7 +43,7 @@ test('the named pipe server disconnects a client that sends a wrong secret', asy
   assert.deepEqual(accepted, []);
 });
 
-test('a named pipe server keeps its secret file from other servers, and deletes the file when it stops', async (t) => {
+test("a named pipe server's secret file is not overwritten by a second server, and is deleted on shutdown", async (t) => {
   const { path, stop } = await startEcho(t);
   const text = readFileSync(path, 'utf8');
   assert.equal((await startEcho(t, path)).stop, null);

@@ -41,7 +41,7 @@ async function writeToIsolatedLeader(
   return { old, index: lastIndexOf(cluster, old) };
 }
 
-test('for a log entry lost in a partition, `why` shows which node stored it, what its client was told and which entry replaced it', async () => {
+test('the history of an overwritten log entry shows which node stored it, the reply to its client, and its replacement', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const { old, index } = await writeToIsolatedLeader(cluster);
@@ -61,7 +61,7 @@ test('for a log entry lost in a partition, `why` shows which node stored it, wha
   assert.ok(!kept?.committedBy.includes(old as never));
 });
 
-test('`why` shows a log entry that only a killed node stored, and says that the node died before it replied to the client', async () => {
+test('the history of an unreplicated log entry says that the leader died before replying to the client', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const old = await leaderAfter(cluster, null);
@@ -80,7 +80,7 @@ test('`why` shows a log entry that only a killed node stored, and says that the 
   assert.ok(own?.steps.some(({ type, text }) => type === 'answered' && / died before /.test(text)));
 });
 
-test('`why` shows the full history of a committed entry after a snapshot and a restart', async () => {
+test('the history of a committed log entry is still complete after a snapshot and a restart', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const leader = await leaderAfter(cluster, null);
@@ -98,7 +98,7 @@ test('`why` shows the full history of a committed entry after a snapshot and a r
   assert.match(entry?.steps.find(({ type }) => type === 'answered')?.text ?? '', /answered OK/);
 });
 
-test('when a disk loses a committed write, the history of its log entry shows that the client got OK', async () => {
+test('the cluster reports that a client had already received OK for a write that the disk then lost', async () => {
   await using cluster = await LocalCluster.start({
     ...(await clusterPorts()),
     nodes: 1,
@@ -118,7 +118,7 @@ test('when a disk loses a committed write, the history of its log entry shows th
   assert.match(entry?.because ?? '', /dissertation 3\.8/);
 });
 
-test('`why` rejects an invalid index or an unknown node', async () => {
+test('a query for the history of a log entry rejects an invalid index or an unknown node', async () => {
   await using cluster = await LocalCluster.start({ port: 0, nodes: 1 });
   await cluster.waitForReady();
   for (const index of [0, -1, 1.5, Number.NaN]) {

@@ -27,7 +27,7 @@ const groupsOf = ({ majorities }: Slide) =>
 const sharedIn = ({ rows }: Slide) =>
   rows.flatMap(({ node, isShared }) => (isShared ? node.id : []));
 
-test('the Followers and Heartbeats steps of the basics lesson show election timers with over 90% of their time left', async ({
+test('the basics lesson shows freshly reset election timers when it explains followers and heartbeats', async ({
   signal,
 }) => {
   const slide = await slidesOf('basics', signal);
@@ -56,7 +56,7 @@ test('the election lesson shows that two majorities share a node', async ({ sign
   assert.deepEqual([sharedIn(supposed).length, supposed.supposition === ''], [1, false]);
 });
 
-test('the leader-completeness lesson shows n1 as dead before the lagging node campaigns, and shows the node that two majorities share', async ({
+test('the leader-completeness lesson shows which node is dead before the election, and which node two majorities share', async ({
   signal,
 }) => {
   const slide = await slidesOf('leader-completeness', signal);
@@ -65,7 +65,7 @@ test('the leader-completeness lesson shows n1 as dead before the lagging node ca
   assert.deepEqual(sharedIn(slide('Two majorities')), ['n2']);
 });
 
-test("the lease lesson shows two nodes holding a lease at once only in the step in which one node's clock runs fast", async ({
+test('the lease lesson shows one lease holder while clocks agree, and two after one clock runs fast', async ({
   signal,
 }) => {
   const slide = await slidesOf('lease', signal);
@@ -100,7 +100,7 @@ test("the lease lesson does not show a new leader's lease before that leader is 
   assert.deepEqual(terms, [[1], [1], [1]]);
 });
 
-test('the fsync lesson shows which log entries have reached each disk, and a restart recovers exactly those', async ({
+test('the fsync lesson shows that a restarted node recovers only the log entries that reached its disk', async ({
   signal,
 }) => {
   const slide = await slidesOf('fsync', signal);
@@ -113,7 +113,7 @@ test('the fsync lesson shows which log entries have reached each disk, and a res
   assert.deepEqual(endsAt('Restart the nodes again'), ['3 3', '3 3', '3 3']);
 });
 
-test("the snapshot lesson shows a snapshot's keys, index and term unchanged as the log grows", async ({
+test("the snapshot lesson shows that a snapshot's keys, index and term do not change as the log grows", async ({
   signal,
 }) => {
   const slide = await slidesOf('snapshot', signal);

@@ -70,7 +70,7 @@ test('a hidden lesson step runs without being shown to the student', async ({ si
   assert.equal(world.view.nodes[0]?.report?.lastLogIndex, 2);
 });
 
-test('a lesson step that waits for an impossible condition fails with an error that names the condition and why it cannot be met', async ({
+test('a lesson fails with an explanation if a step waits for a leader while two of three nodes are dead', async ({
   signal,
 }) => {
   const lesson = lessonOf([
@@ -86,7 +86,7 @@ test('a lesson step that waits for an impossible condition fails with an error t
   });
 });
 
-test('a lesson step stops the simulated clock when its condition is met, even if the student has started the clock with `speed 1`', async ({
+test('a lesson still pauses the simulation at the scripted event if the student has switched to real-time speed', async ({
   signal,
 }) => {
   const deviation = ({ type }: LessonEvent) => (type === 'step' ? 'speed 1' : null);
@@ -125,7 +125,7 @@ test('parseLesson preserves the paragraphs and lists in the text of a step', () 
   assert.equal(step?.answer, 'So:\n\n1. a\n2. b');
 });
 
-test('a lesson step with `first: kill n1` begins with n1 dead, whether or not the student has already killed it', async ({
+test('a lesson step can kill a node as its setup, even if the student has already killed that node', async ({
   signal,
 }) => {
   const asked =

@@ -45,7 +45,7 @@ for (const challenge of challenges) {
   const { name } = challenge;
   const solution = stepsOfText(challenge.solution);
 
-  test(`challenge ${name}: the shortest known solution uses only moves offered to the player, and wins on its last step`, () => {
+  test(`lab challenge ${name}: the reference solution uses only steps that a student can choose, and breaks Raft at its last step`, () => {
     const { win, start, records } = playChallenge(challenge, solution);
     assert.equal(win?.step, start + solution.length);
     assert.ok(records.every(({ isSkipped }) => !isSkipped));
@@ -60,14 +60,14 @@ for (const challenge of challenges) {
     assert.match(page, new RegExp(`^\\| \`${name}\` .* ${solution.length} steps \\|$`, 'm'));
   });
 
-  test(`challenge ${name}: the solution violates no Raft guarantee once the rule that the challenge removes is put back`, () => {
+  test(`lab challenge ${name}: the steps that break Raft with one rule removed do no harm to correct Raft`, () => {
     const { harms, difference } = playRestored(challenge, solution);
     assert.deepEqual(harms, []);
     assert.match(difference?.text ?? '', /^With the rule, n\d .*\. Without it, n\d /);
   });
 }
 
-test('replaying a break-Raft challenge reports the first move at which correct Raft and the deliberately broken Raft differ', () => {
+test("a lab challenge that removes a Raft rule reports the first step at which the missing rule changes a node's state", () => {
   const challenge = named('persistent-vote');
   assert.deepEqual(playRestored(challenge, stepsOfText('t1-t3-d12V-r2-d32V')).difference, {
     step: 4,
@@ -76,17 +76,17 @@ test('replaying a break-Raft challenge reports the first move at which correct R
   assert.equal(playRestored(challenge, stepsOfText('t1-t3-d12V')).difference, null);
 });
 
-test('in the lab challenge where Raft forgets votes on restart, electing two leaders is not enough to win', () => {
+test("a student cannot solve the lab's challenge about unpersisted votes just by electing two leaders", () => {
   const { harms, win } = playChallenge(named('persistent-vote'), stepsOfText('t1-t3-d12V-r2-d32V'));
   assert.deepEqual([harms.map(({ guarantee }) => guarantee), win], [['election-safety'], null]);
 });
 
-test('in the lab challenge about stalling Raft elections, simply killing nodes does not count as a win', () => {
+test("a student cannot solve the lab's challenge to stall elections just by killing nodes", () => {
   for (const text of ['k1-cl', 'r1-cl', 'k1-k2-cl'])
     assert.equal(playChallenge(named('random-timeouts'), stepsOfText(text)).win, null, text);
 });
 
-test('random moves from the lab challenge about election timeouts cannot stall elections in correct Raft', () => {
+test("correct Raft still elects a leader after random steps in the lab's election timeout challenge", () => {
   const challenge = named('random-timeouts');
   const prng = new Prng(1);
   for (let round = 0; round < 60; round += 1) {

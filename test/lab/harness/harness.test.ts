@@ -42,7 +42,7 @@ test("the lab's grader skips impossible scenario steps, such as an election time
   assert.deepEqual(taken, [0, 3, 6, 7]);
 });
 
-test('the harness can deliver an AppendEntries with only some of its entries, and later deliver a complete copy', () => {
+test("the lab's simulated network can deliver an AppendEntries with only some of its entries, and later a complete copy", () => {
   const written = [...electWith('n1', 'n2'), setAt('n1', '1'), setAt('n1', '2')];
   const cut = sendAppend('n1', 'n2', { entriesMax: 1, keepsCopy: true });
   assert.deepEqual(logLengths(runSteps([...written, cut])), [2, 1, 0]);
@@ -73,7 +73,7 @@ test('a node reports only its changed log entries to the harness, not its whole 
   ]);
 });
 
-test('the harness keeps only the newest 64 undelivered messages from one node to another', () => {
+test("the lab's simulated network keeps only the newest 64 undelivered messages from one node to another", () => {
   const { messages } = runSteps(Array.from({ length: 100 }, () => timeoutAt('n1'))).moment;
   assert.equal(messages.length, 2 * 64);
   assert.equal(messages.at(-1)?.body.term, 100);

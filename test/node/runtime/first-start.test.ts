@@ -66,20 +66,20 @@ const blank = { isBlank: true, isAwaitingClaim: false };
 const withHistory = { isBlank: false, isAwaitingClaim: false };
 
 for (const order of ['abc', 'cab', 'bca']) {
-  test(`three members without data start once all are up, in start order ${order}`, async (t) => {
+  test(`all three members of a new cluster finish starting when they are launched in the order ${order}`, async (t) => {
     const { start } = await threeMembers(t);
     await Promise.all([...order].map((id) => start(id)));
   });
 }
 
-test('a member without data starts if the running members have not begun any term yet', async (t) => {
+test('a member without data starts if its running peers have no Raft history either', async (t) => {
   const { start, run } = await threeMembers(t);
   await run('b', blank);
   await run('c', blank);
   await start('a');
 });
 
-test('a member without data refuses to start if a peer has already taken part in a term', async (t) => {
+test('a member without data refuses to start if a peer shows that the cluster has run before', async (t) => {
   const { start, run } = await threeMembers(t);
   await run('b', withHistory);
   const message =
@@ -87,7 +87,7 @@ test('a member without data refuses to start if a peer has already taken part in
   await assert.rejects(start('a'), { code: 'LETO_NODE_STATE', message });
 });
 
-test("on a cluster's first start, a node accepts a peer that has data now but was empty when first contacted", async (t) => {
+test('a node of a new cluster still starts if a peer had no Raft history at first contact but has some now', async (t) => {
   const { start, run } = await threeMembers(t);
   const b = await run('b', blank);
   let hasStarted = false;

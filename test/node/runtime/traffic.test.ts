@@ -75,7 +75,7 @@ test("a node's telemetry counts all sent Raft messages but lists only the latest
   assert.deepEqual(reports[0]?.sent, [{ to: n2, count: 1000 }]);
 });
 
-test('a node stops sending message telemetry after ten intervals without Raft messages', (t) => {
+test('a node stops reporting its Raft traffic after ten reporting intervals in which it sent no messages', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);

@@ -22,7 +22,7 @@ test('a follower that knows no leader refuses a write and a read', async (t) => 
   assert.equal(await client.ask('get a'), '-not leader');
 });
 
-test('a follower in mode "moved" redirects writes with MOVED and the slot, as Redis Cluster does', async (t) => {
+test('a follower can be configured to redirect writes with MOVED and the slot, as Redis Cluster does', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'moved' } });
   const client = await nodes[1].connect(t);
   const to = `127.0.0.1:${nodes[0].port}`;
@@ -32,14 +32,14 @@ test('a follower in mode "moved" redirects writes with MOVED and the slot, as Re
   assert.equal(await client.ask('flushall'), `-MOVED ${keySlot('')} ${to}`);
 });
 
-test('a follower in mode "moved" replies CLUSTERDOWN when there is no leader', async (t) => {
+test('a follower that is configured to redirect with MOVED replies CLUSTERDOWN when there is no leader', async (t) => {
   const { nodes } = await startCluster(t, { settings: { follower: 'moved' } });
   const client = await nodes[1].connect(t);
   assert.equal(await client.ask('set a b'), '-CLUSTERDOWN no leader');
   assert.equal(await client.ask('get a'), '-CLUSTERDOWN no leader');
 });
 
-test('RAFT FOLLOWER changes how a follower handles writes, for the current connection only', async (t) => {
+test('RAFT FOLLOWER sets whether a follower rejects, redirects or proxies writes, for the current connection only', async (t) => {
   const { nodes } = await startElected(t);
   const [one, two] = [await nodes[1].connect(t), await nodes[1].connect(t)];
   const starts: Readonly<Record<FollowerMode, RegExp>> = {

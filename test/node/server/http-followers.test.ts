@@ -49,7 +49,7 @@ test('a follower replies 503 and suggests --http-port when the leader does not s
   assert.equal((await follower.ask('GET /healthz')).status, 200);
 });
 
-test('a write that follows the redirect is readable on every node', async (t) => {
+test('an HTTP write is readable on every node after a follower redirects it to the leader', async (t) => {
   const nodes = await httpOf(t, await startElected(t));
   const url = `http://localhost:${nodes[1].port}/db/%E2%98%83`;
   const body = 'a snowman: ☃';
@@ -76,7 +76,7 @@ test('a follower answers Expect: 100-continue with a redirect before the body is
   assert.equal((await follower.ask('GET /db/a')).text, 'value');
 });
 
-test('without a leader, writes, linearizable reads and /healthz return 503, but relaxed reads work', async (t) => {
+test('writes, linearizable reads and /healthz return 503 when there is no leader, but reads that allow stale data work', async (t) => {
   const cluster = await startCluster(t);
   const [http] = await httpOf(t, cluster);
   for (const line of ['POST /db/a', 'DELETE /db/a', 'GET /set?key=a&value=b']) {
@@ -109,7 +109,7 @@ test('a read with relaxed=true is served locally and may be stale', async (t) =>
   assert.equal((await leader.ask('GET /get?key=a')).text, 'new');
 });
 
-test("HTTP reads use the node's configured read mode", async (t) => {
+test('an isolated follower still answers HTTP reads if it is configured for local reads', async (t) => {
   const cluster = await startElected(t, { settings: { reads: 'local' } });
   const [, follower] = await httpOf(t, cluster);
   cluster.shouldDrop = () => true;

@@ -184,7 +184,7 @@ const backups: Record<
 };
 
 for (const [what, [snapshot, setVersion, error]] of Object.entries(backups)) {
-  test(`restoring a backup ${what} fails with an error that names that problem, and writes nothing`, async (t) => {
+  test(`restoring a backup ${what} fails with a specific error and writes no files`, async (t) => {
     const folder = temporaryFolder(t);
     const path = join(folder, 'backup');
     const writer = await BackupWriter.create(path, { replaces: false });

@@ -34,7 +34,7 @@ test('at most four TLS handshakes start per event loop turn when many clients co
   assert.deepEqual(begun[0]?.read(), record);
 });
 
-test('a TLS handshake starts only when its first record is complete, and never for a client that disconnects before that', async (t) => {
+test("the server does not start a TLS handshake until the client's first TLS record has fully arrived", async (t) => {
   const begun: PassThrough[] = [];
   const own = endWithTest(
     t,

@@ -11,7 +11,7 @@ import { TcpNetwork } from './tcp-network.js';
 const addresses = { skip: process.platform === 'linux' ? false : 'loopback has one address here' };
 
 test(
-  'a flood of connections from one IP address does not evict a pending handshake from another',
+  'a flood of connections from one IP address does not interrupt the handshake of a peer at another address',
   addresses,
   async (t) => {
     const endpoint = new Endpoint(receiver);

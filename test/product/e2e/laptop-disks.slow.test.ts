@@ -147,7 +147,7 @@ test('leto fails with a one-line ulimit hint if the open-file limit is too low',
   assert.match(stderr, /^leto: cannot start 1 node: .*ulimit -n 4096.*\n$/);
 });
 
-test('a --ready-file that is a named pipe is written to, and is neither replaced nor deleted', async (t) => {
+test('the cluster can announce readiness through a named pipe (--ready-file) without replacing or deleting the pipe', async (t) => {
   const folder = temporaryFolder(t);
   const pipe = join(folder, 'pipe');
   execFileSync('mkfifo', [pipe]);
@@ -180,7 +180,7 @@ test('a file rename that keeps failing with EPERM is retried 10 times before the
   assert.equal(failing.count, 11);
 });
 
-test('an EBUSY error on home.json is reported as an access error, not as corruption', async (t) => {
+test('EBUSY while reading a metadata file (home.json) is reported as an access error, not as corruption', async (t) => {
   failCalls(t, { call: 'readFile', code: 'EBUSY', path: /home\.json$/ });
   await assert.rejects(checkHomeVersion('held'), {
     code: 'LETO_DATA_UNWRITABLE',

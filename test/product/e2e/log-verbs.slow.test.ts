@@ -18,7 +18,7 @@ async function succeed(...args: string[]): Promise<string> {
   return stdout;
 }
 
-test("the subcommands `log`, `why` and `logs` print a node's Raft entries, one entry's history and the node's text log", async (t) => {
+test("`log` prints a node's Raft entries, `why` prints the history of one entry, and `logs` prints the node's log file", async (t) => {
   const port = String(await reservePorts(3));
   const status = JSON.parse(
     await succeed('up', '-d', '-p', port, '--json', ...steadyFlags),

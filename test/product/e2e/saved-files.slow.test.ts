@@ -59,7 +59,7 @@ test('ACL SETUSER can remove a password that was read from a file with a byte or
   }
 });
 
-test('a node can join a node of an earlier release when both read the same UTF-16 secret file', async (t) => {
+test('a node can join a cluster on an earlier release even if the shared secret file is encoded as UTF-16', async (t) => {
   const flags = [...filesIn(t, 'UTF-8 with a mark').slice(0, 2), ...filesIn(t, utf16).slice(2)];
   const nodes = await LetoNodes.create(t, { flags, client: { password: `\ufeff${password}` } });
   nodes.runProgram(join(await releaseBuild('eeee35a'), 'bin', 'leto.js'), 1);
@@ -69,7 +69,7 @@ test('a node can join a node of an earlier release when both read the same UTF-1
   await until(async () => (await nodes.leader(2)) > 0);
 });
 
-test('after an upgrade, leto keeps using a data folder whose name accidentally includes a config file comment', async (t) => {
+test('leto keeps using an existing data folder after an earlier release misread a config comment as part of the path', async (t) => {
   const nodes = await LetoNodes.create(t);
   const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
   writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);

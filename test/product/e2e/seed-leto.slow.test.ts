@@ -16,7 +16,7 @@ import { missing, redisCli } from '../../helpers/tools.js';
 const cli = { skip: missing('redis-cli') };
 
 test(
-  'the README examples of the original Leto project work: SET, GET, DELETE, JOIN, LEAVE, SNAPSHOT and stopping the leader',
+  'SET, GET, DELETE, JOIN, LEAVE and SNAPSHOT work from redis-cli, and the cluster survives stopping its leader',
   cli,
   async (t) => {
     const { nodes, first, second, third } = await LetoNodes.three(t);
@@ -114,7 +114,7 @@ async function connectToAll(t: TestContext, nodes: LetoNodes) {
   return { clients, one, answerTo, atLeader };
 }
 
-test("a three-node cluster avoids the original Leto project's bugs with missing keys, binary values, stale reads and bad input", async (t) => {
+test('a three-node cluster returns null for missing keys, preserves binary values, serves no stale reads and survives bad input', async (t) => {
   const { nodes, first } = await LetoNodes.three(t, '-trace');
   const { clients, one, answerTo, atLeader } = await connectToAll(t, nodes);
   await t.test('GET returns null for a missing key, not an empty string', async () => {

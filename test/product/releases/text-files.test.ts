@@ -54,7 +54,7 @@ test('a lesson file parses to the same lesson if its spaces become tabs or no-br
     assert.equal(shown(typed.replaceAll(' ', space)), shown(everyForm));
 });
 
-test('a lesson may declare its version, and a newer version gets an upgrade hint instead of syntax errors', () => {
+test('a lesson file with a newer format version gets an upgrade hint instead of syntax errors', () => {
   assert.equal(lessonOf(lessonWithVersion('1')).steps.length, 3);
   assert.throws(() => lessonOf('# New\n\n- colour: red\n- version: 99\n\n### More'), newerError);
   assert.throws(() => lessonOf(lessonWithVersion('0.1.0')), {
@@ -114,7 +114,7 @@ test('benchmark results with a newer format version are rejected with an upgrade
   await assert.rejects(SavedFigures.open(fileWith(t, '{"formatVersion":99}\n')), newerError);
 });
 
-test('`check --history` files from earlier releases are read unchanged, and a newer version is rejected', () => {
+test('`check --history` reads files from earlier releases, but rejects a file with a newer format version', () => {
   for (const commit of ['7d4de23', 'eeee35a']) {
     const text = fixtureText(commit, 'history.jsonl');
     const lines = text.trimEnd().split('\n');

@@ -136,7 +136,7 @@ test('a node upgraded from release 7d4de23 converts its data only once a majorit
   await nodes.waitForReply(3, 'hello', 'get', 'greeting');
 });
 
-test('a node upgraded from release 7d4de23 converts its data and rejoins after all other voters were replaced', async (t) => {
+test('a node upgraded from release 7d4de23 rejoins even if all other voters were replaced while it was down', async (t) => {
   const cluster = await MixedCluster.start(t, '7d4de23');
   const { nodes } = cluster;
   await nodes.command(1, 'set', 'greeting', 'hello');

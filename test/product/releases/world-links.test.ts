@@ -50,7 +50,7 @@ for (const [name, { link, moment }] of Object.entries(links)) {
   });
 }
 
-test('a simulator link from an earlier release, opened and shared as a new link, still replays to its original cluster state', async () => {
+test('re-sharing a simulator link from an earlier release gives a new link that replays to the same cluster state', async () => {
   const [first] = Object.values(links);
   assert.ok(first);
   const { recipe } = await open(first.link);

@@ -12,14 +12,14 @@ function programOf(configFile: string): ts.Program {
   return ts.createProgram(parsed.fileNames, parsed.options);
 }
 
-test('every switch and if chain over a union type ends with an unreachable() exhaustiveness check', () => {
+test('every `switch` or `if` chain over a union type ends with an exhaustiveness check', () => {
   const sources = join(root, 'src/');
   const open = findOpenUnions(programOf('tsconfig.json'), (file) => file.startsWith(sources));
   const places = open.map(({ file, line, text }) => `${relative(root, file)}:${line} ${text}`);
   assert.deepEqual(places, [], 'end it in `default: return unreachable(value);`');
 });
 
-test('the style check reports non-exhaustive switches and if chains, but not exhaustive ones', () => {
+test('the style check reports a `switch` or an `if` chain only when it lacks an exhaustiveness check', () => {
   const fixture = join(root, 'test/product/style/fixtures/open-unions.ts');
   const program = ts.createProgram([fixture], { strict: true, target: ts.ScriptTarget.ES2022 });
   const found = findOpenUnions(program, (file) => file === fixture);

@@ -65,7 +65,7 @@ test('a load-generating client spreads its reads over all nodes', async () => {
   for (const node of [one, other]) assert.ok(node.commands.some(([name]) => name === 'GET'));
 });
 
-test('with the probesWrites option, a client reads each acknowledged write back from another node', async () => {
+test("the consistency checker's client can read each acknowledged write back from another node", async () => {
   // The client sends one command at a time, so this list has the same order as the history.
   const receivers: string[] = [];
   const listen = (name: string) =>

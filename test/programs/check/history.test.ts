@@ -34,7 +34,7 @@ test('client operations written to a history file are read back unchanged', () =
   assert.deepEqual(readHistory(text), history);
 });
 
-test("a history file records a write's TTL and the time range in which its key may expire", () => {
+test("the linearizability checker's history file records a write's TTL and the time range in which the key may expire", () => {
   const { ttl_ms, expires_ns } = JSON.parse(toHistoryLine(expiring(set('a', 1, 2), 3, 4)));
   assert.deepEqual({ ttl_ms, expires_ns }, { ttl_ms: 1, expires_ns: [3, 4] });
 });

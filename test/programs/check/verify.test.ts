@@ -40,7 +40,7 @@ async function verifyWith(
   }
 }
 
-test('verifying identical nodes compares all keys and Raft log entries, and reports no differences', async () => {
+test('comparing three identical nodes covers all keys and Raft log entries, and reports no differences', async () => {
   const steps = new Set<string>();
   const found = await verifyWith(filled('n2'), undefined, ({ step }) => steps.add(step));
   assert.deepEqual(found, {
@@ -54,7 +54,7 @@ test('verifying identical nodes compares all keys and Raft log entries, and repo
   assert.deepEqual([...steps], ['comparing logs', 'comparing states']);
 });
 
-test("comparing the nodes' data reports both a node's missing key and its wrong key count", async () => {
+test("comparing the nodes' data reports which key is missing on a node, and how many keys that node has", async () => {
   const member = filled('n2');
   member.machine.store.delete('entry:700');
   const { differences } = await verifyWith(member);

@@ -58,7 +58,7 @@ test('in an unbuilt clone, both programs fail with a hint to run npm ci', async 
   }
 });
 
-test('the terminal UI works even with DEV, CI, DEBUG and other variables that its dependencies read', {
+test('the terminal UI works even if environment variables such as DEV, CI and DEBUG are set', {
   skip: missing('tmux'),
   timeout: 120_000,
 }, async (t) => {

@@ -83,27 +83,27 @@ test('a node that lost its data sends LEAVE for its old membership, and waits un
   assert.deepEqual(asked, ['status', 'leave', 'status', 'status', 'status']);
 });
 
-test('an empty node refuses to join if a member at another address already has its id', async (t) => {
+test('a node with no data refuses to join if a member at another address has the same id', async (t) => {
   const addresses = ['id1', '127.0.0.1:16379'];
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses });
   await assert.rejects(untilNoMember(await raftAddress(t, false)), /already a member/);
   assert.deepEqual(asked, ['status']);
 });
 
-test('an empty node refuses to join if a member with its id is still running', async (t) => {
+test('a node with no data refuses to join if a member with the same id is still running', async (t) => {
   const raft = await raftAddress(t, true);
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });
   await assert.rejects(untilNoMember(raft), /a node already runs at its address/);
   assert.deepEqual(asked, ['status']);
 });
 
-test('a node joining with -cluster-id retries its status request if the reply comes from a different cluster', async (t) => {
+test("a joining node asks again for the cluster's status if the reply has the wrong cluster id", async (t) => {
   const { asked, untilNoMember } = await member(t, { clusterId: 'c2' }, {});
   await untilNoMember(await raftAddress(t, false));
   assert.deepEqual(asked, ['status', 'status']);
 });
 
-test('-init refuses to create a new cluster if -join or -cluster-id refers to another one', async (t) => {
+test('-init refuses to create a cluster if -join or -cluster-id shows that one already exists', async (t) => {
   const folder = temporaryFolder(t, 'init');
   const init = (line: string) =>
     initCluster(planLeto(flagsOf(line, '-raftdir', folder)), undefined);
@@ -115,7 +115,7 @@ test('-init refuses to create a new cluster if -join or -cluster-id refers to an
   await assert.rejects(init('-id id1 -cluster-id c1'), { code: 'LETO_DATA_FOREIGN' });
 });
 
-test('-cluster-id is rejected with flags that would create a new cluster', () => {
+test('a node refuses to create a new cluster if -cluster-id says that it belongs to an existing one', () => {
   const plan = planLeto(flagsOf('-id id1 -cluster-id c1'));
   assert.throws(() => checkOwnData(plan, null), /creates no cluster; give -join/);
   assert.throws(() => checkRestore(plan), /does not go with -cluster-id/);
@@ -125,7 +125,7 @@ test('-cluster-id is rejected with flags that would create a new cluster', () =>
   assert.throws(() => checkInit(flagsOf(`${fixed} -init`)), /does not go with -cluster/);
 });
 
-test('an empty node refuses to replace a member that accepts connections but never replies', async (t) => {
+test('a node with no data refuses to take over the id of a hung member that still accepts connections', async (t) => {
   const server = createServer((socket) => socket.on('error', () => {}).resume());
   const raft = `${host}:${await listen(endWithTest(t, server), { host, port: 0, flag: '' })}`;
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });
@@ -135,7 +135,7 @@ test('an empty node refuses to replace a member that accepts connections but nev
   await assert.rejects(initCluster(plan, undefined), /second cluster: .* is silent/);
 });
 
-test('a node that lost its data checks that its ports and data folder are usable before it removes its old membership', async (t) => {
+test('a wiped node does not send LEAVE in order to rejoin if its ports or data folder are unusable', async (t) => {
   const raft = await raftAddress(t, false);
   const statuses = Array(4).fill({ voters: ['id1'], addresses: ['id1', raft] });
   const { asked, port, folder, untilNoMember } = await member(t, ...statuses);

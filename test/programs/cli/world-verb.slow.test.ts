@@ -21,7 +21,7 @@ function folderWith(name: string, files: Readonly<Record<string, string>>): stri
   return folder;
 }
 
-test('`leto-cluster world --lesson` adds custom lessons to the browser page, replacing built-in lessons of the same name', async () => {
+test('--lesson adds custom lessons to the browser simulator, replacing built-in lessons of the same name', async () => {
   const files = { '10-Last One.md': quizText, '9-first.md': quizText, 'election.md': quizText };
   const folder = folderWith('good', { ...files, 'README.md': 'Hello', 'notes.txt': '' });
   const out = join(program.home, 'some/folder/index.html');
@@ -61,7 +61,7 @@ test('`leto-cluster world` explains why a --lesson or --base-url is invalid, and
   }
 });
 
-test('`leto-cluster world --out` writes index.html and break-a-rule.html, but never overwrites an existing file', async () => {
+test('exporting the browser simulator writes index.html and break-a-rule.html, but never overwrites an existing file', async () => {
   const site = folderWith('with-challenges', {});
   const [page, challenges] = [join(site, 'index.html'), join(site, 'break-a-rule.html')];
   const write = () => program.run('world', '--out', site, '--base-url', 'https://example.org/a');

@@ -64,7 +64,7 @@ test('import and export reject an unsuitable server or file before writing anyth
     );
 });
 
-test('exporting functions to a server without FUNCTION fails, or warns with --skip-unsupported', {
+test('an export fails if the target server does not support Redis functions, but --skip-unsupported leaves them out with a warning', {
   skip,
 }, async (t) => {
   const { succeeds, fails, cluster } = await startProgram(t, '-n', '1');

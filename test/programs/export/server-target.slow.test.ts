@@ -18,7 +18,9 @@ async function openRedis(t: TestContext) {
   return { client, server: await openServer(t, port) };
 }
 
-test('a key keeps its TTL when the clock of the source is an hour behind', { skip }, async (t) => {
+test("an exported key keeps its remaining TTL when the source server's clock is an hour behind the target's", {
+  skip,
+}, async (t) => {
   const [from, to] = [await openRedis(t), await openRedis(t)];
   await from.client.set('lock', 'mine', 'PXAT', farMs);
   const source = new ServerSource(from.server, -3_600_000);
@@ -28,7 +30,7 @@ test('a key keeps its TTL when the clock of the source is an hour behind', { ski
   assert.equal(await to.client.pexpiretime('lock'), `${farMs + 3_600_000}`);
 });
 
-test('after copying keys to Redis, the export fails if a key is missing there, unless the key has expired', {
+test('an export to Redis fails its final key count if an unexpired key is missing from the target', {
   skip,
 }, async (t) => {
   const [from, to] = [await openRedis(t), await openRedis(t)];

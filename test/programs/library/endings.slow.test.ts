@@ -39,7 +39,7 @@ test('a test that fails without closing its cluster still exits, and leaves no d
   assert.deepEqual(readdirSync(clusters), []);
 });
 
-test('a program that never closes its cluster exits with a warning that shows where it was started', async (t) => {
+test('a program that never closes its cluster still exits, and a warning names the line that started the cluster', async (t) => {
   const { code, stderr } = await run(t, 'forgets');
   assert.equal(code, 0);
   assert.match(stderr, /^leto-cluster: the cluster started at \S+program\.js:\d+:\d+ .*\n$/);

@@ -45,7 +45,7 @@ test('two nodes applying different commands at the same index is a violation', (
   );
 });
 
-test('the Raft safety checker tolerates conflicting applied entries after a disk is set to fake its syncs', () => {
+test('the Raft safety checker does not blame Raft for conflicting entries once a disk has been set to fake fsync', () => {
   const events = [{ at: '', node: 'n1', event: 'diskChanged', fault: 'lying' } as never];
   const checker = new GuaranteeChecker();
   const logs = { n1: [entry(1, 1, 'SET a 1')], n2: [entry(1, 2, 'SET a 2')] };

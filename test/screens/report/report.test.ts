@@ -96,7 +96,7 @@ test('runStatisticsOf computes time as leader, elections, leaderless time and co
   });
 });
 
-test('time after the last node has died does not count as leaderless', (context) => {
+test("the report's total time without a leader excludes the time after all nodes have died", (context) => {
   const end = ['n1', 'n2', 'n3'].map((node, at) => change(3000 + at, node, { state: 'dead' }));
   const lines = [...run, ...end, eventLine(9000, null, 'stopped')];
   const { leaderlessMsMax, leaderlessMs } = runStatisticsOf(summarize(recordingOf(context, lines)));
@@ -169,7 +169,7 @@ test('the report of a long run lists a limited number of events and counts the r
   assert.equal(page.split('<tr><td>').length - 1, 2001);
 });
 
-test('the report says how many cluster state changes are missing from a recording because the disk was too slow', (context) => {
+test('the HTML report says how many state changes a slow disk caused the recording to miss', (context) => {
   const missed = { messages: 5, changes: 7 };
   const lines: RecordingLine[] = [...run, { t: 3000, missed }, { t: 3000, view: firstView() }];
   const page = reportPage(summarize(recordingOf(context, lines)));
@@ -220,7 +220,7 @@ for (const folder of ['/home/alice/', 'C:\\Users\\alice\\']) {
   });
 }
 
-test('the space-time diagram starts at the first fault, and earlier events are in a collapsed section', (context) => {
+test('the HTML report starts its event diagram at the first fault, and puts earlier events in a collapsed section', (context) => {
   const labelsOf = (lines: readonly RecordingLine[]) =>
     reportPage(summarize(recordingOf(context, lines)))
       .split('<summary>Before the first fault')

@@ -59,7 +59,7 @@ test('pressing x kills the selected node and shows the equivalent shell command'
   shown.close();
 });
 
-test('the equivalent shell command includes --name unless the cluster is the default one', async () => {
+test("the terminal UI shows the user's last action as a shell command, with --name for a non-default cluster", async () => {
   const shown = await show({ ...healthy(), cluster: 'lab' }, usual);
   await after(shown, 'x', 'last action: leto-cluster --name lab kill n1');
   shown.close();
@@ -137,7 +137,7 @@ test('? opens the help, and ? or Esc closes it', async () => {
 /** F5 has no binding. Sending it between characters stops them from being treated as a paste. */
 const unknownKey = '\x1b[15~';
 
-test('keys do not kill or select nodes while the help is open', async () => {
+test('key presses do not kill or select nodes while the help is open', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, '?', 'kill the selected');
   await after(shown, [...'xLrj?'].join(unknownKey), '▸n1');
@@ -177,7 +177,7 @@ test('Ctrl-L redraws the screen', async () => {
   shown.close();
 });
 
-test('pasted text is not run as keys, and a hint explains how to paste a command', async () => {
+test('pasted text does not trigger keyboard shortcuts, and a hint explains how to paste a command', async () => {
   const shown = await show(healthy(), usual);
   for (const paste of ['\x1b[200~x\r\x1b[201~', 'x'.repeat(40)]) {
     await after(shown, 'j', '▸n2');
@@ -204,7 +204,7 @@ test('a terminal that is too small shows the required size until it is enlarged'
   shown.close();
 });
 
-test('keys do not act on nodes while the terminal is too small to show them', async () => {
+test('key presses do not kill or restart nodes while the terminal is too small for the UI', async () => {
   const shown = await show(healthy(), usual);
   shown.resize(20, 5);
   await shown.sees('20x5');
@@ -215,7 +215,7 @@ test('keys do not act on nodes while the terminal is too small to show them', as
   shown.close();
 });
 
-test('the screen updates when the cluster view changes', async () => {
+test('the screen updates when an event arrives or a node dies', async () => {
   const shown = await show(healthy(), usual);
   shown.cluster.become(withEvents(shown.cluster.view(), makeEvent(30, 'n2', 'killed')));
   await shown.sees('03:04:30  You killed n2');
@@ -260,7 +260,7 @@ test('removing a node asks for confirmation: y confirms and another key cancels'
   shown.close();
 });
 
-test("pressing c and a node's number cuts that link and shows the equivalent shell command", async () => {
+test('pressing c and then 3 cuts the link from the selected node to n3, and shows the equivalent shell command', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'c', 'cut or heal link n1 to: [n2]  n3');
   await after(shown, '3', 'last action: leto-cluster cut n1 n3');
@@ -300,7 +300,7 @@ test('a typed command that cannot be parsed or sent shows the error', async () =
   shown.close();
 });
 
-test('an open prompt takes the first line of a paste, and only Enter sends it', async () => {
+test('pasting several lines at the command prompt inserts only the first, and sends nothing until Enter is pressed', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, ':', 'n1> _');
   await after(shown, '\x1b[200~\nset a\t1\nLxq\n\x1b[201~', 'n1> set a 1_');
@@ -320,7 +320,7 @@ test('a pasted "y" does not confirm the removal of a node', async () => {
   shown.close();
 });
 
-test('pressing w starts and stops background writes to the leader, which are read back and counted', async (t) => {
+test('pressing w toggles a background write load, and the UI counts the acknowledged and uncertain writes', async (t) => {
   const shown = await show(healthy(), usual);
   t.after(shown.close);
   shown.cluster.reply = async ({ commands: [words = []] }) => ({
@@ -367,7 +367,7 @@ test('a panel zooms to the whole screen and back', async () => {
   shown.close();
 });
 
-test("a command from another terminal clears the UI's greeting or error message", async () => {
+test('the UI replaces its greeting or last error with a fresh hint when another terminal changes the cluster', async () => {
   const shown = await show(healthy(), usual, paintPlain, { greeting: 'Welcome' });
   shown.cluster.become(withEvents(healthy(), makeEvent(30, 'n2', 'killed')));
   await shown.sees('killed n2');
@@ -381,7 +381,7 @@ test("a command from another terminal clears the UI's greeting or error message"
   shown.close();
 });
 
-test('a read-only UI shows a dead node without a hint to restart it and without saying "You killed"', async () => {
+test('a read-only UI shows a dead node, but does not suggest restarting it or say that the viewer killed it', async () => {
   const shown = await show(deadLeader(), usual, paintPlain, { isWatcher: true });
   assert.match(shown.screen(), /DEAD/);
   assert.doesNotMatch(shown.screen(), /restart|Next:|You /);

@@ -38,7 +38,7 @@ for (const [keys, intent] of [
   });
 }
 
-test('in the messages panel, Enter runs the first pending item if the selected message is gone', () => {
+test('when stepping through messages in the terminal UI, Enter falls back to the first row if the selected message is gone', () => {
   const ui = { heldEvent: '8' };
   const next = press(['Enter'], { ...stopped, held: held.slice(1) }, ui);
   assert.deepEqual(next.type === 'dispatch' && next.intent, { type: 'run', event: '8' });
@@ -46,7 +46,7 @@ test('in the messages panel, Enter runs the first pending item if the selected m
   assert.deepEqual(after.type === 'dispatch' && after.intent, { type: 'run', event: 'n1' });
 });
 
-test('the keys that drop or delay a message have no effect on the cluster unless a message is selected', () => {
+test('the keyboard shortcuts that drop or delay a Raft message leave the cluster unchanged if no message is selected', () => {
   const lost = press(['Backspace'], { ...stopped, held: held.slice(2) });
   assert.match((lost.type === 'update' && lost.ui.note?.text) || '', /this is a timer/);
   assert.equal(press(['Backspace'], healthy()).type, 'update');

@@ -57,7 +57,7 @@ const failed = (node: string, granted: string[], term = 3) =>
     reason: { type: 'tooFewVotes', granted, refused: [], silent: [], needed: 3 },
   });
 
-test('the candidates of a split vote are collapsed into one line that lists their vote counts', () => {
+test("the events panel shows a split vote as one line with each candidate's vote count", () => {
   const events = [failed('n1', ['n1', 'n4']), asks(2, 'n1'), failed('n2', ['n2'])];
   assert.deepEqual(listOf(events), [
     '03:04:02  term 3 ended without a leader: n1 got 2 votes, n2 got 1 vote',
@@ -65,7 +65,7 @@ test('the candidates of a split vote are collapsed into one line that lists thei
   ]);
 });
 
-test('the events panel lists each losing candidate on its own line if the election had a winner', () => {
+test('the events panel does not merge losing candidates into one line if the election had a winner', () => {
   const events = [failed('n1', ['n1'], 2), failed('n2', ['n2'], 2)];
   assert.equal(eventRuns([...events, makeEvent(3, 'n3', 'becameLeader')], '').length, 3);
 });
@@ -111,7 +111,7 @@ test("the event list hides routine events: speed changes, and the steps that lea
   assert.deepEqual(typesIn(events), ['becameLeader', 'started']);
 });
 
-test('the events panel lists each step of the first election while it runs, or if the user stopped the clock', () => {
+test('the events panel shows the first election in detail if the election is unfinished or the user has stopped the clock', () => {
   const election = ['becamePreCandidate', 'becameCandidate', 'votedFor', 'becameLeader'];
   assert.deepEqual(typesIn(start.slice(0, -1)), [...election, 'becameFollower']);
   assert.deepEqual(typesIn([stop, ...start]), [...election, 'becameFollower']);

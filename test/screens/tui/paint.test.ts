@@ -29,7 +29,7 @@ test('the terminal UI assigns no colour to Raft term 0', () => {
 
 const paint = paintFor(8, 'dark');
 
-test('terminal text that is coloured by Raft term keeps that colour when bold, but not when styled "alert" or "quiet"', () => {
+test('in the terminal UI, bold text keeps the colour of its Raft term, but alerts turn red and dimmed text grey', () => {
   assert.equal(
     paint([{ text: 'a', tone: 'strong', term: 1 }, { text: 'b' }]),
     '\x1b[1;38;5;75ma\x1b[22;39mb',
@@ -64,7 +64,7 @@ test('the "quiet" text style dims a solid background colour', () => {
   );
 });
 
-test('the terminal UI tints text backgrounds only in the light theme, and never for faint text', () => {
+test('highlighted text gets a pale background only in the light theme, and only if the text is not faint', () => {
   const span = { text: 'a', term: 1, fill: 'tint' } as const;
   const light = paintFor(8, 'light');
   assert.equal(paint([span]), '\x1b[38;5;75ma\x1b[39m');
@@ -77,7 +77,7 @@ const badge: Line = [
   { text: 'a', fill: 'soft' },
 ];
 
-test('a badge in the terminal UI has a grey background with 256 colours, and a leading │ with 16 colours', () => {
+test('a badge gets a grey background in a 256-colour terminal, and a leading │ in a 16-colour terminal', () => {
   assert.equal(paint(badge), '\x1b[48;5;238m \x1b[38;5;254ma\x1b[39;49m');
   assert.equal(paintFor(4, 'dark')(badge), '│a');
 });
@@ -95,7 +95,7 @@ function styledCharacters(painted: string): string[] {
   });
 }
 
-test('rendering through ink preserves text styles at every colour depth, including a background colour at the end of a line', () => {
+test('text keeps its styles at every colour depth when the Ink library renders it', () => {
   const line: Line = [...badge, { text: '─', tone: 'faint' }, ...cell, { text: ' ' }, ...cell];
   const lines = createElement(Lines, { lines: [line], columns: 40, rows: 1 });
   for (const depth of [4, 8, 24]) {

@@ -60,7 +60,7 @@ async function openDetails(...served: Parameters<typeof openPage>): Promise<Page
   return page;
 }
 
-test('the page stays within its gzipped size limit with all lessons included', () => {
+test('the browser page stays within its gzipped size limit with all lessons included', () => {
   const { html } = pageDocument(readWorldLessonTexts());
   assert.ok(gzipSync(html).length < pageBytesMax);
 });
@@ -134,7 +134,7 @@ test(
 );
 
 test(
-  'a simulation link replaces the simulation in an open tab, and a broken link shows an error',
+  "opening a shared link replaces the tab's current simulation, or shows an error if the link is broken",
   options,
   async () => {
     const world = createWorld();
@@ -186,7 +186,7 @@ test(
 );
 
 test(
-  'the long logs of nine nodes fit on screen with their point of divergence, and can be scrolled',
+  "the browser page fits nine nodes' long logs on screen, and keeps a conflicting entry visible while scrolling",
   options,
   async () => {
     const world = createWorld({ nodes: 9 });
@@ -263,7 +263,7 @@ test(
 );
 
 test(
-  'the web page hides its prediction of the next event when the user rewinds or kills a node',
+  'the browser page hides its prediction of the next event when the user kills a node or rewinds the simulation',
   options,
   async () => {
     const page = await openDetails(pageDocument(), '#world');
@@ -302,7 +302,7 @@ test(
 );
 
 test(
-  'a link to several days of simulated time shows a progress bar while loading, and can be cancelled',
+  'the browser page shows a progress bar while it loads a five-day simulation, and lets the user cancel',
   options,
   async () => {
     const link = toWorldLink({ ...createWorld().recipe, nowMs: 5 * 24 * 3_600_000 });
@@ -314,7 +314,7 @@ test(
 );
 
 test(
-  'a link to five minutes of simulated time opens, and the user can rewind it',
+  'the browser page can open a five-minute simulation from a shared link and rewind it',
   options,
   async () => {
     const world = createWorld();
