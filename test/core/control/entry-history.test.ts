@@ -157,7 +157,7 @@ test('the history of an uncommitted entry says how many nodes hold it, and how m
   assert.match(entry?.because ?? '', /only n1 held it, 1 of 3 voters, and 2 are needed/);
 });
 
-test('the history of an uncommitted entry that a majority has stored explains that being stored does not make it committed', () => {
+test("a log entry's history explains that an entry can be stored on a majority and still be uncommitted", () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n2.mark('received', 5, 5, 11, 1, voters);
@@ -238,7 +238,7 @@ test('an entry recovered after a restart keeps its history and is listed only on
   );
 });
 
-test("an entry's history mentions only a node's first snapshot that includes the entry", () => {
+test("when several snapshots of one node cover a log entry, the entry's history mentions only the first", () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('committed', 5, 5, 12, 1, n1 | n2);
@@ -252,7 +252,7 @@ test("an entry's history mentions only a node's first snapshot that includes the
   ]);
 });
 
-test("a log entry's history, built only from a deposed leader's data, shows an overwritten entry as still pending", () => {
+test("a log entry's history shows an overwritten entry as awaiting commit if only the deposed leader is asked", () => {
   const { entries } = sceneWithDroppedEntry().history(5, ['n1']);
   assert.deepEqual(
     entries.map(({ fate, term }) => [fate, term]),

@@ -34,7 +34,7 @@ function loggedHelp(name: string, ruleSet: number): string {
   return textOf(run(new StateMachine(), words, { ...dated, ruleSet })).replace(/\nOK$/, '');
 }
 
-test('replaying a HELP command logged by an older release returns the help text of release 0.3.0', () => {
+test('HELP commands in log entries of versions 1 to 3 still return the text that release 0.3.0 returned', () => {
   const names = [...allCommands()].filter(({ help }) => help).map(({ name }) => name);
   for (const ruleSet of [1, 2, 3])
     assert.deepEqual(
@@ -43,14 +43,14 @@ test('replaying a HELP command logged by an older release returns the help text 
     );
 });
 
-test('a HELP command logged with the current command rules (version 4) returns the current help text', () => {
+test('a HELP command in a log entry of the current version (4) returns the current help text', () => {
   for (const name of Object.keys(released))
     assert.equal(loggedHelp(name, 4), findCommand(name)?.help?.join('\n'));
 });
 
 // Once version 4 of the command rules is released, its help text must not change. To edit the text after that, keep the
 // old text in released-help.ts, and add a new version of the rules for the new text.
-test('the HELP texts of command rules version 4 match their recorded hash', () => {
+test('the HELP texts for log entries of version 4 have not changed, so that existing logs replay identically', () => {
   const texts = Object.keys(released).map((name) => loggedHelp(name, 4));
   assert.equal(sha1(texts.join('\n')), 'dc4c51d63cc896843a4be29ea1d3ede7e1b6e323');
 });

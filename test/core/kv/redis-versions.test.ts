@@ -70,7 +70,7 @@ test("a log entry's version number determines whether its command replies like R
       );
 });
 
-test('a transaction with ZRANK WITHSCORE is rejected as malformed under version 2 of the command rules, but not under version 3', () => {
+test('log replay rejects ZRANK WITHSCORE in a transaction as malformed if the entry has version 2, but not version 3', () => {
   const spec = findCommand('transaction') ?? assert.fail();
   const args = '0 2 incr n 4 zrank z a withscore'.split(' ');
   const replyUnder = (ruleSet: number) =>

@@ -128,7 +128,7 @@ function stepsOfCommand(machine: StateMachine, ...words: string[]): number {
   return machine.takeSteps();
 }
 
-test('EVAL counts compilation as Lua execution steps, unless the script was used recently', () => {
+test("EVAL adds compilation to a script's measured execution cost, unless the script ran recently", () => {
   const machine = latestMachine();
   const script = (at: number) => `return ${at} --${'x'.repeat(warmBytesMax / 4)}`;
   const isCharged = (at: number) =>
@@ -145,7 +145,7 @@ test('EVAL counts compilation as Lua execution steps, unless the script was used
   ]);
 });
 
-test('FUNCTION LOAD and FCALL count the work of loading a library as Lua execution steps', () => {
+test('FUNCTION LOAD and FCALL add the work of loading a library to their measured execution cost', () => {
   const machine = latestMachine();
   const load = (name: string, code: string) =>
     stepsOfCommand(

@@ -73,7 +73,7 @@ test('memory that a Lua program no longer references does not count toward its l
   assert.equal(outcome(new Engine(), text), 100_002);
 });
 
-test('pcall cannot catch the error of the step limit', () => {
+test('a Lua script cannot use pcall to catch the error that aborts it for running too long', () => {
   const text = 'pcall(function() while true do end end) return "caught"';
   assert.match(String(outcome(new Engine(), text)), tooLong);
 });

@@ -66,7 +66,7 @@ test('writes of other clients are committed between the log entries into which a
   assert.ok(parts.indexOf(-1) > 0 && parts.indexOf(-1) < parts.length - 1, String(parts));
 });
 
-test('a leader appends at most four parts of a large write while none of them can be committed', () => {
+test('a leader that splits a large write into log entries appends at most four while it cannot commit any', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   cluster.isolate(n1);
@@ -133,7 +133,7 @@ test('a leader deposed midway through a large write rejects the write, and it ne
   assert.deepEqual(cluster.member(n2).outcome(next), ok);
 });
 
-test('a write that is split across log entries is answered as "outcome unknown" if the leader is deposed after appending the last of them', () => {
+test('a leader replies "outcome unknown" if it is deposed after appending, but not committing, all log entries of a large write', () => {
   const cluster = clusterWithParts();
   const old = cluster.leader;
   cluster.isolate(n1);

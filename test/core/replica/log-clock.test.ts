@@ -93,7 +93,7 @@ const logs: Record<string, [Partial<ReplicaOptions>, string]> = {
 };
 
 for (const [name, [options, line]] of Object.entries(logs)) {
-  test(`after all nodes restart with ${name}, the new leader's first commands get correct timestamps and TTLs`, () => {
+  test(`TIME, stream ids and TTLs match the wall clock right after all nodes restart with ${name}`, () => {
     const cluster = withDates(options);
     writeFor(cluster, 30_000, line);
     for (const node of cluster.members) node.restart();
@@ -101,7 +101,7 @@ for (const [name, [options, line]] of Object.entries(logs)) {
   });
 }
 
-test('a new leader computes correct timestamps and TTLs even if its log has timestamps that go backwards', () => {
+test("a new leader keeps TIME, stream ids and TTLs in line with the wall clock, even if its log's timestamps go backwards", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   // A leader of release 0.1.0 could send and log a timestamp that was lower than one already in its log.
   node.step(appendEntries(1, 200, [timeEntry(1, 30_000), timeEntry(2, 200)]));
@@ -112,7 +112,7 @@ test('a new leader computes correct timestamps and TTLs even if its log has time
   assertDatesAreRight(cluster, win(cluster, n2));
 });
 
-test("a restarted node's key expiry clock ignores the timestamp of a log entry that a new leader overwrote", () => {
+test("a restarted node stops using a log entry's timestamp for expiring keys once a new leader overwrites that entry", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 60_000, [timeEntry(1, 60_000)]));
   node.run();
@@ -185,7 +185,7 @@ test('a node whose clock is ahead does not expire keys early after it catches up
   assertLifetime(cluster, sentAtMs, 4000);
 });
 
-test('a follower syncs its key expiry clock with a new leader only after its conflicting log entries are replaced', () => {
+test("a follower adopts a new leader's time for expiring keys only after that leader has overwritten the follower's conflicting entries", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 1000, [timeEntry(1, 1000)]));
   node.step({ ...appendEntries(2, 60_000), from: n3 });
@@ -230,7 +230,7 @@ test("a new leader whose wall clock is slightly behind the old leader's does not
   assertDatesAreRight(cluster, cluster.leader);
 });
 
-test("a follower adjusts its PEXPIRETIME reply if its clock is 70 ms ahead of the leader's, but not if 30 ms ahead", () => {
+test('a follower adds 70 ms of clock skew to its PEXPIRETIME reply, but ignores a skew as small as 30 ms', () => {
   const cluster = withDates();
   const dueMs = startMs + 1_000_000;
   cluster.leader.send(connection(), `set a 1 pxat ${dueMs}`);

@@ -28,7 +28,7 @@ test('an idle leader appends a timestamp-only log entry every 500 ms, but only w
   assert.equal(cluster.leader.state.log.lastIndex, idle, 'no key has a deadline any more');
 });
 
-test('an idle leader appends a single timestamp-only log entry to expire several keys that are due together', () => {
+test('an idle leader appends only one log entry to expire several keys whose TTLs end at the same time', () => {
   const cluster = threeReplicas();
   for (const key of ['a', 'b', 'c']) cluster.leader.send(connection(), `set ${key} 1 px 200`);
   cluster.advance(100);
@@ -78,7 +78,7 @@ test('leader changes do not extend the TTL of a key', () => {
   for (const node of cluster.members) assert.equal(node.value('k'), undefined);
 });
 
-test('a restart of all nodes extends the TTL of a key by at most one second', () => {
+test('a key expires at most one second late if all nodes restart during its TTL', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k v px 20000');
   cluster.advance(15_000);

@@ -27,7 +27,7 @@ for (const lines of [
   ['sunionstore d s', 'sunionstore e s', 'sunionstore f s'],
   ['smembers s', 'sunionstore d s', 'smembers s', 'sunionstore e s'],
 ])
-  test(`a leader tells its followers that it will be busy before it applies each slow command: ${lines.join(', ')}`, () => {
+  test(`before each slow command, a leader warns its followers that it will be busy: ${lines.join(', ')}`, () => {
     const cluster = threeReplicas({ foreseenUsMax: 1000 });
     const { leader } = cluster;
     leader.send(connection(), `sadd s ${members}`);
@@ -42,7 +42,7 @@ for (const lines of [
     }
   });
 
-test('a follower tells its leader that it will be busy before it applies a slow command', () => {
+test('before applying a slow command, a follower warns its leader that it will be busy', () => {
   const cluster = threeReplicas({ foreseenUsMax: 1000 });
   const { leader } = cluster;
   const follower = cluster.member(n2);

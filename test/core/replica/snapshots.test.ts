@@ -41,7 +41,7 @@ function receiving(node: ReplicaNode, data: readonly string[]) {
   return last;
 }
 
-test('a node takes a snapshot each time it has applied snapshotLogEntriesMin entries (5.1)', () => {
+test('a node takes a snapshot each time it has applied the configured number of entries (dissertation 5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   const client = connection();
   const indexes = new Set<number>();
@@ -71,7 +71,7 @@ for (const [snapshotLogEntriesPerKey, writes] of [
   });
 }
 
-test('a node with many keys takes snapshots less often (5.1)', () => {
+test('the number of log entries between snapshots grows with the number of keys (dissertation 5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   const client = connection();
   node.send(client, `mset${Array.from({ length: 100 }, (_, at) => ` key${at} x`).join('')}`);
@@ -84,7 +84,7 @@ test('a node with many keys takes snapshots less often (5.1)', () => {
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
-test('a node that stores a large value takes snapshots less often (5.1)', () => {
+test('the number of log entries between snapshots grows with the size of the stored values (dissertation 5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10, maxMemoryBytes: 2 ** 24 });
   const client = connection();
   node.send(client, `set large ${'x'.repeat(2 ** 20 + 25_000)}`);
@@ -97,7 +97,7 @@ test('a node that stores a large value takes snapshots less often (5.1)', () => 
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
-test('a snapshot at shutdown is due only if the log has grown enough since the last snapshot', () => {
+test('a node requests a snapshot at shutdown only if the log written since its last snapshot has reached a size threshold', () => {
   const node = oneReplica({ snapshotLogBytesMin: 64 * 2000 });
   writeValues(node, 3);
   assert.equal(node.replica.wantsSnapshotAtStop, false);
@@ -108,7 +108,7 @@ test('a snapshot at shutdown is due only if the log has grown enough since the l
   assert.equal(node.replica.wantsSnapshotAtStop, false);
 });
 
-test('a node takes a snapshot once the entries that it has applied add up to snapshotLogBytesMin (5.1)', () => {
+test('a node takes a snapshot once it has applied the configured number of log bytes (dissertation 5.1)', () => {
   const node = oneReplica({ snapshotLogBytesMin: 2000 });
   writeValues(node, 3);
   assert.equal(node.store.state.snapshot.index, 0);
@@ -116,7 +116,7 @@ test('a node takes a snapshot once the entries that it has applied add up to sna
   assert.equal(node.store.state.snapshot.index, 5);
 });
 
-test('a node takes no automatic snapshot until the log since its last snapshot is as large as the stored data (5.1)', () => {
+test('a node postpones its next snapshot until the new log entries are as large as the stored data (dissertation 5.1)', () => {
   const node = oneReplica({ snapshotLogBytesMin: 2000 });
   for (let key = 0; key < 8; key += 1) node.send(connection(), `set key${key} ${'x'.repeat(500)}`);
   node.run();
@@ -130,7 +130,7 @@ test('a node takes no automatic snapshot until the log since its last snapshot i
   assert.ok(node.store.state.snapshot.index > index);
 });
 
-test('a snapshot is taken early when a burst of writes ends, to keep the next startup short (5.1)', () => {
+test('nodes take a snapshot below the usual log size threshold once writes stop, to speed up the next start (dissertation 5.1)', () => {
   const cluster = threeReplicas({ snapshotLogBytesMin: 16_000 });
   const leader = cluster.member(n1);
   const hasSnapshot = () => cluster.members.map(({ store }) => store.state.snapshot.index > 0);
@@ -166,7 +166,7 @@ test('with the default thresholds, 500 small writes do not trigger a snapshot', 
   assert.equal(node.store.state.entries.length, 501);
 });
 
-test('a node writes a large snapshot in consecutively numbered chunks without stalling', () => {
+test('a node writes a large snapshot in consecutively numbered chunks, and does not go idle before the last one', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 16 });
   node.send(connection(), `set k ${'x'.repeat(100)}`);
   node.run();
@@ -208,7 +208,7 @@ test('a node queues at most snapshotChunksPerWriteMax snapshot chunks while its 
   assert.equal(node.replica.takeEffects().persist?.snapshot?.chunks.length, 3);
 });
 
-test('a snapshot does not include writes that are applied while it is being written (5.1)', () => {
+test('a snapshot excludes writes that are applied after the snapshot has started (dissertation 5.1)', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 8, trailingBytesMax: 0 });
   const client = connection();
   for (let key = 0; key < 20; key += 1) node.send(client, `set key${key} old`);
@@ -232,7 +232,7 @@ test('a snapshot does not include writes that are applied while it is being writ
   assert.equal(node.value('other19'), 'new');
 });
 
-test('a restarted node starts from its snapshot and applies later entries once (5.1)', () => {
+test('a restarted node loads its snapshot and applies each later entry exactly once (dissertation 5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   for (let write = 0; write < 25; write += 1) node.send(connection(), 'incr n');
   node.run();
@@ -244,7 +244,7 @@ test('a restarted node starts from its snapshot and applies later entries once (
   assert.equal(node.value('n'), '25');
 });
 
-test("a follower that is too far behind catches up from the leader's snapshot (5.1)", () => {
+test("a follower that is too far behind catches up from the leader's snapshot (dissertation 5.1)", () => {
   const cluster = threeReplicas({ trailingBytesMax: 0, snapshotLogEntriesMin: 5 });
   const third = cluster.member(n3);
   cluster.leader.send(connection(), 'set gone 1');
@@ -265,7 +265,7 @@ test("a follower that is too far behind catches up from the leader's snapshot (5
   assert.equal(third.value('n'), '21');
 });
 
-test('a received snapshot changes the state only once its last chunk is on disk (5)', () => {
+test('a follower loads the keys of a received snapshot only after the last chunk is on disk (dissertation 5)', () => {
   const node = new ReplicaNode();
   const last = receiving(node, snapshotOf('set a 1', 'set b 2'));
   assert.equal(node.value('a'), undefined);
@@ -279,7 +279,7 @@ test('a received snapshot changes the state only once its last chunk is on disk 
   assert.equal(node.value('b'), '2');
 });
 
-test('reads that wait for an index are answered when an installed snapshot covers that index (6.4)', () => {
+test("a follower answers a waiting read once it installs a snapshot that reaches the read's ReadIndex (dissertation 6.4)", () => {
   const node = new ReplicaNode();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -303,7 +303,7 @@ test('reads that wait for an index are answered when an installed snapshot cover
   );
 });
 
-test('a follower stops writing its own snapshot when it receives one from the leader (5)', () => {
+test('a follower stops writing its own snapshot when it receives one from the leader (dissertation 5)', () => {
   const node = new ReplicaNode({ options: { snapshotChunkBytesMax: 2 } });
   const first = appendEntries(n2, n1, 1, { entries: oneEntry(), commit: 1 });
   node.step(first);
@@ -337,7 +337,7 @@ function oneEntry(index = 1) {
   return [{ ...entry, index: index as typeof entry.index }];
 }
 
-test('usedBytes after installing a snapshot equals usedBytes after running the same writes (5.1)', () => {
+test('a node reports the same memory usage whether its keys came from a snapshot or from writes (dissertation 5.1)', () => {
   const node = new ReplicaNode();
   node.step(receiving(node, snapshotOf('set a 1', 'set b 2')));
   node.run();

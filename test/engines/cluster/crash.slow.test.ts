@@ -70,7 +70,7 @@ test("a crashed node's error is reported even if the main thread was blocked dur
   assert.match(n2(cluster).error ?? '', /TypeError: planted/);
 });
 
-test('pause() waits for a node that is stuck in a loop, and rejects once that node is killed', async () => {
+test('pause() stays pending while its target node is stuck in a loop, and rejects once that node is killed', async () => {
   await using cluster = await startWithFault('spins-for-ever');
   const spins = () => cluster.view().events.some(({ text }) => text === 'n2 warns: spins');
   await cluster.waitUntil(spins, waitTimeoutMs, 'n2 to spin');

@@ -21,7 +21,7 @@ async function assertN2Leaves(cluster: LocalCluster, dataDir: string): Promise<v
   assert.deepEqual({ nodes, former }, { nodes: ['n1', 'n3'], former: ['n2'] });
 }
 
-test('a node removal that would lose the quorum is refused unless forced, and a forced one completes once the dead voter restarts', async (t) => {
+test('with one of three voters down, removing another requires `force`, and completes only after the dead voter restarts', async (t) => {
   const dataDir = temporaryFolder(t, 'late');
   await using cluster = await LocalCluster.start(await optionsFor(dataDir));
   await cluster.waitForReady();
@@ -51,7 +51,7 @@ test('a node that is removed with the LEAVE command stays out of the cluster aft
   await assertN2Leaves(second, dataDir);
 });
 
-test('stop(), kill() and remove() succeed on a node that was removed with the LEAVE command, whether or not it has shut down yet', async () => {
+test('stop(), kill() and remove() succeed both while and after a node shuts down because the LEAVE command removed it', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   await cluster.transfer('n1');
@@ -81,7 +81,7 @@ test('kill() works on a node that was removed with the LEAVE command and then ad
   assert.equal(cluster.view().nodes[2]?.state, 'dead');
 });
 
-test('when add() fails for lack of a quorum, the node that it had started is taken out of the cluster again', async () => {
+test('cluster.add() leaves no extra node behind when it fails for lack of a quorum', async () => {
   // Without CheckQuorum the leader does not step down when its followers die, so no new term can cancel the membership
   // change.
   const options = { ...steadyTiming, ...(await clusterPorts()), checkQuorum: false };

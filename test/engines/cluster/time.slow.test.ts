@@ -239,7 +239,7 @@ test("while the cluster's clock is stopped, a pending message can be delivered, 
   await assert.rejects(act('run', leader), { code: 'LETO_NODE_STATE' });
 });
 
-test('the `timeout` action starts an election on a follower, and is rejected for the leader', async (t) => {
+test('forcing an election timeout makes a follower start an election, but fails on the leader', async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   const leader = await keepLeader(cluster);
   const [other = ''] = othersThan(cluster, leader);
@@ -251,7 +251,7 @@ test('the `timeout` action starts an election on a follower, and is rejected for
   await assert.rejects(timeout, { code: 'LETO_NODE_STATE', message: /leads/ });
 });
 
-test('single-stepping a cluster requires a stopped clock and a running node, and an invalid clock speed is rejected', async (t) => {
+test('cluster.step() rejects if the clock is running or all nodes are dead, and cluster.speed() rejects an invalid speed', async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   await assert.rejects(cluster.step(), {
     code: 'LETO_NODE_STATE',
@@ -263,7 +263,7 @@ test('single-stepping a cluster requires a stopped clock and a running node, and
   await assert.rejects(cluster.step(), { code: 'LETO_NODE_STATE', message: /no node is running/ });
 });
 
-test("an old leader serves no stale lease read if the speed of the cluster's clock changed while it was paused", async (t) => {
+test("a deposed leader serves no stale lease read after a pause during which the speed of the cluster's clock changed", async (t) => {
   const starting = LocalCluster.start({ ...steadyTimeouts, port: 0, nodes: 3, reads: 'lease' });
   const cluster = await endWithTest(t, starting);
   await cluster.waitForReady();

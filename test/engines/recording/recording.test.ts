@@ -56,7 +56,7 @@ test('viewAt(t) returns the cluster state with exactly the changes up to time t,
   }
 });
 
-test('iterating over a cluster recording yields the new events of each line of the file', (context) => {
+test("a cluster recording's moments() yields one item per line of the file, without repeating the events of earlier lines", (context) => {
   const lines = [
     beginning,
     eventLine(20, 'n2', 'killed'),

@@ -67,7 +67,7 @@ test('a cluster recording keeps only one sample per second of repeated Raft mess
   assert.deepEqual(kept, [0, 1000, 2000]);
 });
 
-test('a cluster recording bypasses its rate limit when a Raft message is lost or another message type appears', () => {
+test('a cluster recording keeps a lost Raft message or a new message type without waiting for the next periodic sample', () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, traffic(note())));
   assert.ok(filter.filter(100, traffic(note(), note({ type: 'RequestVote' }))));
@@ -92,7 +92,7 @@ test('a cluster recording keeps only the last Raft messages of a burst', () => {
   assert.deepEqual(kept.report.notes, notes.slice(-notesRecordedMax));
 });
 
-test('a cluster recording keeps every clock speed event, including duplicates', () => {
+test("a cluster recording keeps every report of how fast the cluster's clock runs, even if the speed is unchanged", () => {
   const filter = new TelemetryFilter();
   for (let t = 0; t < 3; t += 1) assert.ok(filter.filter(t, { type: 'speed', speed: 1 }));
 });

@@ -41,7 +41,7 @@ for (const [language, [program, ...words], loop, place, skip] of [
     missing('go'),
   ],
 ] as const) {
-  test(`the ${language} starter prints the file and line of a handler that loops forever`, {
+  test(`the lab's ${language} starter code prints the file and line at which a student's handler loops forever`, {
     skip,
   }, async (t) => {
     const cwd = temporaryFolder(t);

@@ -54,7 +54,7 @@ test('a retried write that is applied twice is reported as a linearizability vio
   assert.deepEqual(viewAfter(steps).nodes[0]?.store?.pairs, [{ key: 'x', value: '2' }]);
 });
 
-test('the grader reports no lost write when only a duplicate log entry of an acknowledged write is lost', () => {
+test('the grader allows a new leader to lack the second copy of a write that was logged twice', () => {
   const steps = [
     ...electWith('n1', 'n2'),
     sendAppend('n1', 'n2'),
@@ -146,7 +146,7 @@ test('the grader explains the mistake when a node is asked for a snapshot and re
   }
 });
 
-test("the grader ignores a node's snapshot unless the node declares version 3 of the lab's protocol", () => {
+test("the grader ignores a student's snapshot if the student's node uses a version of the lab's protocol without snapshots", () => {
   const body = { type: 'Done', role: 'follower', currentTerm: 0, commitIndex: 0, lastApplied: 0 };
   const read = (protocolVersion: number | undefined, snapshot: object) =>
     JSON.stringify(

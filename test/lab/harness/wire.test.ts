@@ -53,7 +53,7 @@ test("the grader lets a student's nodes send each other custom message types wit
   }
 });
 
-test("the grader ignores the custom state of a student's node unless the node asks to persist it", () => {
+test("the grader ignores the `custom` field in a student's output unless the output lists that field under `persist`", () => {
   for (const unsaved of [{ custom: 'x'.repeat(2 ** 21) }, { Custom: 1 }])
     assert.deepEqual(newReader().take(done(unsaved)), newReader().take(done()));
   const result = newReader().take(done({ custom: false, persist: ['custom'] }));
@@ -110,7 +110,7 @@ test("each way in which a node's output can violate the lab's protocol produces 
   }
 });
 
-test("when a node's output is incomplete, the grader says whether a stdout flush, a newline or the Done line is missing", () => {
+test('the grader says whether a node\'s incomplete output lacks a stdout flush, a newline or the final "Done" message', () => {
   const shortfallAfter = (output: string) => {
     const reader = newReader();
     assert.equal(reader.take(output), null);

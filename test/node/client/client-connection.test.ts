@@ -22,7 +22,7 @@ test('connections that share an abort signal add only one listener, and all clos
   await assert.rejects(open(), { name: 'AbortError' });
 });
 
-test('a command on a connection that has closed since its last reply is rejected', async (t) => {
+test('ClientConnection rejects every further command once the server has closed the connection', async (t) => {
   const server = endWithTest(
     t,
     createServer((socket) => socket.end()),

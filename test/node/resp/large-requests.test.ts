@@ -29,7 +29,7 @@ function cut(text: string, size: number): string[] {
   return pieces;
 }
 
-test('large commands are decoded correctly however they are split into chunks', () => {
+test('a large command decodes to its original arguments regardless of the size of the chunks in which it arrives', () => {
   const length = fc.oneof(
     fc.nat(3),
     fc.nat(3 * bufferedBytesMax),
@@ -48,7 +48,7 @@ test('large commands are decoded correctly however they are split into chunks', 
   );
 });
 
-test('a protocol error late in a large command is the same whether it arrives whole or in chunks', () => {
+test('a large command with a malformed ending causes the same protocol error whether the command arrives whole or in chunks', () => {
   const value = textOf(3 * bufferedBytesMax);
   const start = `*3\r\n$${value.length}\r\n${value}`;
   for (const rest of ['xx', '\r\n:1\r\n', '\r\n$-1\r\n', '\r\n$1\r\nabc', '\r\n$67108864\r\n']) {

@@ -91,7 +91,7 @@ test('control characters in an error or simple string are replaced, so echoed in
   }
 });
 
-test('a character whose low byte is CR or LF is replaced in an error reply', () => {
+test('an error reply replaces U+010D and U+010A with dots, because they would be sent as CR and LF', () => {
   assert.equal(encodeReply(errorReply('ERR \u010d\u010a+OK'), 2), '-ERR ..+OK\r\n');
 });
 

@@ -15,7 +15,7 @@ function reportsOf(cluster: Cluster): string[] {
   );
 }
 
-test("telemetry detects every Raft state change that affects a node's reported status", () => {
+test("RaftChanges signals a change whenever an election, write or membership change alters a node's status report", () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const changes = cluster.members.map(() => new RaftChanges());
   let reports = cluster.members.map(() => '');

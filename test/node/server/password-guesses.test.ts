@@ -75,7 +75,7 @@ test('IPv6 addresses in the same /64 share one limit on password attempts', (t) 
   assert.equal(guesses.turnOf('2001:db8:0:1::1'), 'now');
 });
 
-test('a throttled client gets its replies in order and can still log in with the correct password', async (t) => {
+test('a client can still log in after being throttled for wrong passwords, and gets its replies in order', async (t) => {
   const node = await startLeader(t, { settings: { password: 'sesame' } });
   const client = await node.connect(t);
   const wrong = 'AUTH open\r\n'.repeat(triesMax + 1);

@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../helpers/resources.js';
 import { dataOptions, withData } from './fixtures.js';
 import { startWriter } from './start-writer.js';
 
-test('a data folder whose creation is killed at any moment is completed on the next start', async (t) => {
+test('a node can open its data folder even if an earlier process was killed while creating the folder', async (t) => {
   let interrupted = 0;
   // On a busy machine the first kills may all come after the creation has finished, so allow extra
   // rounds.

@@ -45,7 +45,7 @@ const removals: Record<string, (folder: string) => void> = {
 };
 
 for (const [what, remove] of Object.entries(removals)) {
-  test(`${what} is detected while a node's data is open`, async (t) => {
+  test(`checking a data folder that is in use detects ${what}`, async (t) => {
     const folder = join(temporaryFolder(t), 'n1');
     const data = await DataFolder.open(dataOptions(folder));
     atEnd(t, () => data.close({ keepsIdentity: true }));

@@ -48,7 +48,7 @@ function skipRedialDelays(t: TestContext) {
 }
 
 for (const [what, caller, called, why] of mismatches) {
-  test(`a node ${what} reports only once why its peer keeps rejecting its connections`, async (t) => {
+  test(`a node ${what} reports the reason only once when a peer rejects it repeatedly`, async (t) => {
     const { redialled } = skipRedialDelays(t);
     const { a, b, fromA, call } = await callingPair(t, caller, called);
     call();
@@ -128,7 +128,7 @@ const introductions: readonly [who: string, says: readonly Buffer[]][] = [
 ];
 
 for (const [who, says] of introductions) {
-  test(`an impostor that ${who} does not replace the peer that it claims to be`, async (t) => {
+  test(`a node keeps its connection to the real peer when an impostor ${who}`, async (t) => {
     const { a, b, fromA, call, port } = await callingPair(t, protection, protection);
     call();
     fromA.send([vote(1)]);

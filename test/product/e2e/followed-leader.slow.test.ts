@@ -79,7 +79,7 @@ test('ioredis in Sentinel mode follows a failover without losing or repeating a 
   await countThroughFailover(client, killLeader);
 });
 
-test('in proxy mode, a client of a leader that is deposed sees no errors', async (t) => {
+test('a deposed leader returns no errors to its client if nodes are configured to proxy commands to the current leader', async (t) => {
   const cluster = await endWithTest(
     t,
     LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),
@@ -104,7 +104,7 @@ test('in proxy mode, a client of a leader that is deposed sees no errors', async
   await open;
 });
 
-test('in proxy mode, clients of a follower that becomes leader see no errors, even during BLPOP', async (t) => {
+test('a follower that proxies commands to the leader can become leader without failing any command, even a blocked BLPOP', async (t) => {
   const cluster = await endWithTest(
     t,
     LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),
@@ -131,7 +131,7 @@ test('in proxy mode, clients of a follower that becomes leader see no errors, ev
   );
 });
 
-test('in proxy mode, a client of a follower sees no errors when the leader is killed', async (t) => {
+test('a follower that proxies commands to the leader returns no errors to its client when the leader is killed', async (t) => {
   const cluster = await endWithTest(
     t,
     LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),

@@ -54,7 +54,7 @@ async function untilPrinted(child: ChildProcess, text: RegExp): Promise<string> 
 }
 
 test(
-  "--open passes the page's secret URL to the browser in a private file, which is deleted on exit",
+  "--open keeps the page's secret URL off the browser's command line by using an owner-only temporary file",
   options,
   async (t) => {
     const run = join(program.home, 'run.jsonl');

@@ -33,7 +33,7 @@ const follower = () => tui.view().nodes.find(({ id }) => id !== tui.leader())?.i
 const happened = (event: string, id: string | null) =>
   tui.view().events.some((one) => one.event === event && one.node === id);
 
-test('the arrow keys, j and k select a node', options, async () => {
+test('pressing j, k or an arrow key selects the next or previous node', options, async () => {
   await tui.select('n1');
   await tui.waitForScreen(selected('n2'), 'j');
   await tui.waitForScreen(selected('n3'), 'Down');
@@ -77,29 +77,37 @@ test(
   },
 );
 
-test('c cuts and heals a link, i isolates a node, h heals all links', options, async () => {
-  await tui.select('n1');
-  const cuts = (count: number) => tui.until(({ links }) => links.length === count);
-  await tui.waitForScreen(/cut or heal link n1 to: \[n2\] +n3/, 'c');
-  await tui.perform('cut n1 n3', '3');
-  await cuts(2);
-  await tui.waitForScreen(/link n1 to: \[n2\] +n3/, 'c');
-  await tui.waitForScreen(/link n1 to: +n2 +\[n3\]/, 'Right');
-  await tui.waitForScreen(/link n1 to: \[n2\] +n3/, 'Left');
-  await tui.perform('heal n1 n3', 'Right', 'Enter');
-  await cuts(0);
-  await tui.perform('isolate n1', 'i');
-  await cuts(4);
-  await tui.perform('heal', 'h');
-  await cuts(0);
-});
+test(
+  'pressing "c" cuts or restores a network link, "i" isolates a node, and "h" restores all links',
+  options,
+  async () => {
+    await tui.select('n1');
+    const cuts = (count: number) => tui.until(({ links }) => links.length === count);
+    await tui.waitForScreen(/cut or heal link n1 to: \[n2\] +n3/, 'c');
+    await tui.perform('cut n1 n3', '3');
+    await cuts(2);
+    await tui.waitForScreen(/link n1 to: \[n2\] +n3/, 'c');
+    await tui.waitForScreen(/link n1 to: +n2 +\[n3\]/, 'Right');
+    await tui.waitForScreen(/link n1 to: \[n2\] +n3/, 'Left');
+    await tui.perform('heal n1 n3', 'Right', 'Enter');
+    await cuts(0);
+    await tui.perform('isolate n1', 'i');
+    await cuts(4);
+    await tui.perform('heal', 'h');
+    await cuts(0);
+  },
+);
 
-test("D makes a node's disk slow, and restores it", options, async () => {
-  await tui.waitForScreen(/set the disk of n1 to: \[1 ok\] +2 slow/, 'D');
-  await tui.perform('disk n1 slow 100', '2');
-  await tui.until(() => happened('diskChanged', 'n1'));
-  await tui.perform('disk n1 ok', 'D', '1');
-});
+test(
+  "pressing D opens a menu that sets a node's disk to slow or back to normal",
+  options,
+  async () => {
+    await tui.waitForScreen(/set the disk of n1 to: \[1 ok\] +2 slow/, 'D');
+    await tui.perform('disk n1 slow 100', '2');
+    await tui.until(() => happened('diskChanged', 'n1'));
+    await tui.perform('disk n1 ok', 'D', '1');
+  },
+);
 
 test(
   'P partitions the nodes, C cuts a link one way, l makes a link lossy, and u undoes a change',
@@ -140,7 +148,7 @@ test(
 );
 
 test(
-  "e makes the selected node's election timer expire, and R starts and stops recording the run to a file",
+  "pressing e fires the selected node's election timeout, and pressing R starts or stops recording the cluster to a file",
   options,
   async () => {
     await tui.untilReady();
@@ -180,7 +188,7 @@ async function actOnMessage(key: string, verb: string): Promise<void> {
 }
 
 test(
-  "while the cluster's clock is stopped, b delays a pending message, Backspace drops one, and Enter runs a pending event",
+  "with the cluster's clock stopped, pressing b delays an in-flight message, Backspace drops one, and Enter delivers one or fires a timer",
   options,
   async () => {
     await tui.untilReady();
@@ -194,7 +202,7 @@ test(
 );
 
 test(
-  "[ and ] change the speed of the cluster's clock, Space stops the clock, and n runs the next pending message or timer",
+  'pressing "[" or "]" changes the cluster\'s clock speed, Space stops the clock, and "n" steps to the next message or timer',
   options,
   async () => {
     const speed = (wanted: number) => tui.until((view) => view.speed === wanted);
@@ -211,18 +219,22 @@ test(
   },
 );
 
-test('T makes the election timers expire together, and L kills the leader', options, async () => {
-  await tui.performWhenReady('align', 'T');
-  await tui.until(() => happened('timersAligned', null));
-  await tui.performWhenReady('kill leader', 'L');
-  await tui.until(({ nodes }) => nodes.some(({ state }) => state === 'dead'));
-  await tui.until(() => tui.leader() !== '');
-  await tui.perform('restart n\\d', 'r');
-  await tui.untilReady();
-});
+test(
+  'pressing T makes the election timers expire together, and pressing L kills the leader',
+  options,
+  async () => {
+    await tui.performWhenReady('align', 'T');
+    await tui.until(() => happened('timersAligned', null));
+    await tui.performWhenReady('kill leader', 'L');
+    await tui.until(({ nodes }) => nodes.some(({ state }) => state === 'dead'));
+    await tui.until(() => tui.leader() !== '');
+    await tui.perform('restart n\\d', 'r');
+    await tui.untilReady();
+  },
+);
 
 test(
-  'a adds a voter, A adds a learner, V promotes it, and d removes a node after confirmation',
+  'pressing "a" adds a voter, "A" adds a learner, "V" promotes the learner, and "d" removes a node after confirmation',
   options,
   async () => {
     await tui.performWhenReady('add', 'a');
@@ -281,7 +293,7 @@ test(
 );
 
 test(
-  'the : prompt runs subcommands with Tab completion, and the > prompt sends a Redis command',
+  'the ":" prompt runs leto-cluster commands such as pause, with Tab completion, and the ">" prompt sends Redis commands',
   options,
   async () => {
     const id = follower();

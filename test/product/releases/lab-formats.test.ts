@@ -33,7 +33,7 @@ const failures = [
   fixtureText('1bd065a', 'failure.html.gz'),
 ];
 
-test('links to lab challenge solutions from earlier releases still solve their challenges', () => {
+test('lab challenge solutions that earlier releases encoded in URLs still load and win', () => {
   assert.ok(links.length > 0);
   for (const [link, { step }] of links) {
     const position = fromChallengeLink(`${link.replaceAll('&', '&amp;')}).`);
@@ -58,7 +58,7 @@ test('a malformed link to a lab challenge is rejected with an error that says wh
   assert.throws(() => fromChallengeLink('#v=99'), newerError);
 });
 
-test('saved failed grading runs of the lab still replay to a lost write, and a file with a newer format version is rejected', () => {
+test('replaying a saved lab failure report reproduces its lost write, and a report in a newer format is rejected', () => {
   for (const failure of failures) {
     const trace = traceOfFailureDocument(failure);
     assert.ok(trace);
@@ -69,7 +69,7 @@ test('saved failed grading runs of the lab still replay to a lost write, and a f
   }
 });
 
-test("a failed grading run saved by release 0.2.0 passes when replayed against that release's lab solution", async (t) => {
+test("the lab's reference solution from release 0.2.0 passes the scenario in a failure report saved by that release", async (t) => {
   const saved = traceOfFailureDocument(fixtureText('e392ced', 'failure.html.gz'));
   assert.ok(saved);
   const trace = { ...saved, steps: [...saved.steps, { type: 'calm', goal: 'read' } as const] };
@@ -77,7 +77,7 @@ test("a failed grading run saved by release 0.2.0 passes when replayed against t
   assert.ok(passed);
 });
 
-test('a failed grading run saved in format version 2, with a custom message, still replays to a lost write', () => {
+test('replaying a lab failure report that includes a student-defined message type (format version 2) reproduces its lost write', () => {
   const trace = traceOfFailureDocument(fixtureText('0.3.0', 'failure-without-player.html'));
   assert.ok(trace);
   const VotesForAnyLog = class extends ForwardingRaft {
@@ -87,7 +87,7 @@ test('a failed grading run saved in format version 2, with a custom message, sti
   assert.ok(harms.some(({ losesWrite }) => losesWrite));
 });
 
-test('a failed grading run saved in format version 3, with a snapshot, still replays to a Log Matching violation', () => {
+test('replaying a lab failure report that includes a snapshot (format version 3) reproduces its Log Matching violation', () => {
   const trace = traceOfFailureDocument(fixtureText('5c039a4', 'failure-without-player.html'));
   assert.ok(trace);
   const KeepsAnySuffix = class extends SnapshotRaft {

@@ -40,7 +40,7 @@ for (const [commit, language, stageCount] of [
     assert.equal((await replayLab({ ...program, trace })).failure, null);
   });
 
-  test(`the unimplemented ${language} starter from release ${commit} runs, and fails grading for lack of progress`, {
+  test(`the lab's unedited ${language} starter code from release ${commit} runs, and fails the grader's liveness check`, {
     skip,
   }, async (t) => {
     const { failure } = await checkLab(releasedStarter(t, commit, language, 'raft'));

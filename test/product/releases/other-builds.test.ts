@@ -83,7 +83,7 @@ test('ControlClient controls a cluster started by a compatible build, whether or
   }
 });
 
-test('a cluster started by release 7d4de23 can only be listed and stopped', async (t) => {
+test('ControlClient can get an overview of a cluster started by old release 7d4de23 and stop it, but rejects other requests', async (t) => {
   setHome(temporaryFolder(t));
   const called = await fakeCluster(t, { status: statusOf('7d4de23'), dispatch: null });
   const client = await endWithTest(t, ControlClient.connect(name));
@@ -125,7 +125,7 @@ test('home.json and cluster.json from releases 7d4de23 and eeee35a can still be 
   }
 });
 
-test('ControlServer.claim refuses to overwrite a home.json with a newer format version', async (t) => {
+test('a starting cluster refuses to overwrite its metadata file, home.json, if the file has a newer format version', async (t) => {
   const file = setHome(temporaryFolder(t));
   await writeHomeRecord(name, { pid: 1, dataDir: 'data', isTemporary: false });
   const newer = readFileSync(file, 'utf8').replace('"formatVersion":1', '"formatVersion":99');
@@ -136,7 +136,7 @@ test('ControlServer.claim refuses to overwrite a home.json with a newer format v
   assert.equal(readFileSync(file, 'utf8'), newer);
 });
 
-test('a cluster.json in an unknown newer format is neither opened nor deleted', async (t) => {
+test("a cluster's data folder cannot be opened or deleted if its cluster.json has a newer format version", async (t) => {
   const record = '{"formatVersion":99,"nodes":[{"id":"n1"}],"former":[]}';
   const dataDir = dataWith(t, record);
   await assert.rejects(openClusterFolder(planCluster({ dataDir })), newerError);

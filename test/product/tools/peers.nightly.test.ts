@@ -52,7 +52,7 @@ test('the bench:peers benchmark prints a figure for leto-cluster and for a compe
   assert.deepEqual(readdirSync(folder), []);
 });
 
-test('bench:peers --against prints a dash for a server that cannot run BullMQ jobs, and deletes its jobs from a server that can', {
+test('the BullMQ benchmark deletes its jobs from an external server, and prints a dash for a server that cannot run them', {
   skip: missing('redis-server'),
 }, async (t) => {
   const able = await RedisPeer.start(t);
@@ -71,7 +71,7 @@ test('bench:peers --against prints a dash for a server that cannot run BullMQ jo
   assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':1' }]);
 });
 
-test('the deprecated bench:peers flags --json and --save run `leto-cluster bench` against Redis', {
+test('the bench:peers script still accepts --json and --save, but warns that they are deprecated', {
   skip,
 }, async (t) => {
   const folder = temporaryFolder(t);

@@ -143,7 +143,7 @@ test('the fault injector leaves no fault active after a run with all fault types
   assert.deepEqual(Object.keys(counts), faultNames);
 });
 
-test('the fault injector does not count a fault that the cluster refuses', async () => {
+test("the fault injector's totals exclude faults that the cluster refused to apply", async () => {
   const cluster = new FakeCluster();
   const refused = new Set<number>();
   cluster.dispatch = async (intent) => {
@@ -158,7 +158,7 @@ test('the fault injector does not count a fault that the cluster refuses', async
   assert.equal(counts.pause, pauses - refused.size);
 });
 
-test('the fault injector counts a membership change that timed out, because the change may still take effect', async () => {
+test('the fault injector includes a timed-out membership change in its fault totals, because the change may still take effect', async () => {
   const cluster = new FakeCluster();
   cluster.dispatch = async (intent) => {
     cluster.intents.push(intent);
@@ -177,7 +177,7 @@ test('fault injection stops with an error when a killed node cannot restart', as
   await assert.rejects(runFaults(cluster, ['kill'], 10), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('the fault injector skips pauses if all nodes are dead, and network faults if there is only one node', () => {
+test('the fault injector generates no pause when all nodes are dead, and no network fault in a single-node cluster', () => {
   const prng = new Prng(1);
   const dead = { state: 'dead', report: null } as const;
   const allDead = clusterView(...['n1', 'n2', 'n3'].map((id) => nodeView(id, dead)));

@@ -56,7 +56,7 @@ test('a joining node learns the cluster id from the member that it contacts', as
   assert.equal(await askForCluster(address, limits), 'c1');
 });
 
-test('a joining node asks a member for the member list only after that member has served a linearizable read', async (t) => {
+test('a joining node avoids a stale member list by waiting for a linearizable read to succeed before requesting the list', async (t) => {
   const { address, asked } = await member(t, '-not leader\r\n', ':0\r\n', introduction);
   assert.deepEqual(await askForStatus(address, signal), { retryReason: 'not leader' });
   const status = await askForStatus(address, signal);
@@ -104,7 +104,7 @@ test('a joining node gives up on an HTTP server that requires a password or is n
   }
 });
 
-test("when a node asks a peer for Raft addresses, the peer's self-reported address overrides its entry in the member list", async (t) => {
+test("a node trusts the Raft address that a peer reports for itself over the address in that peer's member list", async (t) => {
   const fields = [
     bulks('id', 'id1', 'clusterId', 'c1', 'raftAddress', '127.0.0.1:9', 'addresses'),
     `*4\r\n${bulks('id1', '127.0.0.1:1', 'id2', 'b:2')}`,
@@ -164,7 +164,7 @@ for (const answer of ['-WRONGPASS invalid password\r\n', '-ERR AUTH without any 
   });
 }
 
-test('joining a cluster managed by leto-cluster fails with a hint to use `leto-cluster add`', async (t) => {
+test('a standalone leto node refuses to join a cluster started by the leto-cluster command, and suggests `leto-cluster add`', async (t) => {
   const { address } = await member(t, supervised);
   const message = /use `leto-cluster add`$/;
   await assert.rejects(askForCluster(address, limits), { code: 'LETO_NODE_STATE', message });
@@ -202,7 +202,7 @@ test('a join times out when the contacted member never replies', async (t) => {
   await assert.rejects(asking, { code: 'LETO_TIMED_OUT' });
 });
 
-test('cancelling a join removes the node from the cluster only if it is still a learner with the same address', async (t) => {
+test('a node that cancels its join removes its id from the cluster only if that id is a learner at its own address', async (t) => {
   for (const [role, raft, isRemoved] of [
     ['learners', '127.0.0.1:15380', true],
     ['learners', '127.0.0.1:15381', false],

@@ -47,7 +47,7 @@ for (const flag of ['listen', 'http']) {
   });
 }
 
-test('a config reload cannot replace the password of a public port with TLS, because enabling TLS needs a restart', {
+test('a publicly reachable node keeps its password if a reloaded config relies on TLS instead, because enabling TLS needs a restart', {
   skip: missing('openssl'),
 }, async (t) => {
   const { cert, key, ca } = await (await Authority.create(t)).sign('node');
@@ -64,7 +64,7 @@ test('a config reload can remove the password if the node listens on loopback or
   );
 });
 
-test('a password that one config reload added to a public port is not removed by reloading an empty config', (t) => {
+test('a publicly reachable node keeps its password when an empty config is reloaded, even if an earlier reload set that password', (t) => {
   const listen = 'listen 0.0.0.0:4001';
   assert.equal(reload(t, `${listen}\ninsecure`, `${listen}\npassword`, '').password, 'sesame');
 });

@@ -56,7 +56,7 @@ async function stepsFrom(replies: Record<string, RespReply[]>): Promise<CopyStep
 
 const texts = (...words: string[]) => arrayReply(words.map(bulkReply));
 
-test('keys of module types and TTLs of hash fields are reported as unsupported instead of silently dropped', async () => {
+test('copying data reports Redis module keys and hash field TTLs as unsupported instead of silently dropping them', async () => {
   const PTTL = [integerReply(-1)];
   assert.deepEqual(await stepsFrom({ TYPE: [bulkReply('ReJSON-RL')], PTTL }), [
     { what: 'keys of type ReJSON-RL', name: 'k' },

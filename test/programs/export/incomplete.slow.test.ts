@@ -162,7 +162,7 @@ for (const [name, { source, target, meanwhile, proxy, says }] of Object.entries(
   });
 }
 
-test('copying data from a Redis replica warns, or fails if the replica reports that its master is down', {
+test('copying data warns that the source is a Redis replica, and fails if the replica reports that its master is down', {
   skip,
 }, async (t) => {
   const master = await startRedis(t, '--repl-diskless-sync', 'no');
@@ -192,7 +192,7 @@ test('copying data from a Redis Cluster node is refused, even if that node denie
   await assert.rejects(openServer(t, port), /node of a Redis Cluster/);
 });
 
-test('copying from a leto follower never yields stale data, even with --reads local', {
+test('copying data from a leto follower never yields stale data, even if the cluster is configured to allow stale reads', {
   skip,
 }, async (t) => {
   const { succeeds, cluster, secondPort } = await startProgram(t, '--reads', 'local');

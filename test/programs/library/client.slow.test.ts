@@ -40,7 +40,7 @@ test('the client fails over to a new leader while the old one is paused', async 
   await cluster.waitForReady();
 });
 
-test('a client and its duplicates follow the leader, and disconnect when the cluster closes', async (t) => {
+test('a client and its duplicate() reconnect after the leader is killed, and disconnect when the cluster closes', async (t) => {
   const other = await endWithTest(t, startCluster(steadyTiming));
   const client = other.client();
   const subscriber = client.duplicate();
@@ -79,7 +79,7 @@ test("cluster.client() uses the cluster's TLS settings and password, also after 
   assert.equal(await other.during(other.pause('leader'), () => client.get('a')), 'b');
 });
 
-test('cluster.client() passes options to ioredis and to duplicates, but rejects `port`', async () => {
+test('cluster.client() accepts ioredis options other than `port`, and client.duplicate() inherits them', async () => {
   const client = cluster.client({ keyPrefix: 'shop:', db: 2, lazyConnect: true });
   assert.equal(client.status, 'wait');
   await client.duplicate().set('a', 'b');
@@ -88,7 +88,7 @@ test('cluster.client() passes options to ioredis and to duplicates, but rejects 
 });
 
 for (const follower of ['error', 'readonly', 'moved'] as const) {
-  test(`a plain ioredis client built from client.options follows the leader (follower mode ${follower})`, async (t) => {
+  test(`a plain ioredis client built from client.options keeps writing across leadership transfers, with the cluster option follower: ${follower}`, async (t) => {
     const other = await endWithTest(t, startCluster({ ...steadyTiming, follower }));
     const copy = endWithTest(t, new Redis({ ...other.client().options } as object));
     copy.on('error', () => {});
@@ -118,7 +118,7 @@ test("client.options.port is the current leader's port, unless the cluster has a
   assert.equal(`redis://127.0.0.1:${other.client().options.port}`, other.primaryUrl);
 });
 
-test('a write rejected by a former leader is applied only once, even if reconnectOnError requests a resend', async (t) => {
+test("each write is applied exactly once across leadership transfers, even if ioredis's reconnectOnError also asks to resend it", async (t) => {
   const other = await endWithTest(t, startCluster({ ...steadyTiming, follower: 'readonly' }));
   const client = other.client({ reconnectOnError: () => 2 });
   let [count, isWriting] = [0, true];
@@ -148,7 +148,7 @@ test('cluster.client() ignores options whose value is undefined', async (t) => {
   assert.equal(await client.ping(), 'PONG');
 });
 
-test('a node removed with LEAVE can still be looked up and stopped', async (t) => {
+test('cluster.node(id) still returns a usable handle after the LEAVE command has removed that node from the cluster', async (t) => {
   const other = await endWithTest(t, startCluster(steadyTiming));
   await other.transfer('n1');
   const { url } = other.node('n3');
@@ -165,7 +165,7 @@ test('with autoResendUnfulfilledCommands off, unanswered commands reject on a le
   assert.equal(await client.ping(), 'PONG');
 });
 
-test('a subscriber and a BLPOP client receive the first message and item sent after a leader change', async () => {
+test('a PUBLISH and an RPUSH right after a leader change reach clients that were already waiting in SUBSCRIBE and BLPOP', async () => {
   const [client, subscriber, worker] = [cluster.client(), cluster.client(), cluster.client()];
   await Promise.all([client.ping(), subscriber.subscribe('news'), worker.ping()]);
   const [heard, job] = [once(subscriber, 'message'), worker.blpop('jobs', 0)];
@@ -208,7 +208,7 @@ test('a WATCH transaction rejects with UNCERTAIN if the connection drops before 
   assert.deepEqual(await client.multi().ping().exec(), [[null, 'PONG']]);
 });
 
-test('after RAFT SESSION, a write that the client resends because its reply was lost is applied only once', async () => {
+test('a write resent after a lost reply is applied only once if the client enabled deduplication with RAFT SESSION', async () => {
   const client = cluster.client();
   await client.call('RAFT', 'SESSION', 'till', 1);
   client.stream.pause();
@@ -238,7 +238,7 @@ test('a READONLY error returned by a script reaches the caller instead of causin
   );
 });
 
-test('waitForLeader() ignores its `not` option with a warning unless the option names a single node', async (t) => {
+test('waitForLeader({ not }) warns and excludes no node if `not` is anything other than a single node', async (t) => {
   const { mock } = t.mock.method(process, 'emitWarning', () => {});
   const { id } = await cluster.leader();
   for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader(), 'n9'])

@@ -327,7 +327,7 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
 ];
 
 for (const [sentence, good, evidence, bad, obstacle] of cases) {
-  test(`the lesson condition "${sentence}" is true or false depending on the cluster state, and gives the reason`, () => {
+  test(`the lesson condition "${sentence}" holds for a matching cluster state, fails for another, and explains both results`, () => {
     const condition = parseCondition(sentence, () => {});
     assert.deepEqual(condition(good), { holds: true, text: evidence, wanted: sentence });
     assert.deepEqual(condition(bad), { holds: false, text: obstacle, wanted: sentence });

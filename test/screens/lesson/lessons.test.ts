@@ -41,7 +41,7 @@ test('the texts of each built-in lesson step are short enough to leave room for 
   assert.deepEqual(tooLong, []);
 });
 
-test('the core lessons are listed first, run without PreVote, and mark a correct choice for every question', () => {
+test('the introductory lessons are listed first, run without PreVote, and define a correct answer for every question', () => {
   const lessons = readLessons();
   const core = lessons.filter(({ track }) => track === 'core');
   assert.deepEqual(lessons.slice(0, core.length), core);
@@ -200,14 +200,14 @@ test('an old link to a lesson step still works after the step has moved to anoth
   });
 });
 
-test("every lesson's title is a question shown on its first slide, and parsing it gives no warnings", () => {
+test('every built-in lesson parses without warnings, and has a question as the title of its first slide', () => {
   for (const { title, steps, warnings } of readLessons()) {
     assert.match(title, /\?$/);
     assert.deepEqual([steps[0]?.cues?.before.title, warnings], [title, []]);
   }
 });
 
-test('built-in lessons show a fault before asking the student about it, except once in the fsync lesson', () => {
+test('no built-in lesson step both asks a question and injects a fault, except one step of the fsync lesson', () => {
   const isFault = /^- do: (kill|isolate|partition|cut|pause|disk) .*/m;
   const late = Object.entries(readLessonTexts()).flatMap(([name, text]) =>
     text

@@ -84,7 +84,7 @@ test('node names in a lesson file are case-insensitive', () => {
   assert.throws(() => parseLesson(dashed, 'x.md', 'x'), /an en dash, .*; type --no-pre-vote$/);
 });
 
-test('"follower" in a lesson\'s command is resolved to a node that is currently a follower', () => {
+test('a lesson file can address a Redis command to "follower", which selects a node that is currently a follower', () => {
   const [kill] = parseLesson(good, 'x.md', 'x').steps;
   const [first, second] = kill?.actions(sceneOf()) ?? [];
   assert.deepEqual(first, { type: 'intent', intent: { type: 'kill', target: 'leader' } });
@@ -194,7 +194,7 @@ test('an invalid "- reveal:" or "- point:" line in a lesson file is rejected wit
   }
 });
 
-test('in a lesson file of an older format version, a bullet that starts with a keyword of a newer version is kept as text', () => {
+test('an old-format lesson file keeps "- point at the leader" as plain text, although newer formats make "point" a keyword', () => {
   const list = '- point at the leader\n- time the election';
   const [step] = parseLesson(`# Title\n\nTeaches.\n\n## Step\n\n${list}`, 'x.md', 'x').steps;
   assert.deepEqual([step?.instructions, step?.cues], [list, null]);

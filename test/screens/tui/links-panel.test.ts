@@ -31,7 +31,7 @@ test('without faults, the links panel shows message rates and no fault descripti
   checkPanelGolden('links-whole', linksPanel, sceneOf({ ...healthy(), rates }), 6);
 });
 
-test('each link fault is shown in its matrix cell and described in a sentence', () => {
+test('the network links panel marks each fault in its node-to-node table, and describes the fault in a sentence', () => {
   const scene = sceneOf({ ...healthy(), rates, links: faults }, { focus: 'links' });
   checkPanelGolden('links-faults', linksPanel, scene, 11);
 });

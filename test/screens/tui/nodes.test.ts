@@ -82,12 +82,12 @@ test('nodes are shown in a table only when their cards do not fit', () => {
   assert.deepEqual(countsOf(9), [1, 1, 9]);
 });
 
-test('a node table with few rows keeps the selected node visible, and counts the hidden ones', () => {
+test('when not all nodes fit in the table, the selected node stays visible and a line says how many are hidden', () => {
   const scene = sceneOf(healthy(9), { selected: nodeId('n8') });
   assert.match(frameText(nodeTable.draw(scene, 76, 4)), /\n▸n8 .*\n and 6 more nodes/);
 });
 
-test('only the leader of the latest term has a heavy border, and a dead node has a dashed one', () => {
+test("the terminal UI draws a thick border only around the latest term's leader, and a dashed border around a dead node", () => {
   const scene = sceneOf(partitioned());
   assert.deepEqual(
     framesOf(scene).map(({ border }) => border?.shape),
@@ -155,7 +155,7 @@ test('a node that reports itself unhealthy because of its disk is labelled "slow
   );
 });
 
-test("a node's card lists the faults of its own disk and its own links", () => {
+test('the terminal UI shows each disk or network fault only on the nodes that it affects', () => {
   const links = [cutLink('n1', 'n2'), linkOf('n2', 'n3', { drop: 0.1, delayMs: 5 })];
   const disks = [{ node: nodeId('n1'), type: 'lying' as const }];
   const view = { ...healthy(4), links, faults: { ...healthy().faults, disks } };

@@ -87,7 +87,7 @@ function linesOf(still: Still, size = usual, paint = paintPlain): string[] {
     .map((line) => paint(line).trimEnd());
 }
 
-test('a lesson slide shows only node names until a step reveals more, and is empty while the cluster is being prepared', async () => {
+test('a lesson slide draws no nodes while the cluster is being set up, and only their names until the lesson reveals more', async () => {
   const still = await stillOf('Bare', 'asking');
   const pictureOf = (one: Still) => linesOf(one).slice(0, 12).join('');
   assert.equal(pictureOf(still), '│n1││n2││n3││n4││n5│');
@@ -121,7 +121,7 @@ test('on a slide, only committed log entries have a filled background, and a hig
   }
 });
 
-test('the lesson directive "reveal: commits" adds only a legend for committed entries to the slide', async () => {
+test('"reveal: commits" in a lesson file adds a legend for committed entries to the slide\'s heading, and changes no other row', async () => {
   const still = await stillOf('Write');
   const [heading = '', ...rows] = linesOf(directed(still, { layers: ['commits'] }));
   const [bareHeading = '', ...bareRows] = linesOf(directed(still, { layers: [] }));
@@ -130,12 +130,12 @@ test('the lesson directive "reveal: commits" adds only a legend for committed en
   assert.deepEqual(rows, bareRows);
 });
 
-test('a slide draws a truncated log entry with strikethrough', async () => {
+test('a lesson slide strikes through an entry that a node has removed from its log', async () => {
   const screen = linesOf(await stillOf('Repair'), usual, paintFor(8, 'dark')).join('\n');
   assert.ok(screen.includes('\x1b[9m1\x1b[29m'));
 });
 
-test("on a slide with five nodes, showing a long answer to the step's question does not move the nodes' logs", async () => {
+test("a lesson slide keeps five nodes' logs at the same screen position when a long quiz answer appears", async () => {
   const [asked, answered] = [await stillOf('Vote', 'asking'), await stillOf('Vote')];
   const placesOf = (still: Still) =>
     linesOf(still)

@@ -60,7 +60,7 @@ test('a pasted ":kill n2" stays in the prompt until Enter is pressed separately'
   assert.deepEqual(outcomeOf([':kill n2\r', '\r']).done, ['kill n2']);
 });
 
-test('fast typing and repeated keys that arrive in one read still work as keys', () => {
+test('fast or repeated keystrokes are not mistaken for pasted text when the terminal delivers them together', () => {
   assert.deepEqual(outcomeOf(['1kjjx']).done, ['kill n3']);
   assert.deepEqual(outcomeOf(['c2']).done, ['cut']);
   assert.deepEqual(outcomeOf(['ssss']).done, Array(4).fill('snapshot n1'));
