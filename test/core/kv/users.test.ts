@@ -84,14 +84,14 @@ for (const [name, ...rules] of awkwardUsers)
     }
   });
 
-test('a store that runs version 1 of the command rules saves ACL users in the old snapshot format', () => {
+test('a state machine that has not been upgraded from version 1 saves ACL users in the old snapshot format', () => {
   const machine = machineWith('ann', ['on', '~a(b)', '+config|get', '(~( +set)']);
   const slices = slicesOf(machine.beginSnapshot(), 100);
   assert.ok(slices[0]?.startsWith('\u00018'));
   assert.deepEqual(stateOf(restore(slices)), stateOf(machine));
 });
 
-test('restoring a user from ACL text drops the permissions listed after a rule that contains a space', () => {
+test('a user restored from a line of ACL text loses permissions granted after a rule with a space, such as "+get|a b"', () => {
   const [user] = roundTripAsLines(
     machineWith('ann', ['+del', '+get|a b', '+set', '-keys', '(~* +@all)']),
   );
@@ -99,7 +99,7 @@ test('restoring a user from ACL text drops the permissions listed after a rule t
   assert.deepEqual(user?.selectors, []);
 });
 
-test('a user with only +@connection may call TIME from a script, even after a direct TIME was denied', () => {
+test('an ACL user with only +@connection is denied TIME as a direct command, but may still call it from a script', () => {
   const machine = machineWith('ann', ['on', '+@connection']);
   const user = machine.keyspace.users.get('ann');
   assert.ok(user && denialOf(user, { name: 'time', kind: null, group: 'server', keys: null }, []));

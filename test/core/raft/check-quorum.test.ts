@@ -47,7 +47,7 @@ test('the leader of a three-node cluster stays leader as long as one follower re
   assert.equal(cluster.leader.state.currentTerm, 1);
 });
 
-test('a single-node leader stays leader, however long it stalled (6.2)', () => {
+test('the leader of a single-node cluster does not step down after a ten-second pause (6.2)', () => {
   const node = new Node({ voters: [n1] });
   makeLeader(node);
   node.wait(10_000);
@@ -85,7 +85,7 @@ test('a leader does not step down while a follower keeps acknowledging entries, 
   assert.deepEqual(node.readResults, [], 'but a lease needs an answered round (6.4.1)');
 });
 
-test('a leader steps down if its only responsive follower keeps repeating its reply to one old heartbeat (6.2)', () => {
+test('a leader steps down if it receives nothing but duplicates of one old heartbeat reply (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   for (let passedMs = 0; passedMs < 700; passedMs += 100) {
@@ -136,7 +136,7 @@ test('a restarted node ignores RequestVote for the minimum election timeout, in 
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 2, true)]);
 });
 
-test('a node of a new cluster grants its vote without waiting, because no leader can exist yet (4.2.3)', () => {
+test('a node of a new cluster may vote right after startup, because there is no leader to disrupt (4.2.3)', () => {
   const node = new Node();
   node.step(requestVote(n3, n1, 1, [0, 0]));
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 1, true)]);
@@ -161,7 +161,7 @@ test('with CheckQuorum, a node that keeps starting elections does not depose a l
   assert.equal(cluster.leader.state.currentTerm, 1);
 });
 
-test('without CheckQuorum a server that keeps campaigning deposes the leader (4.2.3)', () => {
+test('without CheckQuorum, a node can depose the leader by repeatedly starting elections (4.2.3)', () => {
   const cluster = clusterOf(5, { preVote: false, checkQuorum: false });
   cluster.elect(n1);
   cluster.cut(n1, n5);

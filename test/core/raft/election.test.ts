@@ -65,7 +65,7 @@ test('each election timeout is a new random value between the minimum and the ma
   assert.ok(timeouts.size > 200, `${timeouts.size} different timeouts`);
 });
 
-test('a candidate becomes leader once a majority grants its vote, and follower once it can no longer win (3.4)', () => {
+test('a candidate becomes leader with a majority of votes, and steps down as soon as a majority is out of reach (3.4)', () => {
   const cases: [voters: number, granted: number, refused: number, role: string][] = [
     [1, 0, 0, 'leader'],
     [3, 1, 0, 'leader'],
@@ -116,14 +116,14 @@ test('a split vote is resolved by the random timeouts of the next election (3.4)
   }
 });
 
-test('a node in a new cluster waits less than the minimum election timeout before its first election (3.4)', () => {
+test('the first election of a new cluster starts early, before the minimum election timeout has passed (3.4)', () => {
   for (let prngSeed = 0; prngSeed < 100; prngSeed += 1) {
     const { state } = new Node({ options: { prngSeed } });
     assert.ok(state.electionDeadlineMs < state.options.electionTimeoutMsMin);
   }
 });
 
-test('randomized election timeouts usually put the two earliest candidates more than one round trip apart (3.4)', () => {
+test('with randomized timeouts, the first two election timers usually expire more than one round trip apart (3.4)', () => {
   const roundTripMs = 10;
   let conflicts = 0;
   for (let prngSeed = 0; prngSeed < 1000; prngSeed += 1) {
@@ -136,7 +136,7 @@ test('randomized election timeouts usually put the two earliest candidates more 
   assert.ok(conflicts < 250, `${conflicts} conflicts in 1000 elections`);
 });
 
-test('a candidate that hears from the leader of its term becomes its follower (3.4)', () => {
+test('a candidate becomes a follower when it receives AppendEntries of the same or a higher term (3.4)', () => {
   for (const term of [1, 2]) {
     const node = candidate();
     node.step(appendEntries(n2, n1, term));
@@ -239,7 +239,7 @@ test('a RequestVote from an older term is rejected, and the reply carries the cu
   assert.deepEqual(node.run(), [requestVoteReply(n1, n2, 5, false)]);
 });
 
-test('only a granted vote resets the election timer (3.4)', () => {
+test("granting a vote resets a node's election timer, but rejecting a candidate does not (3.4)", () => {
   const refuses = new Node({ log: [2], options: bare });
   const grants = new Node({ log: [2], options: bare });
   const before = grants.state.electionDeadlineMs;
@@ -361,7 +361,7 @@ test('a learner never campaigns, and is not asked for its vote (4.2.1)', () => {
   assert.equal(theOnly(voter.run(), 'RequestVote').to, n2);
 });
 
-test('with fastFailover, a follower campaigns as soon as its connection to the leader breaks', () => {
+test('the fastFailover option makes a follower campaign as soon as its connection to the leader breaks', () => {
   for (const fastFailover of [true, false]) {
     const node = new Node({ options: { fastFailover } });
     node.step(appendEntries(n2, n1, 1, { entries: entriesOf([1]) }));

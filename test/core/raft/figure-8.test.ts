@@ -62,7 +62,7 @@ test('Figure 8 (d): if S1 fails, S5 can be elected and overwrite the uncommitted
   }
 });
 
-test('Figure 8 (e): an entry of term 4 on a majority also commits the entry of term 2, and S5 cannot be elected', () => {
+test('Figure 8 (e): committing the entry of term 4 also commits the entry of term 2, and S5 cannot be elected', () => {
   const cluster = clusterAtStepC();
   cluster.deliver(({ to }) => to === n3 || to === n4);
   cluster.deliver(({ to }) => to === n1);

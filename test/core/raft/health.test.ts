@@ -50,7 +50,7 @@ test('a follower that is always one second behind the leader reports itself as h
     assert.equal(healthAfterAppend(node, Math.max(1, commit - 20), commit), null, `at ${commit}`);
 });
 
-test('a follower that always lags by one heartbeat eventually reports itself as healthy', () => {
+test("a follower eventually reports itself healthy even if it always stays one entry behind the leader's commit index", () => {
   const node = new Node();
   assert.deepEqual(
     [healthAfterAppend(node, 1, 2), healthAfterAppend(node, 2, 3), healthAfterAppend(node, 3, 4)],
@@ -71,7 +71,7 @@ test('a follower marked unhealthy for lagging must keep up for many heartbeats b
   assert.deepEqual(new Set(problems.slice(healthyAt)), new Set([null]));
 });
 
-test('after a full restart, no node is healthy until it has replayed its log', () => {
+test('after all nodes restart, each reports itself unhealthy until it has replayed its log', () => {
   const options = { applyEntriesMax: 1 };
   const cluster = clusterWith(Array(3).fill({ log: Array(20).fill(1), options }));
   for (const node of cluster.members) {
@@ -115,7 +115,7 @@ test('a node is unhealthy while a disk write takes longer than an election timeo
   assert.equal(ownHealthProblem(node.state), null);
 });
 
-test('the leader reports a follower as unhealthy if its replies are lost, although the follower reports itself as healthy', () => {
+test("when a follower's messages to the leader are lost, the leader reports the follower unhealthy, but the follower reports itself healthy", () => {
   const cluster = clusterWithLeader();
   cluster.cut(n3, n1);
   cluster.advance(700);
@@ -140,14 +140,14 @@ test('a peer whose connection broke is not chosen for a leadership transfer unti
   assert.equal(bestTransferTarget(state), n2);
 });
 
-test('a peer that missed a heartbeat is not chosen for a leadership transfer', () => {
+test('a leader prefers to transfer leadership to a peer that answered the last heartbeat', () => {
   const cluster = clusterWithLeader();
   cluster.isolate(n2);
   cluster.advance(50);
   assert.equal(bestTransferTarget(cluster.leader.state), n3);
 });
 
-test('when the leader requests a disk health check, a follower replies with isTestingDisk until a test write is synced', () => {
+test('a follower that is asked to check its disk tells the leader that the check is pending until a test write is synced', () => {
   const node = new Node();
   healthAfterAppend(node, 1, 1);
   const request = { ...appendEntries(n2, n1, 1, { round: 9 }), diskTest: 9 };

@@ -59,7 +59,7 @@ test('a leader ignores a delayed reply that a re-added server sent before its re
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), null);
 });
 
-test('a learner cannot be promoted until it has replied and lags by at most promotionLagEntriesMax entries (4.2.1)', () => {
+test('a learner cannot be promoted until the leader knows that it is at most promotionLagEntriesMax entries behind (4.2.1)', () => {
   const node = withLearner();
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), 'notCaughtUp');
   for (let write = 0; write < 8; write += 1) node.raft.propose('x');
@@ -70,7 +70,7 @@ test('a learner cannot be promoted until it has replied and lags by at most prom
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), null);
 });
 
-test('a disconnected learner does not make the leader step down, and a connected one does not help it commit (4.2.1)', () => {
+test('a leader needs no learner to stay leader, and cannot use a learner to form a commit majority (4.2.1)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.join(emptyNode(n4));
@@ -96,14 +96,14 @@ test('a learner never starts an election, however long it is disconnected (4.2.1
   assert.equal(cluster.member(n4).state.currentTerm, 1);
 });
 
-test('a server that does not know the members does not campaign (4.2.1)', () => {
+test('a joining server does not campaign before it has received the list of members (4.2.1)', () => {
   const node = emptyNode(n4);
   node.wait(5000);
   assert.deepEqual(node.run(), []);
   assert.equal(node.state.currentTerm, 0);
 });
 
-test('a learner grants a PreVote, because the candidate may have a newer configuration in which it is a voter (4.1)', () => {
+test('a learner grants a PreVote, because it may have been promoted to voter without knowing yet (4.1)', () => {
   const node = new Node({ id: n4, voters: [n1, n2, n3], learners: [n4], currentTerm: 1 });
   node.setClock(1000);
   node.step(preVote(n1, n4, 2, [0, 0]));

@@ -17,14 +17,14 @@ function follower(): Node {
   return node;
 }
 
-test('a follower with a live leader ignores a PreVote rejection with a higher term (4.2.3)', () => {
+test('a follower of a live leader does not adopt the higher term of a PreVote rejection (4.2.3)', () => {
   const node = follower();
   node.step(preVoteReply(n3, n2, 2, false));
   assert.equal(node.state.currentTerm, 1);
   assert.equal(node.state.leaderId, n1);
 });
 
-test('a RequestVoteReply of a higher term is ignored while a leader is alive (4.2.3)', () => {
+test('a follower of a live leader ignores a RequestVoteReply with a higher term (4.2.3)', () => {
   const node = follower();
   node.step(requestVoteReply(n3, n2, 2, false));
   assert.equal(node.state.currentTerm, 1);
@@ -52,13 +52,13 @@ test('a restarted node refuses to cast a new vote for one election timeout, beca
   assert.deepEqual(node.run(), [requestVoteReply(n2, n3, 1, true)]);
 });
 
-test('a restarted node grants a repeated RequestVote from the candidate that it already voted for, even while a leader may be alive', () => {
+test('a restarted node immediately grants a repeated RequestVote from the candidate that it already voted for', () => {
   const node = new Node({ id: n2, voters: [n1, n2, n3], currentTerm: 1, votedFor: n3 });
   node.step(requestVote(n3, n2, 1, [0, 0]));
   assert.deepEqual(node.run(), [requestVoteReply(n2, n3, 1, true)]);
 });
 
-test('a node grants its vote for a leadership transfer even though the leader is alive (3.10)', () => {
+test('a follower votes for the target of a leadership transfer even though the leader is alive (3.10)', () => {
   const node = follower();
   node.step({ ...requestVote(n3, n2, 2, [0, 0]), isTransfer: true });
   assert.equal(node.state.votedFor, n3);

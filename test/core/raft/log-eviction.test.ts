@@ -89,7 +89,7 @@ test('a node that applies a long log evicts the applied entries from memory in a
   assert.ok(bases.size > 1 && bases.size < 40, `${bases.size} steps`);
 });
 
-test('a peer that needs an evicted entry catches up once the leader has taken a new snapshot (chapter 5)', () => {
+test('a lagging follower catches up from a new snapshot if the leader has evicted the missing entries from memory (chapter 5)', () => {
   const cluster = clusterWith(Array.from({ length: 3 }, () => ({ options })));
   cluster.elect(n1);
   cluster.isolate(n3);

@@ -103,7 +103,7 @@ test('firstIndexOfTermAt and lastIndexWithTermAtMost find the boundaries between
   assert.equal(log.lastIndexWithTermAtMost(term(9), index(4)), 4);
 });
 
-test("searching the Raft log for a term's first or last index stops at the compaction point", () => {
+test("a search for a term's first or last index goes no further back than the last compacted entry", () => {
   const log = logOf([4, 4, 5], { index: 7, term: 4 });
   assert.equal(log.firstIndexOfTermAt(index(9)), 8);
   assert.equal(log.lastIndexWithTermAtMost(term(2), index(10)), 7);

@@ -22,7 +22,7 @@ function wouldVote(node: Node): boolean {
   return ofType(node.run(), 'PreVoteReply')[0]?.voteGranted === true;
 }
 
-test('a follower neither campaigns nor grants PreVotes during the time for which its leader announced that it would be busy', () => {
+test('a follower neither campaigns nor grants PreVotes while it waits for the leader to finish a long-running command', () => {
   const node = waitingFollower();
   node.wait(2250);
   assert.equal(node.state.role, 'follower');
@@ -33,7 +33,7 @@ test('a follower neither campaigns nor grants PreVotes during the time for which
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a follower returns to its normal election timeout when a leader that announced it would be busy sends a heartbeat', () => {
+test("a heartbeat restores a follower's normal election timeout after the leader had warned of a long-running command", () => {
   const node = waitingFollower();
   node.wait(100);
   node.step(appendEntries(n1, n2, 1));
@@ -41,7 +41,7 @@ test('a follower returns to its normal election timeout when a leader that annou
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a follower stops extending its election timeout for a busy leader once that leader disconnects', () => {
+test('a follower stops waiting for its leader to finish a long-running command once the leader disconnects', () => {
   const node = waitingFollower();
   node.raft.peerLost(n3);
   node.wait(600);
@@ -51,14 +51,14 @@ test('a follower stops extending its election timeout for a busy leader once tha
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a follower stops extending its election timeout for a busy leader once a new term begins', () => {
+test('a follower stops waiting for its leader to finish a long-running command once a new term begins', () => {
   const node = waitingFollower();
   node.step(appendEntries(n3, n2, 2));
   node.wait(600);
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a follower ignores an "I will be busy" message (LongTurn) that is not from the leader of its current term', () => {
+test('a follower extends its election timeout for a long-running command only if the warning comes from its current leader', () => {
   for (const message of [longTurn(n3, n2, 1, 2000), longTurn(n1, n2, 0, 2000)]) {
     const node = new Node({ id: n2 });
     node.step(appendEntries(n1, n2, 1), message);
@@ -79,7 +79,7 @@ test('a leader announces the expected duration of a long-running command to all 
   assert.equal(ofType(node.run(), 'LongTurn')[0]?.forMs, 1000);
 });
 
-test('a leader sends any heartbeats that are due before it announces a long-running command', () => {
+test('a leader sends any heartbeats that are due before it warns its peers of a long-running command', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(800);
@@ -92,7 +92,7 @@ test('a leader sends any heartbeats that are due before it announces a long-runn
   assert.equal(ofType(messages, 'LongTurn')[0]?.forMs, 1000);
 });
 
-test("a leader's CheckQuorum deadline is extended by the time for which it announced that it would be busy (6.2)", () => {
+test('a leader extends its CheckQuorum deadline by the expected duration of a long-running command (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(2000);
@@ -103,7 +103,7 @@ test("a leader's CheckQuorum deadline is extended by the time for which it annou
   assert.equal(node.state.role, 'follower');
 });
 
-test('a leader postpones its quorum check further when it announces a second, longer-running command (6.2)', () => {
+test('a leader extends its CheckQuorum deadline again when it warns its peers of a second, longer-running command (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(400);
@@ -114,7 +114,7 @@ test('a leader postpones its quorum check further when it announces a second, lo
   assert.equal(node.state.role, 'leader');
 });
 
-test('an isolated leader cannot avoid stepping down by repeatedly announcing long-running commands (6.2)', () => {
+test('an isolated leader steps down even if it keeps extending its CheckQuorum deadline for long-running commands (6.2)', () => {
   const node = new Node({ options: { longTurnMsMax: 2000 } });
   makeLeader(node);
   for (let turn = 0; turn < 2; turn += 1) {
@@ -137,7 +137,7 @@ test('a leader does not step down during consecutive long-running commands if a 
   assert.equal(node.state.role, 'leader');
 });
 
-test('a leader extends its CheckQuorum deadline when a follower announces that it will be busy (6.2)', () => {
+test('a leader postpones its CheckQuorum step-down when a follower warns that a long-running command will delay its replies (6.2)', () => {
   const follower = new Node({ id: n2 });
   follower.step(appendEntries(n1, n2, 1));
   follower.raft.announceLongTurn(2000);
@@ -160,7 +160,7 @@ test('if a leader and a follower both announce long-running commands, the quorum
   assert.equal(node.state.role, 'leader');
 });
 
-test("a leader's read lease is not extended when the leader announces that it will be busy (6.4.1)", () => {
+test('a leader does not extend its read lease when it warns its peers of a long-running command (6.4.1)', () => {
   const node = new Node();
   makeLeader(node);
   node.step(appendEntriesReply(n2, n1, 1, { round: 1, match: 1 }));

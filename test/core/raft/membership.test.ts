@@ -16,7 +16,7 @@ test('a membership change is appended to the log as a configuration entry (4.1)'
   assert.deepEqual(decodeConfiguration(entry?.data ?? ''), { voters: [n1, n2], learners: [] });
 });
 
-test('a server uses the latest configuration in its log, committed or not (4.1)', () => {
+test('a server takes its list of voters from the latest configuration in its log, committed or not (4.1)', () => {
   const node = leader({ voters: [n1, n2, n3, n4, n5] });
   node.step(appendEntriesReply(n4, n1, 1, { match: 1 }));
   node.run();
@@ -109,7 +109,7 @@ test('a new leader refuses membership changes until its no-op is committed (4.1,
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), null);
 });
 
-test('a new leader refuses membership changes until the change that it inherited is committed (4.1)', () => {
+test('a new leader refuses membership changes while one from the previous leader is still uncommitted (4.1)', () => {
   const node = new Node({ log: [1] });
   const entries = [configurationEntry(2, 1, [n1, n2, n3, n4])];
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], entries }));
@@ -126,7 +126,7 @@ test('a new leader refuses membership changes until the change that it inherited
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), null);
 });
 
-test("a membership change that only an isolated leader has logged is discarded in favor of the next leader's change (4.1, erratum)", () => {
+test("a new leader's membership change wins over an uncommitted one made by the isolated old leader (4.1, erratum)", () => {
   // In a cluster of four, n1 adds n5 as a learner, but only n1 has that entry. Then n2 is elected and removes n1.
   // test/core/scenarios/erratum.txt shows the same race with a new voter, where it could create two disjoint majorities.
   const cluster = clusterOf(4);
@@ -145,7 +145,7 @@ test("a membership change that only an isolated leader has logged is discarded i
   assert.equal(cluster.member(n5).state.log.lastIndex, 0);
 });
 
-test('a follower refuses a membership change with notLeader (4.1)', () => {
+test('proposing a membership change on a follower fails with notLeader (4.1)', () => {
   assert.equal(refusalOf(new Node(), { type: 'remove', id: n3 }), 'notLeader');
 });
 
@@ -271,7 +271,7 @@ test('proposeAddresses changes several addresses in one entry, and leaves the me
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), 'notReady', 'one at a time');
 });
 
-test('proposeAddresses is refused on a follower, and on a leader that has not committed in its term (4.1, erratum)', () => {
+test('only a leader that has committed an entry in its term may propose new member addresses (4.1, erratum)', () => {
   const node = new Node({ addresses: initialAddresses });
   assert.deepEqual(node.raft.proposeAddresses({ n2: 'b:2' }), { refusal: 'notLeader' });
   makeLeader(node);

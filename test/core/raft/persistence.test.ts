@@ -106,7 +106,7 @@ test('a follower writes and acknowledges a large backlog in batches of at most p
   assert.deepEqual(acknowledged, [0, 2, 4, 6, 8, 10]);
 });
 
-test('a node discards an unsent vote reply when it moves to a newer term (3.3)', () => {
+test('a node never sends its vote if a newer term begins while the vote is being persisted (3.3)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 1, [0, 0]));
   node.take();
@@ -133,7 +133,7 @@ test('entries that are truncated while being written do not count as durable (3.
   );
 });
 
-test('if an entry is truncated and received again while it is being written, the follower rewrites it before acknowledging it', () => {
+test('a follower writes an entry again before acknowledging it if the entry was truncated and resent during the first write', () => {
   const node = new Node({ log: [1] });
   const lost = appendEntries(n2, n1, 1, { prev: [1, 1], entries: entriesOf([1], 2) });
   node.step(lost);

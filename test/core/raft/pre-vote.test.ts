@@ -69,21 +69,21 @@ test('a pre-candidate ignores a granted PreVote reply that belongs to an earlier
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a follower that receives granted PreVote replies stays a follower in its current term (9.6)', () => {
+test('a follower ignores PreVote grants that it did not ask for (9.6)', () => {
   const node = new Node({ log: [1] });
   node.step(preVoteReply(n2, n1, 2, true), preVoteReply(n3, n1, 2, true));
   assert.equal(node.state.role, 'follower');
   assert.equal(node.state.currentTerm, 1);
 });
 
-test('a refused PreVote with a higher term makes the node adopt that term (3.3)', () => {
+test('a node adopts the higher term of a peer that rejects its PreVote (3.3)', () => {
   const node = preCandidate();
   node.step(preVoteReply(n2, n1, 7, false));
   assert.equal(node.state.role, 'follower');
   assert.equal(node.state.currentTerm, 7);
 });
 
-test('a PreVote is granted only for a newer term and an up-to-date log, and is not persisted (9.6)', () => {
+test('a node grants a PreVote only for a newer term and an up-to-date log, and writes nothing to disk (9.6)', () => {
   const cases: [own: number[], term: number, last: [number, number], granted: boolean][] = [
     [[1, 1], 2, [2, 1], true],
     [[1, 1], 5, [1, 2], true],

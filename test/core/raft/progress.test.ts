@@ -38,7 +38,7 @@ function streaming(options: NodeSetup['options'] = {}): Node {
   return node;
 }
 
-test('a new leader starts each peer with matchIndex 0 and nextIndex just past its own log (3.5)', () => {
+test("a new leader sets each peer's matchIndex to 0 and nextIndex to the leader's last index + 1 (3.5)", () => {
   const node = new Node({ log: [1, 1, 1] });
   makeLeader(node);
   const { mode, nextIndex, matchIndex } = progressOf(node);
@@ -167,7 +167,7 @@ test('an entry whose acknowledgements were lost is committed after the next hear
   assert.equal(cluster.leader.state.commitIndex, 2);
 });
 
-test("a new leader's first AppendEntries is sent again with the next heartbeat if it gets no reply (3.5)", () => {
+test('a new leader resends its first AppendEntries at the next heartbeat if the peer has not replied (3.5)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.wait(50);
@@ -176,7 +176,7 @@ test("a new leader's first AppendEntries is sent again with the next heartbeat i
   assert.equal(probe?.entries.length, 1);
 });
 
-test('a rejected AppendEntries makes the leader stop pipelining and probe from the index in the rejection (3.5)', () => {
+test('a rejected AppendEntries makes the leader stop pipelining and set nextIndex to the index that the follower suggests (3.5)', () => {
   const node = streaming();
   propose(node, 10);
   node.run();
@@ -202,7 +202,7 @@ test('duplicated or reordered replies never lower matchIndex or nextIndex (3.5)'
   assert.equal(progressOf(node).matchIndex, 9);
 });
 
-test('a late heartbeat reply does not lower the heartbeat number that the leader has recorded for that peer (6.4)', () => {
+test('a leader remembers the newest heartbeat that a peer has answered, even if the reply to an older one arrives later (6.4)', () => {
   const node = streaming();
   for (const round of [2, 3]) {
     node.wait(50);
@@ -253,7 +253,7 @@ test('a leader ignores an AppendEntriesReply from an older term (3.5)', () => {
   assert.equal(progressOf(node).mode, 'probe');
 });
 
-test('a reply delivered after its sender has crashed and restarted does not overstate matchIndex', () => {
+test("a leader's matchIndex stays within a follower's log when replies sent before the follower's crash arrive late", () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -279,7 +279,7 @@ test('a leader throws on a reply whose matchIndex is past the end of its log', (
   });
 });
 
-test('a follower that restarts with a shorter log is probed and brought up to date (3.5)', () => {
+test('a follower that loses unwritten entries in a crash receives them again from the leader (3.5)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -327,7 +327,7 @@ for (const [size, bytes, copies] of [
   ['small', 10, 4],
   ['large', 50_000, 1],
 ] as const) {
-  test(`a new leader resends a ${size} entry to a silent peer in ${copies} of the next 4 heartbeats`, () => {
+  test(`when a peer does not reply, ${copies} of a new leader's next 4 heartbeats resend a ${size} entry`, () => {
     const node = new Node({ log: [1] });
     makeLeader(node);
     node.raft.propose('x'.repeat(bytes));

@@ -40,7 +40,7 @@ test('countVotes ignores the vote of a node that is not a voter (4.2.1)', () => 
   assert.equal(countVotes([n1, n2, n3], votes), 'pending');
 });
 
-test('reachedByMajority returns the highest value that more than half of the voters have reached (3.5)', () => {
+test('given one number per voter, such as matchIndex, reachedByMajority returns the highest that a majority has reached (3.5)', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(20), { minLength: 1, maxLength: 9 }), (values) => {
       const reached = reachedByMajority(values);
@@ -61,7 +61,7 @@ test('computing the quorum index (reachedByMajority) throws on an empty array', 
   assert.throws(() => reachedByMajority([]), { code: 'LETO_ASSERTION' });
 });
 
-test('a learner counts as a peer, but not as a voter (4.2.1)', () => {
+test('peersOf includes a learner, but isVoter returns false for it (4.2.1)', () => {
   const configuration = { voters: [n1, n2], learners: [n3] };
   assert.ok(isVoter(configuration, n2));
   assert.ok(!isVoter(configuration, n3));

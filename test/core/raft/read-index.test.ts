@@ -57,7 +57,7 @@ test('a pending read keeps its original read index when further entries are comm
   assert.deepEqual(node.readResults, [{ readId: 7, index: 1 }]);
 });
 
-test('a leader uses its commit index as the read index, even before it has applied those entries (6.4)', () => {
+test('a leader uses its commit index as the read index, even when lastApplied is lower (6.4)', () => {
   const node = leader({ options: { applyEntriesMax: 1 } });
   for (const data of ['a', 'b', 'c']) node.raft.propose(data);
   node.run();
@@ -150,7 +150,7 @@ test('an isolated leader fails a pending read once it steps down, instead of ser
   assert.deepEqual(old.readResults, [{ readId: 1, index: null }]);
 });
 
-test('without CheckQuorum, an isolated leader keeps its role but serves no read, and fails the reads when it rejoins (6.4)', () => {
+test('without CheckQuorum, reads on an isolated leader wait until it reconnects, and then fail (6.4)', () => {
   const cluster = clusterOf(3, { checkQuorum: false });
   cluster.elect(n1);
   cluster.advance(100);
@@ -169,7 +169,7 @@ test('without CheckQuorum, an isolated leader keeps its role but serves no read,
   ]);
 });
 
-test('a leader that was paused for five timeouts gives no stale answer (6.4)', () => {
+test('a leader that was replaced while paused fails a read instead of returning stale data (6.4)', () => {
   for (const proof of ['round', 'lease'] as const) {
     const cluster = ledByN1();
     cluster.pause(n1);
@@ -217,7 +217,7 @@ test('a follower ignores a ReadIndexReply from the leader of an earlier term (6.
   assert.deepEqual(node.readResults, []);
 });
 
-test('a re-elected leader does not confirm reads with a late heartbeat reply from its earlier term (6.4)', () => {
+test("a late heartbeat reply from a leader's earlier term does not confirm a read in its current term (6.4)", () => {
   const node = leader();
   for (let round = 2; round < 10; round += 1) {
     node.wait(50);
@@ -249,7 +249,7 @@ test('a leader refuses further reads when readsWaitingMax reads are waiting', ()
   ]);
 });
 
-test('a leader limits its heartbeat history to 64 rounds without losing pending reads', () => {
+test('a leader tracks at most 64 unanswered heartbeat rounds, yet confirms every pending read once a majority replies', () => {
   const node = leader({ options: { checkQuorum: false } });
   for (let beat = 1; beat <= 500; beat += 1) {
     if (beat % 2 === 0) node.raft.requestRead(beat, 'round');
@@ -279,7 +279,7 @@ test('a leader whose lease has expired sends heartbeats before it answers a read
   assert.deepEqual(node.readResults, []);
 });
 
-test('a lease starts when the heartbeats are sent, not when the replies arrive (6.4.1)', () => {
+test("a leader's read lease starts when it sends heartbeats, not when the replies arrive (6.4.1)", () => {
   const node = leader();
   node.wait(50);
   node.run();
@@ -292,7 +292,7 @@ test('a lease starts when the heartbeats are sent, not when the replies arrive (
   assert.deepEqual(node.readResults, []);
 });
 
-test('after its clock becomes unreliable, a leader serves no lease read until a majority answers a new heartbeat (6.4.1)', () => {
+test('after a pause or a change of clock speed, a leader has no read lease until a majority answers a new heartbeat (6.4.1)', () => {
   const node = leader();
   node.wait(50);
   node.run();
@@ -310,14 +310,14 @@ test('after its clock becomes unreliable, a leader serves no lease read until a 
   );
 });
 
-test('a leader has no lease when CheckQuorum is off (6.4.1)', () => {
+test('a leader serves no lease-based reads when CheckQuorum is off (6.4.1)', () => {
   const node = leader({ options: { checkQuorum: false } });
   node.raft.requestRead(1, 'lease');
   node.run();
   assert.deepEqual(node.readResults, []);
 });
 
-test('a leader that steps down also fails the reads for which it has not sent heartbeats yet (6.4)', () => {
+test('a pending read fails when the leader steps down, even if no heartbeat has been sent to confirm it yet (6.4)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.raft.requestRead(1, 'round');
@@ -327,7 +327,7 @@ test('a leader that steps down also fails the reads for which it has not sent he
   assert.deepEqual(node.readResults, [{ readId: 1, index: null }]);
 });
 
-test('a new leader has no lease until its no-op is committed (6.4 step 1)', () => {
+test('a new leader serves no lease-based read until its no-op is committed (6.4 step 1)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.raft.requestRead(1, 'lease');
@@ -335,7 +335,7 @@ test('a new leader has no lease until its no-op is committed (6.4 step 1)', () =
   assert.deepEqual(node.readResults, []);
 });
 
-test('a new leader has no lease until its no-op is committed, even if all earlier entries are committed (6.4 step 1)', () => {
+test('a new leader waits for its no-op to commit before serving lease-based reads, even if all earlier entries are committed (6.4 step 1)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], commit: 1 }));
   makeLeader(node);
@@ -345,13 +345,13 @@ test('a new leader has no lease until its no-op is committed, even if all earlie
   assert.deepEqual(node.readResults, []);
 });
 
-test("a leader uses its lease to answer a follower's ReadIndex request without sending heartbeats (6.4.1)", () => {
+test("a leader with a valid read lease answers a follower's ReadIndex request without sending heartbeats (6.4.1)", () => {
   const node = leader();
   node.step(readIndex(n2, n1, 1, 9, 'lease'));
   assert.deepEqual(node.run(), [readIndexReply(n1, n2, 1, 9, 1)]);
 });
 
-test('a leader has no lease when fastFailover is on, because followers may then campaign early (6.4.1)', () => {
+test('a leader serves no lease-based reads when the fastFailover option lets followers campaign early (6.4.1)', () => {
   const node = leader({ options: { fastFailover: true } });
   node.raft.requestRead(1, 'lease');
   node.run();

@@ -99,7 +99,7 @@ test('a removed follower learns that its removal is committed, and does not camp
   assert.equal(cluster.member(n3).state.currentTerm, 1);
 });
 
-test('a removed server receives messages until its removal is committed (4.2.2)', () => {
+test('a leader keeps sending AppendEntries to a server that it is removing, until the removal is committed (4.2.2)', () => {
   const node = new Node();
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -191,7 +191,7 @@ test("a two-node cluster completes the leader's removal even if the leader resta
   assert.equal(cluster.leader.state.commitIndex, cluster.leader.state.log.lastIndex);
 });
 
-test('a removed server does not count its own vote (4.2.2)', () => {
+test('a server that campaigns while its removal is uncommitted does not count its own vote (4.2.2)', () => {
   const node = removingItself();
   node.restart();
   node.wait(600);

@@ -62,7 +62,7 @@ test('a follower without an entry at prevLogIndex rejects AppendEntries, and rep
   assert.deepEqual(node.log, [1, 1]);
 });
 
-test('a follower with a different term at prevLogIndex reports that term and its first index (3.5)', () => {
+test('a follower with a different term at prevLogIndex replies with that term and the index where the term starts (3.5)', () => {
   const node = follower([1, 1, 2, 2, 2], 4);
   node.step(appendEntries(n2, n1, 4, { prev: [5, 3] }));
   assert.deepEqual(node.run(), [
@@ -137,7 +137,7 @@ test('commitIndex never decreases (Figure 3.1)', () => {
   assert.equal(node.state.commitIndex, 3);
 });
 
-test('a follower skips the entries that its snapshot covers, and appends the rest (5.1)', () => {
+test("when an AppendEntries overlaps a follower's snapshot, the follower appends only the entries after the snapshot (5.1)", () => {
   const node = new Node({ base: { index: 5, term: 2 }, log: [2], currentTerm: 2 });
   const entries = entriesOf([1, 2, 2, 2, 2], 3);
   node.step(appendEntries(n2, n1, 2, { prev: [2, 1], entries, commit: 7 }));
@@ -162,7 +162,7 @@ test('a follower accepts an AppendEntries whose prevLogIndex and prevLogTerm mat
   assert.deepEqual(node.log, [3]);
 });
 
-test('uncommitted writes of a leader that was cut off vanish when it rejoins (3.5)', () => {
+test("an isolated leader's uncommitted entries are replaced by the new leader's when the partition heals (3.5)", () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n1);

@@ -33,7 +33,7 @@ test('a leader sends a backlog to its peers in round-robin order', () => {
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test('a leader sends a backlog of entries in batches limited by sendBytesPerTurnMax', () => {
+test('a leader sends a backlog of entries in several batches of limited size', () => {
   const node = streaming({ appendBytesMax: 100, sendBytesPerTurnMax: 200 });
   for (let at = 0; at < 3; at += 1) node.raft.propose('x'.repeat(80));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);
@@ -43,7 +43,7 @@ test('a leader sends a backlog of entries in batches limited by sendBytesPerTurn
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test('a leader sends a new entry to all peers together, even if that exceeds its byte limit per batch', () => {
+test('a leader sends a new entry to all peers together, even if that exceeds its limit on bytes sent at one time', () => {
   const node = streaming({ sendBytesPerTurnMax: 1 });
   node.raft.propose('x'.repeat(500));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);
@@ -61,7 +61,7 @@ test('a leader sends heartbeats on time even when many entries are waiting to be
   }
 });
 
-test('a leader reports nothing to send while every peer has the maximum number of messages in flight', () => {
+test("a leader's hasMoreToSend is false while every peer has the maximum number of messages in flight", () => {
   const node = streaming({ inflightMessagesMax: 1, sendBytesPerTurnMax: 1 });
   for (let at = 0; at < 3; at += 1) node.raft.propose('x');
   node.take();
@@ -71,6 +71,6 @@ test('a leader reports nothing to send while every peer has the maximum number o
   assert.equal(node.raft.hasMoreToSend, true);
 });
 
-test('a follower reports that it has no entries waiting to be sent (hasMoreToSend)', () => {
+test('hasMoreToSend is false on a follower, because only leaders send entries', () => {
   assert.equal(new Node().raft.hasMoreToSend, false);
 });

@@ -49,7 +49,7 @@ function receive(node: Node, messages: readonly Message[]): Message[] {
   });
 }
 
-test('a follower acknowledges each chunk of a snapshot, and then replaces its log and state (Figure 5.3)', () => {
+test('a follower acknowledges each chunk of a snapshot, and then replaces its log and its data with the snapshot (Figure 5.3)', () => {
   const node = behind();
   const answers = receive(node, snapshotOf());
   assert.deepEqual(answers, [
@@ -127,7 +127,7 @@ test('a follower rejects an out-of-order snapshot chunk, and requests the missin
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a follower without the beginning of a snapshot requests its first chunk (chapter 5)', () => {
+test('a follower asks for the first chunk of a snapshot if a later chunk arrives first (chapter 5)', () => {
   const node = behind();
   assert.deepEqual(receive(node, snapshotOf().slice(1, 2)), [
     installSnapshotReply(n1, n2, 2, 9, 0),
@@ -192,7 +192,7 @@ test("a follower whose log contains the snapshot's last entry keeps its log, and
   assert.equal(node.store.state.snapshot.index, 0);
 });
 
-test("a follower discards its whole log if it conflicts with the snapshot's last entry (5.1)", () => {
+test('a follower discards its whole log if the log conflicts with the last entry of a received snapshot (5.1)', () => {
   const node = new Node({ log: [1, 1, 1, 1, 1, 1], currentTerm: 2 });
   receive(node, snapshotOf({ last: [4, 2] }));
   assert.deepEqual(node.log, []);
@@ -212,7 +212,7 @@ test('a follower ignores a snapshot that covers only entries it has already comm
   }
 });
 
-test('a follower abandons a partly received snapshot once its log has caught up past it (5.1)', () => {
+test('a follower abandons a partly received snapshot once AppendEntries has delivered all the entries that the snapshot covers (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -225,7 +225,7 @@ test('a follower abandons a partly received snapshot once its log has caught up 
   assert.deepEqual(node.restored, []);
 });
 
-test('a follower discards a received snapshot if AppendEntries has meanwhile brought its log up to date (5.1)', () => {
+test('a follower does not install a fully received snapshot if AppendEntries has meanwhile delivered the same entries (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -299,7 +299,7 @@ test('a follower throws on a snapshot chunk with a wrong checksum', () => {
 });
 
 for (const written of [0, 1, 2]) {
-  test(`a follower that crashes with ${written} of three snapshot chunks written receives the snapshot again from the start`, () => {
+  test(`a snapshot transfer starts over if the follower crashes after writing ${written} of the three chunks`, () => {
     const node = behind();
     receive(node, snapshotOf().slice(0, written));
     node.step(snapshotOf()[written] as Message);
@@ -317,7 +317,7 @@ for (const written of [0, 1, 2]) {
   });
 }
 
-test('a follower that crashes after writing the last chunk restarts with the snapshot installed', () => {
+test("a follower that crashes after writing the last chunk of the leader's snapshot restarts with that snapshot installed", () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -360,7 +360,7 @@ test("a follower completes its own nearly finished snapshot before it installs t
   assert.equal(node.state.snapshot.index, 9);
 });
 
-test('a follower sends no InstallSnapshotReply for the disk writes of a snapshot that it takes locally (chapter 5)', () => {
+test('a follower does not acknowledge a chunk of its own snapshot as if the leader had sent it (chapter 5)', () => {
   const node = takingOwnSnapshot('own,', false);
   node.take();
   node.step(snapshotOf()[0] as Message);

@@ -84,7 +84,7 @@ test('a leader ignores an InstallSnapshotReply from another term or for another 
   assert.equal(progressOf(node).sending?.ackedChunks, 0);
 });
 
-test('a leader resends the first chunk to a peer that has lost its partial snapshot (chapter 5)', () => {
+test('a leader restarts a snapshot transfer from the first chunk if the peer has lost the chunks received so far (chapter 5)', () => {
   const node = leader();
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -117,7 +117,7 @@ test('during a snapshot transfer, the peer still receives heartbeats, with prevL
   }
 });
 
-test('heartbeat replies from a peer that is receiving a snapshot count for CheckQuorum (6.2)', () => {
+test('a peer that answers heartbeats counts toward the CheckQuorum majority, even while it is receiving a snapshot (6.2)', () => {
   const node = leader();
   node.run();
   for (let beat = 0; beat < 40; beat += 1) {
@@ -130,7 +130,7 @@ test('heartbeat replies from a peer that is receiving a snapshot count for Check
   assert.equal(progressOf(node).mode, 'snapshot', 'they say nothing of its log');
 });
 
-test('heartbeat replies from a peer that is receiving a snapshot confirm reads (6.4)', () => {
+test('a peer counts toward the majority that confirms a read, even while it is receiving a snapshot (6.4)', () => {
   const node = leader();
   node.run();
   node.step(readIndex(n3, n1, 2, 70));
@@ -164,7 +164,7 @@ test('if a peer has acknowledged no part of a snapshot, the leader switches to s
   assert.equal(theOnly(answerHeartbeats(node, 350), 'InstallSnapshot').snapshot.index, 11);
 });
 
-test('a leader does not send a chunk whose disk read completes after the snapshot was replaced (chapter 5)', () => {
+test('a leader does not send a chunk of its old snapshot if it took a new snapshot while reading the chunk (chapter 5)', () => {
   const node = leader({ options: replacing });
   node.take();
   const [request] = node.chunkRequests;
@@ -188,7 +188,7 @@ test('a deposed leader does not send a snapshot chunk whose disk read completes 
   assert.deepEqual(ofType(node.take(), 'InstallSnapshot'), []);
 });
 
-test("a leader switches a peer from pipelining to a snapshot when the peer's next entries are compacted (chapter 5)", () => {
+test('a leader starts a snapshot transfer when it compacts entries that it has not yet sent to a slow peer (chapter 5)', () => {
   const node = new Node({ options: { trailingBytesMax: 0, inflightMessagesMax: 1 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));

@@ -93,7 +93,7 @@ test('several duplicate acknowledgements of a snapshot chunk trigger only one re
   assert.deepEqual(numbersOf(node.run()), []);
 });
 
-test('acknowledgements of snapshot chunks count for CheckQuorum, so the leader does not step down (6.2)', () => {
+test('a leader passes CheckQuorum even if the only replies it gets are acknowledgements of snapshot chunks (6.2)', () => {
   const node = leader({ chunks: many });
   node.run();
   for (let next = 1; next <= many.length; next += 1) {
@@ -138,7 +138,7 @@ test("a stalled snapshot download delays the leader's next snapshot only until a
   assert.equal(node.state.snapshot.index, 11);
 });
 
-test("when its log grows too large, a leader replaces its old snapshot without waiting for a peer's download (chapter 5)", () => {
+test('a leader whose log grows too large switches to its new snapshot, although a peer is still downloading the old one (chapter 5)', () => {
   const options = { trailingBytesMax: 0, logBytesMax: 10_000 };
   const node = leader({ chunks: many, options });
   node.run();
@@ -152,7 +152,7 @@ test("when its log grows too large, a leader replaces its old snapshot without w
   assert.equal(node.raft.isOverloaded, false);
 });
 
-test('a deposed leader replaces its old snapshot without waiting for a peer to finish downloading it (chapter 5)', () => {
+test('a deposed leader switches to its new snapshot without waiting for a peer to finish downloading the old one (chapter 5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0 } });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));

@@ -203,7 +203,7 @@ test('a snapshot stores the configuration as of its index, not a later one (5.1)
   assert.deepEqual(node.state.configuration.learners, [n4], 'from the snapshot alone');
 });
 
-test('a node restarts with its snapshot applied and committed (5.1)', () => {
+test('a node restarts with commitIndex and lastApplied set to the index of its snapshot (5.1)', () => {
   const node = follower();
   node.snapshot('all');
   node.restart();
@@ -241,7 +241,7 @@ for (const [what, steps] of [
   });
 }
 
-test('after a crash that follows the last snapshot chunk, a node restarts with the new snapshot and a compacted log', () => {
+test("a node that crashes right after writing its snapshot's last chunk restarts with that snapshot and a compacted log", () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all', true);
@@ -302,7 +302,7 @@ test('a follower can truncate conflicting uncommitted entries while it is writin
   assert.equal(node.state.durable.lastIndex, 6);
 });
 
-test("a node whose log is fully compacted uses its snapshot's last index and term to decide if a candidate is up to date (3.6.1)", () => {
+test("after compacting its whole log, a node compares candidates' logs with its snapshot's last index and term (3.6.1)", () => {
   const node = follower();
   node.snapshot('all');
   const { log } = node.state;
@@ -330,7 +330,7 @@ test('a leader keeps replicating and committing entries while it writes a snapsh
   assert.equal(node.state.snapshot.index, 1);
 });
 
-test('a node postpones replacing its snapshot while a backup is reading it (chapter 5)', () => {
+test('a node postpones switching to a new snapshot while a backup is reading the old one (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('before', true);

@@ -15,7 +15,7 @@ import {
 } from './messages.js';
 import { bare, makeLeader, Node, n1, n2, n3 } from './node.js';
 
-test("a follower's next deadline is the end of its election timeout (3.4)", () => {
+test('a follower schedules its timer for the end of its election timeout (3.4)', () => {
   const node = new Node();
   const { nextDeadlineMs } = node.raft;
   assert.equal(nextDeadlineMs, node.state.electionDeadlineMs);
@@ -26,7 +26,7 @@ test("a follower's next deadline is the end of its election timeout (3.4)", () =
   assert.ok(node.raft.nextDeadlineMs > nextDeadlineMs);
 });
 
-test('a node chosen as the initial leader (campaignsFirst) skips its election timeout in a new cluster, but not after a restart', () => {
+test('the campaignsFirst option makes a node campaign immediately in a new cluster, but not after a restart', () => {
   const options = { campaignsFirst: true };
   const fresh = new Node({ options });
   fresh.wait(0);
@@ -36,7 +36,7 @@ test('a node chosen as the initial leader (campaignsFirst) skips its election ti
   assert.equal(restarted.state.role, 'follower');
 });
 
-test("a new cluster's preselected leader announces its first commit as soon as all followers have the entry", () => {
+test('the node configured to campaign first sends its first commit index once all followers reply, without waiting for a heartbeat', () => {
   const commitsAfterReplies = (campaignsFirst: boolean) => {
     const node = new Node({ options: { campaignsFirst } });
     makeLeader(node);
@@ -95,7 +95,7 @@ test('without PreVote, forceElectionTimeout makes a follower send RequestVote', 
   assert.deepEqual(node.run(), [requestVote(n1, n2, 1, [0, 0]), requestVote(n1, n3, 1, [0, 0])]);
 });
 
-test('forceElectionTimeout has no effect on a leader', () => {
+test('forcing an election timeout on a leader does not make it step down', () => {
   const node = new Node();
   makeLeader(node);
   node.run();

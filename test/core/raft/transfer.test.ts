@@ -90,7 +90,7 @@ test('a leader commits and applies all entries before it sends TimeoutNow (3.10)
   assert.equal(theOnly(node.run(), 'TimeoutNow').to, n2);
 });
 
-test('a node that receives TimeoutNow skips PreVote, and sends RequestVote with isTransfer set (3.10, 4.2.3)', () => {
+test('a node that receives TimeoutNow skips PreVote, and marks its RequestVote as part of a leadership transfer (3.10, 4.2.3)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -108,7 +108,7 @@ test('a node that receives TimeoutNow skips PreVote, and sends RequestVote with 
   );
 });
 
-test('a RequestVote with isTransfer set is granted even though the leader is alive (4.2.3)', () => {
+test('a follower of a live leader grants a RequestVote only if the request is part of a leadership transfer (4.2.3)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -118,7 +118,7 @@ test('a RequestVote with isTransfer set is granted even though the leader is ali
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 2, true)]);
 });
 
-test("a RequestVote with isTransfer set is still rejected if the candidate's log is behind (3.6.1)", () => {
+test("a RequestVote sent during a leadership transfer is still rejected if the candidate's log is behind (3.6.1)", () => {
   const node = new Node({ log: [1, 1] });
   node.step(requestVote(n3, n1, 2, [1, 1], { isTransfer: true }));
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 2, false)]);
@@ -169,7 +169,7 @@ test('transferLeadership returns false on a follower, or if the target is the le
   assert.equal(node.raft.transferTarget, null);
 });
 
-test('a transfer makes the target leader of the next term without waiting for an election timeout (3.10)', () => {
+test('the target of a leadership transfer wins the next term without waiting for an election timeout (3.10)', () => {
   const cluster = clusterOfThree();
   cluster.leader.raft.transferLeadership(n3);
   cluster.settle();
@@ -225,7 +225,7 @@ test('after a failed transfer, a leader can transfer leadership to another targe
   assert.equal(cluster.leader.id, n3);
 });
 
-test('a leader stops using its lease once it has sent TimeoutNow, even after the transfer fails (3.10, 6.4.1)', () => {
+test('a leader stops serving lease-based reads once it has sent TimeoutNow, even if the leadership transfer fails (3.10, 6.4.1)', () => {
   const cluster = clusterOfThree();
   const { leader: old } = cluster;
   old.raft.requestRead(1, 'lease');

@@ -35,20 +35,31 @@ test('redis-cli: a value written on the leader can be read on every node', cli, 
   }
 });
 
-test("redis-cli: a follower rejects a write with the leader's id and address", cli, async () => {
-  const { leader } = cluster.status();
-  const expected = `not leader, leader is ${leader} at 127.0.0.1:${leaderPort}`;
-  assert.equal(await redisCli(followerPort, 'set', 'a', 'c'), expected);
-});
+test(
+  "redis-cli: a write to a follower fails with an error that gives the leader's id and address",
+  cli,
+  async () => {
+    const { leader } = cluster.status();
+    const expected = `not leader, leader is ${leader} at 127.0.0.1:${leaderPort}`;
+    assert.equal(await redisCli(followerPort, 'set', 'a', 'c'), expected);
+  },
+);
 
-test('redis-cli: RESP3, RAFT, INFO, COMMAND and CLIENT work', cli, async () => {
-  assert.equal(await redisCli(leaderPort, '-3', 'get', 'nothing'), '');
-  assert.match(await redisCli(leaderPort, 'raft', 'status'), /leader/);
-  assert.match(await redisCli(leaderPort, 'raft', 'log'), /no-op/);
-  assert.match(await redisCli(followerPort, 'info', 'replication'), /role:slave/);
-  assert.match(await redisCli(leaderPort, 'command', 'docs', 'set'), /Stores a string under a key/);
-  assert.match(await redisCli(leaderPort, 'client', 'list'), /^id=\d+ addr=127\.0\.0\.1:/);
-});
+test(
+  'redis-cli can use RESP3, and can run RAFT STATUS, RAFT LOG, INFO, COMMAND DOCS and CLIENT LIST',
+  cli,
+  async () => {
+    assert.equal(await redisCli(leaderPort, '-3', 'get', 'nothing'), '');
+    assert.match(await redisCli(leaderPort, 'raft', 'status'), /leader/);
+    assert.match(await redisCli(leaderPort, 'raft', 'log'), /no-op/);
+    assert.match(await redisCli(followerPort, 'info', 'replication'), /role:slave/);
+    assert.match(
+      await redisCli(leaderPort, 'command', 'docs', 'set'),
+      /Stores a string under a key/,
+    );
+    assert.match(await redisCli(leaderPort, 'client', 'list'), /^id=\d+ addr=127\.0\.0\.1:/);
+  },
+);
 
 const benchmark = { skip: missing('redis-benchmark') };
 

@@ -67,7 +67,7 @@ for (const [verbs, pattern] of Object.entries(expected)) {
   });
 }
 
-test('the summary of a failover takes four lines of at most 64 characters in clusters of 3, 5 and 9 nodes', () => {
+test('the UI summarizes a failover in four lines of at most 64 characters, for clusters of 3, 5 and 9 nodes', () => {
   for (const nodes of [3, 5, 9]) {
     const { view } = after('kill n1', { nodes });
     const fits = episodesOf(view, true)
@@ -78,7 +78,7 @@ test('the summary of a failover takes four lines of at most 64 characters in clu
   }
 });
 
-test('the event summaries report that an isolated leader answered UNCERTAIN to a write and later dropped the entry', () => {
+test("the UI's event summaries report that a write to an isolated leader had an uncertain outcome and was later discarded", () => {
   const world = after('');
   act(world, 'isolate n1', 0);
   act(world, 'write');
@@ -87,7 +87,7 @@ test('the event summaries report that an isolated leader answered UNCERTAIN to a
   assert.match(latest(world.view), /^You healed 2 links\. .*n1 dropped entry/);
 });
 
-test("the event summary's description of a fault stays the same after later elections, writes and membership changes", () => {
+test("the UI's summary of a past fault is not reworded after later elections, writes or membership changes", () => {
   for (const preVote of [true, false]) {
     const world = after('isolate n2', { preVote });
     const before = texts(world.view);
@@ -106,7 +106,7 @@ test("the event summary's description of a fault stays the same after later elec
   assert.doesNotMatch(latest({ ...world.view, events }), /after/);
 });
 
-test('the event summary does not name an unrelated user action as the cause of an election', () => {
+test("the UI's summary of an election does not blame it on an unrelated user action", () => {
   const world = after('kill n5', { nodes: 5 });
   act(world, 'kill n1', 10);
   act(world, 'snapshot n2');
@@ -115,7 +115,7 @@ test('the event summary does not name an unrelated user action as the cause of a
   assert.match(latest({ ...world.view, events }), /^n\d heard no leader.* Writes succeed again\.$/);
 });
 
-test('a failover summary gives no reason for the election if the cluster reports none', () => {
+test("the UI's summary of a failover does not say why the election began if the cluster's events give no reason", () => {
   const { view } = after('kill n1');
   const events = view.events.map(({ reason, ...event }) => event);
   const text = latest({ ...view, events, supports: ['raft', 'messages'] });
@@ -167,7 +167,7 @@ function checkClaims(world: World): void {
   assert.equal(request?.reply?.type === 'simple', claim === 'go on', all);
 }
 
-test('the event summaries of a simulated cluster stay accurate under random faults and membership changes', () => {
+test("the UI's event summaries make no false claims about a simulated cluster under random faults and membership changes", () => {
   const verbs = [
     'kill',
     'restart',
