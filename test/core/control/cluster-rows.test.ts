@@ -45,7 +45,7 @@ for (const [name, row] of Object.entries({
   });
 }
 
-test('decodeRow caps the number of log terms when a corrupt node status claims 4 billion', () => {
+test('decoding a corrupt node status that claims 4 billion terms in its log returns a list of bounded length', () => {
   const numbers = encodeRow(rowOf({}));
   numbers[13] = 4e9;
   assert.equal(decodeRow(numbers).logTerms.length, termRunsMax);
@@ -63,7 +63,7 @@ test("polling the nodes' statuses returns only those that changed since the last
   assert.equal(rows.latest(n1), null);
 });
 
-test('when a leader steps down, its peers are removed from its displayed status', () => {
+test("a node's status stops showing followers' replication progress once the node is no longer leader", () => {
   const row = rowOf({ term: 3 as Term, lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
@@ -71,7 +71,7 @@ test('when a leader steps down, its peers are removed from its displayed status'
   assert.deepEqual(nodes.slice(1), clusterView().nodes.slice(1));
 });
 
-test("updating a leader's lastLogIndex in the cluster view keeps the replication progress of its followers", () => {
+test("a leader's status still shows its followers' replication progress after an update that changes only lastLogIndex", () => {
   const row = rowOf({ ...leaderReport(), lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });

@@ -18,7 +18,7 @@ function check<T>(kind: ValueKind<T>, rows: readonly [words: string, expected: T
   }
 }
 
-test('a size accepts the units of redis.conf and binary units such as MiB', () => {
+test('size options accept redis.conf units such as mb and binary units such as MiB', () => {
   check(kinds.size, [
     ['512|512b|512 bytes', 512],
     ['2k|2K', 2000],
@@ -38,7 +38,7 @@ test('a size accepts the units of redis.conf and binary units such as MiB', () =
   ]);
 });
 
-test('a small size option without a unit, such as --max-memory 512, gets a warning that the number means bytes', () => {
+test('a small number without a unit, as in --max-memory 512, triggers a warning that it means bytes', () => {
   assert.equal(
     kinds.sizeWarning('--max-memory', '512'),
     '--max-memory 512 means 512 bytes; write 512mb for megabytes, or 512b if you mean bytes',
@@ -83,7 +83,7 @@ test('a duration range accepts a hyphen, a dash or dots as its separator', () =>
   ]);
 });
 
-test('a fraction is given as a number from 0 to 1 or as a percentage', () => {
+test('an option that takes a fraction accepts both 0.3 and 30%', () => {
   check(kinds.share, [
     ['0.3|.3|30%|30 %', 0.3],
     ['1|100%', 1],

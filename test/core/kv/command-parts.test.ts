@@ -65,7 +65,7 @@ test('a command that is split across log entries has parts of equal size, except
   assert.deepEqual(sizes.slice(0, -1), [40, 40]);
 });
 
-test('a part of a command split across log entries is decoded by decodePart and by no other decoder', () => {
+test('a log entry that holds part of a large command round-trips, and is not mistaken for another kind of entry', () => {
   const part = { logTimeMs: 300, number: 2, count: 4, bytes: '\u0001\u00ff' };
   assert.deepEqual(decodePart(encodePart(part)), part);
   assert.equal(decodeTime(encodePart(part)), null);
@@ -87,7 +87,7 @@ test('a command that is split across log entries takes effect only when the last
   assert.equal(machine.store.get('k'), 'v'.repeat(100));
 });
 
-test('other commands may be applied between the parts of a split command', () => {
+test('a command split across log entries still takes effect when other commands are applied between its parts', () => {
   const machine = new StateMachine();
   for (const entry of entriesOf('k', 'v'.repeat(100), 40)) {
     machine.apply(entry);
@@ -96,14 +96,14 @@ test('other commands may be applied between the parts of a split command', () =>
   assert.equal(machine.store.get('k'), 'v'.repeat(100));
 });
 
-test('an unfinished split command is discarded when the next split command begins', () => {
+test('a command split across log entries is discarded if another such command begins before its last part', () => {
   const machine = new StateMachine();
   for (const entry of entriesOf('k', 'a'.repeat(100), 40).slice(0, -1)) machine.apply(entry);
   for (const entry of entriesOf('k', 'b'.repeat(100), 40)) machine.apply(entry);
   assert.equal(machine.store.get('k'), 'b'.repeat(100));
 });
 
-test("a new term discards the previous leader's unfinished split command", () => {
+test('a command split across log entries is discarded if a new term begins before its last part', () => {
   const machine = new StateMachine();
   machine.apply(entriesOf('k', 'a'.repeat(100), 40)[0] as string);
   assert.equal(machine.parts.unfinished.length, 1);
@@ -111,7 +111,7 @@ test("a new term discards the previous leader's unfinished split command", () =>
   assert.deepEqual(machine.parts.unfinished, []);
 });
 
-test('applying a part of a split command without the part before it throws an assertion error', () => {
+test('the state machine throws if a command split across log entries skips a part', () => {
   const entries = entriesOf('k', 'a'.repeat(100), 40);
   const machine = new StateMachine();
   assert.throws(() => machine.apply(entries[1] as string), { code: 'LETO_ASSERTION' });
@@ -119,7 +119,7 @@ test('applying a part of a split command without the part before it throws an as
   assert.throws(() => machine.apply(entries[2] as string), { code: 'LETO_ASSERTION' });
 });
 
-test('a snapshot taken in the middle of a split command includes the parts applied so far', () => {
+test('a command split across log entries still completes after restoring a snapshot taken between its parts', () => {
   const entries = entriesOf('k', 'a'.repeat(100), 40);
   for (let at = 1; at < entries.length; at += 1) {
     for (const sliceBytes of [1, 7, 4096]) {

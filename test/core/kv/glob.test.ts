@@ -13,7 +13,7 @@ test('matchesGlob finishes on a megabyte of text with a pattern that almost matc
   assert.equal(matchesGlob(`*${'ab'.repeat(20)}*`, `${text}${'ab'.repeat(20)}`), true);
 });
 
-test('simple patterns still match after several patterns that need heavy backtracking', () => {
+test('simple glob patterns still match after expensive patterns have used up the shared backtracking budget', () => {
   const isMatch = patternFinder('a'.repeat(1000));
   for (let at = 0; at < 5; at += 1) assert.equal(isMatch(`*${'a'.repeat(500)}b${at}`), false);
   for (const pattern of ['*', 'a*', '*a', '*a*a*', '?*', '[a-c]*'])

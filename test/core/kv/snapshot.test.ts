@@ -168,7 +168,7 @@ function unpacked({ packed }: ShardContent) {
     .map((at) => ({ key: keysAt(bytes, [at])[0], value: valueAt(bytes, at) }));
 }
 
-test('a snapshot contains each key exactly once, even if it is changed, deleted or recreated meanwhile', () => {
+test('a snapshot contains each key exactly once, even if keys are changed, deleted or recreated while it is taken', () => {
   const changes: ((store: Store, at: number) => void)[] = [
     () => {},
     (store, at) => store.set(`${at}`, 'after'),

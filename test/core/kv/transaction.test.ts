@@ -109,7 +109,7 @@ test('a transaction that only reads is turned into the internal read-only comman
   assert.equal(transactionOf('get a', 'del a').spec.name, 'transaction');
 });
 
-test('mayGrowMemory is true for a transaction only if one of its commands may grow memory', () => {
+test('a transaction counts as needing more memory if it contains APPEND, but not if it has only DEL and GET', () => {
   assert.equal(mayGrowMemory(transactionOf('del a', 'get b')), false);
   assert.equal(mayGrowMemory(transactionOf('del a', 'append b 1')), true);
 });

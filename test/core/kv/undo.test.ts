@@ -203,7 +203,7 @@ function prepared(keysInOneMapMax: number, before: readonly Step[], rules = undo
 
 const numRuns = 30;
 
-test('a script aborted by a limit has its writes, keyspace events and published messages rolled back', () => {
+test("exceeding a resource limit rolls back a Lua script's writes, keyspace events and published messages", () => {
   const ending = fc.constantFrom(...limits);
   const slices = fc.constantFrom(null, 0, 1, 30);
   fc.assert(
@@ -234,7 +234,7 @@ test('a script aborted by a limit has its writes, keyspace events and published 
   );
 });
 
-test('enabling script rollback does not affect scripts that return normally or raise a Lua error', () => {
+test('the setting that rolls back scripts at a resource limit does not affect scripts that return or raise a Lua error', () => {
   fc.assert(
     fc.property(scenario, form, fc.constantFrom('return', 'error'), (drawn, wordsOf, ending) => {
       const { keysInOneMapMax, before, calls, after } = drawn;
@@ -292,7 +292,7 @@ test('a Lua script that is interrupted and then retried has the same result as a
   assert.ok(endedCount > numRuns / 2 && endedCount < numRuns, `${endedCount}`);
 });
 
-test('a money transfer script aborted halfway is rolled back under version 2 of the command rules, but not under version 1', () => {
+test('an aborted Lua script is rolled back, unless its log entry uses an older version of the command semantics', () => {
   const payment =
     "redis.call('decrby', 'a', 70) while true do redis.call('get', 'a') end redis.call('incrby', 'b', 70)";
   for (const [ruleSet, balances] of [
@@ -345,7 +345,7 @@ test('each kind of consumer group change is rolled back when its script is abort
   }
 });
 
-test('pcall cannot catch the error when a script exceeds a limit that is specific to leto-cluster', () => {
+test('a Lua script is aborted despite pcall when it exceeds a resource limit that Redis does not have', () => {
   const ours = [
     "redis.pcall('setrange', 'a', 2^21, 'x')",
     "redis.pcall('setrange', 'a', 2^27, 'x')",

@@ -39,7 +39,7 @@ for (const words of [
     assert.match(reply, /looks at more than \d+ elements/);
   });
 
-test('a Lua script exceeds its execution limit by calling SORT with too many GET patterns', () => {
+test('a Lua script is aborted for doing too much work when it calls SORT with too many GET patterns', () => {
   const script = "return #redis.call('sort', 's', 'by', 'nosort', unpack(ARGV))";
   const sortWith = (patterns: number) =>
     show(client.run(['eval', script, '0', ...times(patterns, ['get', '#'])]));
@@ -63,7 +63,7 @@ test('a transaction that would scan too many set members is rejected before any 
   assert.equal(client.machine.store.has('k'), false);
 });
 
-test('once a transaction has scanned too many elements, its later SMEMBERS fails but its DEL still runs', () => {
+test('a transaction that exceeds its work limit midway fails later expensive commands (SMEMBERS) but still runs cheap ones (DEL)', () => {
   const reply = exec(['set k 1', 'sunionstore d s', ...times(repeated, ['smembers d']), 'del k']);
   assert.ok(reply.type === 'array');
   assert.equal(reply.items[2]?.type, 'array');

@@ -10,7 +10,7 @@ import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-fol
 import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
-test('a data folder that is being restored from a backup cannot be opened until all nodes are restored, even if the restore was killed', async (t) => {
+test('a data folder cannot be opened during a restore from backup, or after the restore was killed midway', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const clusterId = await createClusterData({ dataDir, nodes: 3 }, async (id, [first]) => {
     await mkdir(first?.folder ?? '');

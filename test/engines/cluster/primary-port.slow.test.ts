@@ -36,7 +36,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   const options = { skip: engine === 'sentinel' && skip };
 
   test(
-    `with the ${engine} engine, the port that forwards to the leader closes its connections on failover, and new ones reach the new leader`,
+    `the proxy to a ${engine} cluster's leader disconnects clients on failover, so they reconnect to the new leader`,
     options,
     async (t) => {
       const cluster = await start(t, { engine });
@@ -54,7 +54,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   );
 
   test(
-    `with the ${engine} engine, the port that forwards to the leader refuses connections while no node is running`,
+    `the proxy to a ${engine} cluster's leader refuses connections while no node is running`,
     options,
     async (t) => {
       const cluster = await start(t, { engine });
@@ -71,7 +71,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   );
 
   test(
-    `with the ${engine} engine, the port that forwards to the leader finds a new leader even while the main thread is blocked`,
+    `the proxy to a ${engine} cluster's leader switches to a new leader even while the main thread is blocked`,
     options,
     async (t) => {
       const cluster = await start(t, { engine });
@@ -91,7 +91,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   );
 }
 
-test('a connection to the port that forwards to the leader waits for a leader, and is closed if none appears', async (t) => {
+test('the proxy to the leader holds a new connection until a leader is available, and closes it if none appears', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   await cluster.pause('n1');
   await once(open(t, cluster).resume(), 'close');
@@ -102,7 +102,7 @@ test('a connection to the port that forwards to the leader waits for a leader, a
   assert.equal(String(reply), '+PONG\r\n');
 });
 
-test('restart() fails with LETO_PORT_TAKEN if another program took the port that forwards to the leader while all nodes were down', async (t) => {
+test("restarting all nodes fails with LETO_PORT_TAKEN if another program has taken the leader proxy's port", async (t) => {
   const cluster = await start(t, { nodes: 1 });
   await cluster.kill('all');
   const other = endWithTest(t, createServer()).listen(cluster.status().primaryPort, '127.0.0.1');
@@ -113,7 +113,7 @@ test('restart() fails with LETO_PORT_TAKEN if another program took the port that
   assert.equal(await application(t, cluster).ping(), 'PONG');
 });
 
-test('the port that forwards to the leader works with a password and TLS', {
+test('the proxy to the leader works with a password and TLS', {
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
@@ -127,7 +127,7 @@ test('the port that forwards to the leader works with a password and TLS', {
   assert.deepEqual(await lost, []);
 });
 
-test('the port that forwards to the leader is shown in the status, and stays reserved until the cluster closes', async (t) => {
+test('the proxy to the leader shows its port in the cluster status, and holds that port until the cluster closes', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   const { primaryPort = 0 } = cluster.status();
   assert.ok(
@@ -139,7 +139,7 @@ test('the port that forwards to the leader is shown in the status, and stays res
   assert.equal((await start(t, { nodes: 1, primaryPort })).primaryUrl, cluster.primaryUrl);
 });
 
-test('the port that forwards to the leader is off by default, and reading primaryUrl then throws an error that says how to enable it', async (t) => {
+test('the proxy to the leader is off by default, and reading its URL throws an error naming the option to set', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
   assert.ok(!('primaryPort' in cluster.status()));
   assert.throws(() => cluster.primaryUrl, /primaryPort: 0/);

@@ -47,7 +47,7 @@ function check(t: TestContext, cwd: string, ...flags: string[]) {
   return runNode(t, cwd, programFile, 'lab', 'check', ...flags, '--', ...command);
 }
 
-test('lab check prints a failure and saves it to a file, replays that file on later runs, and deletes it once the bug is fixed', async (t) => {
+test('the grader saves a failing scenario and replays it on later runs until the student fixes the bug', async (t) => {
   const folder = writeNode(temporaryFolder(t), votesTwice);
   const file = join(folder, 'lab-failures', 'election.html');
   const first = await check(t, folder);
@@ -71,7 +71,7 @@ test('lab check prints a failure and saves it to a file, replays that file on la
   assert.equal(existsSync(file), false);
 });
 
-test("lab check does not report a saved failing run as fixed if the student's new code cannot replay it", async (t) => {
+test("the grader does not mark an earlier failure as fixed if its steps cannot be replayed on the student's new code", async (t) => {
   const cwd = writeNode(temporaryFolder(t), votesTwice);
   const options = { command, cwd, failuresDir: cwd };
   const { file } = await checkLab({ ...options, stages: ['replication'] });
@@ -86,7 +86,7 @@ test("lab check does not report a saved failing run as fixed if the student's ne
   assert.ok(file && existsSync(file));
 });
 
-test('a harmless deviation from Figure 2 prints one warning, and fails the check only with --strict', async (t) => {
+test("the grader warns about a harmless deviation from the Raft paper's rules, and fails the student only with --strict", async (t) => {
   const cwd = writeNode(temporaryFolder(t), [
     'const isFree',
     'console.log("asked"); this.resetElectionTimer(); const isFree',
@@ -114,7 +114,7 @@ test('lab check --timeout stops a hanging node and still prints a grade', async 
   assert.match(JSON.parse(stdout).failure.text, /time limit of 1 s/);
 });
 
-test('a grade cut short by the time limit keeps the passed stages and any failure found so far', async (t) => {
+test('the grader still reports the passes and failures found so far when it runs out of time', async (t) => {
   const cwd = writeNode(temporaryFolder(t), ['ok: true', 'ok: false']);
   const timeoutMs = 1000;
   t.mock.timers.enable({ apis: ['setTimeout'] });
@@ -198,7 +198,7 @@ test("when a student's node lets nextIndex fall below 1, the failure message say
   );
 });
 
-test("grading snapshots for a student's node that does not support them fails with a hint to use --upgrade", async (t) => {
+test("the grader suggests upgrading the starter code when a student's node lacks snapshot support", async (t) => {
   const cwd = writeNode(temporaryFolder(t), ['onTakeSnapshot', 'unused']);
   const { failure } = await checkLab({ command, cwd, stages: ['snapshots'] });
   assert.match(failure?.text ?? '', /does not declare version 3.*--upgrade/);
@@ -210,7 +210,7 @@ test("the grader fails a student's node that exits early, with a hint to keep re
   assert.match(failure?.text ?? '', /^n1 exited with code 0\. A node must keep reading/);
 });
 
-test("the grader fails a student's node that prints a message after ending its response with a Done line", async () => {
+test("the grader fails a student's node that sends a message after reporting that it has finished handling an input", async () => {
   const late = `if (count > 1) setImmediate(() => console.log(JSON.stringify({ src: dest, dest: 'c1', body: { type: 'ClientReply', ok: false } })))`;
   const { failure } = await checkLab({ command: idleNode(late), stages: ['election'] });
   assert.match(failure?.text ?? '', /wrote after its Done line/);
@@ -267,7 +267,7 @@ function isRunning(pid: number): boolean {
   }
 }
 
-test('no grandchild process survives when a check is interrupted, killed or aborted', {
+test("a student's program and its child processes end when the grader is interrupted, killed or aborted", {
   skip: !existsSync('/proc/self/stat') && 'it needs /proc',
 }, async (t) => {
   // The script first waits for a line of input. The grader sends one only after the program has

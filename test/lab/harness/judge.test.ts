@@ -99,7 +99,7 @@ test("the grader does not require a student's Raft to make progress while a majo
   assert.ok(run.moment.nodes.every(({ role }) => role !== 'leader'));
 });
 
-test('the checker reports no false linearizability violation when there are more client requests than its history can hold', () => {
+test('the grader reports no false linearizability violation when a run has more requests than the grader can record', () => {
   const refused = Array.from(
     { length: 1000 },
     () => ({ type: 'get', node: 'n3', key: 'y' }) as const,

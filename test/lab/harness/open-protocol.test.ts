@@ -33,7 +33,7 @@ test("a student's node can exchange custom message types and persist custom stat
   );
 });
 
-test('a message of a student-defined type is displayed shortened and escaped, and is not mistaken for a built-in type of the same name', () => {
+test("the lab truncates and escapes a student's custom messages for display", () => {
   const note = noteOf({
     type: 'A\x1b[2J',
     'b\n': '\x9b'.repeat(999),

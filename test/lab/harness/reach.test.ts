@@ -25,7 +25,7 @@ const append = (from: string, to: string): LabStep => ({
   withReply: true,
 });
 
-test('the grader counts the elections, log repairs and restarts a run covered, and warns if there are too few', () => {
+test('the grader counts events such as elections and log repairs, and warns if its scenarios caused too few', () => {
   const reach = emptyReach();
   addReach(
     reach,
@@ -57,7 +57,7 @@ test('the grader counts the elections, log repairs and restarts a run covered, a
   assert.match(reachLines('replication', enough).join('\n'), /^Warning: .* too few repaired logs/m);
 });
 
-test('the lab grader does not report a stall when the leader changes right after the last write', () => {
+test('the grader does not fail a correct Raft for lack of progress when the leader changes right after the last write', () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const { harms } = played(
       [

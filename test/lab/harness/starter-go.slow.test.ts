@@ -91,7 +91,7 @@ async function builtStarter(t: TestContext, edit = (source: string) => source) {
   return { cwd, start: () => spawnSync('./raft', { cwd, input, encoding: 'utf8' }) };
 }
 
-test('a Go node refuses to start if a source file was changed or added since the last build', {
+test("a student's Go program refuses to start if a source file was changed or added since the last build", {
   skip,
 }, async (t) => {
   const { cwd, start } = await builtStarter(t);
@@ -105,7 +105,7 @@ test('a Go node refuses to start if a source file was changed or added since the
   }
 });
 
-test("a Go node refuses to start if the student's struct shadows a Raft state field such as votedFor", {
+test("a student's Go program refuses to start if it redeclares a field of the starter code, such as votedFor", {
   skip,
 }, async (t) => {
   const { start } = await builtStarter(t, (source) =>

@@ -84,7 +84,7 @@ test("the lab's cluster view shows a committed write in its events, client repli
   assert.equal(serviceOf(toStatus(view, 0), view).text, 'reaches 3 of 3 nodes');
 });
 
-test('the cluster view shows how a vote lost in a restart leads to two leaders in one term', () => {
+test('the lab shows two leaders in one term after a buggy node restarts, forgets its vote and votes again', () => {
   const { view, texts } = watch(
     [...electWith('n1', 'n2'), { type: 'restart', node: 'n2' }, ...electWith('n3', 'n2')],
     raftWithout['persistent-vote'],
@@ -94,7 +94,7 @@ test('the cluster view shows how a vote lost in a restart leads to two leaders i
   assert.equal(describeLeader(toStatus(view, 0)), 'leader n1 in term 1; n3 also leads in term 1');
 });
 
-test("the lab's event list describes a buggy node's illegal vote or log truncation, but gives no reason for it", () => {
+test("the lab describes a buggy node's illegal vote or log truncation without citing a Raft rule to justify it", () => {
   const lastOf = (type: string, { events }: ClusterView) => {
     const { text, reason } = events.findLast(({ event }) => event === type) ?? {};
     return [text, reason];
@@ -111,7 +111,7 @@ test("the lab's event list describes a buggy node's illegal vote or log truncati
   ]);
 });
 
-test('in the lab, a user can drop a pending message or fire a timer, but cannot drop a timer', () => {
+test('a user stepping through a lab run can drop messages and fire timers, but cannot discard a timeout', () => {
   const { view, moment } = watch([...electWith('n1', 'n2'), { type: 'kill', node: 'n3' }]);
   const [message, ...others] = heldEventsOf(moment);
   assert.ok(message?.type === 'message');
@@ -249,7 +249,7 @@ test('the terminal UI and the web page show the actual logs and roles of buggy n
   }
 });
 
-test('a lab cluster is reported as ready once all nodes follow the leader, even with an empty log', () => {
+test('a lab cluster reports "ready" once all nodes follow the leader, without waiting for a first log entry', () => {
   assert.equal(toStatus(watch(electWith('n1', 'n2')).view, 0).ready, false);
   assert.equal(toStatus(watch([{ type: 'calm', goal: 'leader' }]).view, 0).ready, true);
 });

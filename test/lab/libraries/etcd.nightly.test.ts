@@ -45,7 +45,9 @@ function build(t: TestContext): string {
 
 for (const flags of [[], ['-prevote', '-checkquorum', '-forward']]) {
   const options = flags.join(' ') || 'no option';
-  test(`etcd's Raft passes each stage without a warning, with ${options}`, { skip }, async (t) => {
+  test(`etcd's Raft library passes all of the grader's tests without a warning when run with ${options}`, {
+    skip,
+  }, async (t) => {
     assertPassed(await checkLab({ command: [build(t), ...flags], stages: labStages }));
   });
 }

@@ -106,7 +106,7 @@ test('the request size limit applies to each command, not to the total sent on a
   for (let count = 0; count < 70; count += 1) assert.equal(decoder.decode(chunk).error, null);
 });
 
-test('before AUTH, the error for an oversized request says "unauthenticated" only if logging in would allow that size', () => {
+test('a request too large even for a logged-in client is rejected as "invalid", not as "unauthenticated"', () => {
   const cases = [
     ['*11\r\n', 'unauthenticated multibulk length'],
     ['*1\r\n$16385\r\n', 'unauthenticated bulk length'],

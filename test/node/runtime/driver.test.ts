@@ -164,7 +164,7 @@ test('a backlog of committed entries is applied in batches of at most applyEntri
   );
 });
 
-test('with fast failover, a follower forgets its leader as soon as its connection to that leader is lost', async (t) => {
+test('the fastFailover option makes a follower treat its leader as gone as soon as their connection drops', async (t) => {
   const node = drive(t, [n1, n2, n3], { fastFailover: true });
   node.driver.message(appendEntries(n2, n1, 1));
   await turns(3);
@@ -230,7 +230,7 @@ test("a node ignores all inputs after its driver's stop() is called", async (t) 
   assert.equal(node.handlers.answers.length, 0);
 });
 
-test("while the cluster's clock is stopped, incoming Raft messages are queued and no timer fires", async (t) => {
+test("pausing the cluster's clock stops a node's timers and holds its incoming Raft messages until the clock resumes", async (t) => {
   const node = drive(t, [n1, n2, n3]);
   setSpeed(node, 0);
   node.clock.advanceTo(10_000);
@@ -250,7 +250,7 @@ test("while the cluster's clock is stopped, incoming Raft messages are queued an
   assert.deepEqual(node.held.first(9), []);
 });
 
-test("while the cluster's clock is stopped, a node keeps handling client requests and finished disk writes", async (t) => {
+test("a node still answers a client's write while the clock that drives its Raft timers is paused", async (t) => {
   const node = drive(t);
   await lead(node);
   setSpeed(node, 0);
@@ -261,7 +261,7 @@ test("while the cluster's clock is stopped, a node keeps handling client request
   assert.equal(node.handlers.answers[0]?.outcome.type, 'simple');
 });
 
-test("forcing a node's election timeout immediately starts exactly one PreVote round", async (t) => {
+test('a forced election timeout starts exactly one PreVote round, without delay', async (t) => {
   const node = drive(t, [n1, n2]);
   setSpeed(node, 0);
   const { driver, replica } = node;
@@ -279,7 +279,7 @@ test("forcing a node's election timeout immediately starts exactly one PreVote r
   assert.equal(ofType(node.handlers.messages, 'PreVote').length, 1, 'it happens once');
 });
 
-test("forcing an election timeout marks the nodes' shared clock as changed", async (t) => {
+test("forcing one node's election timeout notifies the other nodes that the cluster's timing was disturbed", async (t) => {
   const node = drive(t, [n1, n2]);
   const other = new ClockReader(node.clock);
   assert.ok(!other.hasNews);
@@ -287,7 +287,7 @@ test("forcing an election timeout marks the nodes' shared clock as changed", asy
   assert.ok(other.hasNews);
 });
 
-test('a node is told to drop its leader lease when its clock is adjusted, unless it is configured to trust the clock', (t) => {
+test('adjusting the clock signals a node to drop its leader lease, unless the node is configured to trust the clock', (t) => {
   const { clock } = drive(t, [n1, n2]);
   const heard = [false, true].map((isTrusted) => {
     const reader = new ClockReader(clock, Date.now, isTrusted);
@@ -365,7 +365,7 @@ async function leadPromptly(t: TestContext) {
   return { ...node, time, write };
 }
 
-test('a node handles client requests immediately when it is idle, and queues them when it is busy', async (t) => {
+test('a node appends a batch of writes to its log immediately when idle, but queues a batch that directly follows', async (t) => {
   const { handlers, write } = await leadPromptly(t);
   assert.equal(write(5), 5);
   assert.deepEqual(
@@ -386,7 +386,7 @@ test('client requests that arrive just after an event loop stall are batched int
   );
 });
 
-test("a disk write's measured duration scales with the cluster's clock speed and excludes clock jumps", async (t) => {
+test("a node's measurement of a disk write slows down when the cluster runs in slow motion, and ignores clock jumps", async (t) => {
   const node = drive(t);
   t.mock.timers.enable({ apis: ['setInterval'] });
   await lead(node);

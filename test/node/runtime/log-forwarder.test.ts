@@ -44,7 +44,7 @@ test('a node batches its diagnostic messages about connections and emits them ev
   ]);
 });
 
-test('a node event such as a warning is logged immediately, after any buffered lines about connections', (t) => {
+test('logging a warning flushes the buffered log lines immediately, with the warning last', (t) => {
   const { posts, forwarder } = start(t);
   forwarder.observe({ type: 'clientDisconnected', client: 1 });
   forwarder.forwardEvents({ type: 'paused', number: 1, order: 1 });
@@ -70,6 +70,6 @@ test("a node's diagnostic log rate-limits messages about connections, but not wa
   assert.deepEqual(posts[2], ["n1's client 5002 disconnected"]);
 });
 
-test("a node's diagnostic log forwarder does not subscribe to client commands", (t) => {
+test("a node's diagnostic logger does not ask to be notified of each client command", (t) => {
   assert.equal(start(t).forwarder.wantsCommands, false);
 });

@@ -46,7 +46,7 @@ for (const [level, count] of [
   ['changes', 10],
   ['heartbeats', 100],
 ] as const) {
-  test(`an idle node samples telemetry ${count} times in ten seconds at telemetry level "${level}"`, (t) => {
+  test(`an idle node samples its state ${count} times in ten seconds when telemetry detail is set to "${level}"`, (t) => {
     const { telemetry, wakeUpsIn } = watchIdle(t, level);
     assert.equal(wakeUpsIn(10_000), count);
     telemetry.stop();

@@ -43,7 +43,7 @@ function freezeDate(t: TestContext): void {
   t.mock.method(Date, 'now', () => 1_700_000_000_000);
 }
 
-test('a follower forwards commands with absolute expiry times, also in transactions and scripts', async (t) => {
+test('a client can set and read expiry timestamps (EXPIREAT, EXPIRETIME) through a follower, including in transactions and scripts', async (t) => {
   freezeDate(t);
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const client = await nodes[1].connect(t);

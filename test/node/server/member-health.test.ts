@@ -81,7 +81,7 @@ test('a follower reports a silent peer as down in CLUSTER and SENTINEL replies, 
   assert.doesNotMatch(await ask('cluster nodes'), /fail/);
 });
 
-test("the health check does not mark a peer down after a local clock jump or during the peer's announced pause", async (t) => {
+test('a node does not mark a peer down when the local clock jumps or the peer has announced a long task', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { service, replica, clock } = follower;
   pass(follower, 0, []);
@@ -121,7 +121,7 @@ test('an isolated leader lists no replicas in ROLE, but still lists all nodes in
   assert.match(String(await client.ask('sentinel failover mymaster')), /^-NOGOODSLAVE /);
 });
 
-test('a follower reports the lost leader as a failed master to Cluster and Sentinel clients until a new leader is elected', async (t) => {
+test('a follower reports an unreachable leader as a failed master in CLUSTER and SENTINEL replies until a new one is elected', async (t) => {
   const cluster = await startElected(t, moved);
   const [old, next, other] = cluster.nodes;
   const events = await listen(t, cluster.nodes, other);
@@ -156,7 +156,7 @@ test('a follower reports the lost leader as a failed master to Cluster and Senti
   ]);
 });
 
-test('SENTINEL FAILOVER publishes +switch-master without down events, including on the old leader', async (t) => {
+test('SENTINEL FAILOVER announces the new leader with +switch-master, and does not report the old leader as down', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'readonly' } });
   const [leader] = nodes;
   const [client, listener] = [await leader.connect(t), await leader.connect(t)];

@@ -16,7 +16,7 @@ function textOf(outcome: Outcome, follower: FollowerMode = 'error', key: string 
 const led: Outcome = { type: 'notLeader', leader: n1 };
 const unled: Outcome = { type: 'notLeader', leader: null };
 
-test('a non-leader\'s error is "not leader", MOVED or CLUSTERDOWN, depending on the follower mode and on whether a leader is known', () => {
+test('a follower\'s error gives the leader\'s address if known, in either "not leader" or Redis Cluster format, as configured', () => {
   assert.equal(textOf(led), 'not leader, leader is n1 at 127.0.0.1:5379');
   assert.equal(textOf(unled), 'not leader');
   assert.equal(textOf(led, 'moved'), 'MOVED 12182 127.0.0.1:5379');
@@ -25,7 +25,7 @@ test('a non-leader\'s error is "not leader", MOVED or CLUSTERDOWN, depending on 
   assert.equal(textOf(unled, 'proxy'), 'CLUSTERDOWN no leader');
 });
 
-test('a client gets an UNCERTAIN error only if its write may or may not take effect', () => {
+test('a write gets an UNCERTAIN error when its outcome is unknown, but never when it was definitely rejected', () => {
   const text = textOf({ type: 'uncertain', reason: 'the reason' });
   assert.equal(text, 'UNCERTAIN the reason: the write may or may not happen');
   for (const outcome of [led, unled, { type: 'overloaded' }, { type: 'outOfMemory' }] as const) {

@@ -38,7 +38,7 @@ test('PUBLISH delivers a message to subscribers of the channel and of matching p
   assert.equal(await publisher.ask('publish sport third'), 1);
 });
 
-test('shard channels are separate from ordinary channels', async (t) => {
+test('an SSUBSCRIBE client receives messages from SPUBLISH, but not from PUBLISH to the same channel name', async (t) => {
   const node = await startLeader(t);
   const [listener, publisher] = [await node.connect(t), await node.connect(t)];
   assert.deepEqual(await listener.ask('ssubscribe news'), ['ssubscribe', 'news', 1]);

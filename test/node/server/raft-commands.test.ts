@@ -165,7 +165,7 @@ test('RAFT CHUNK returns a chunk of the latest snapshot, and null for any other 
   }
 });
 
-test('RAFT CHUNK replies BUSY when four chunk reads are already in progress', async (t) => {
+test('a node serves at most four concurrent requests for snapshot chunks, and replies BUSY to the rest', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   assert.equal(await client.ask('snapshot'), '+OK');

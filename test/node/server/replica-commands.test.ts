@@ -66,7 +66,7 @@ test('WAIT ends when enough followers have the write, on CLIENT UNBLOCK, or when
   await leader.until(() => replicaWaits.size === 0);
 });
 
-test('after a leader change, a pending WAIT moves to the new leader in proxy mode and fails otherwise', async (t) => {
+test('a leader change fails a pending WAIT, unless the client asked to have its commands forwarded to the leader', async (t) => {
   const { nodes } = await startElected(t);
   const [leader, follower] = nodes;
   const [client, forwarded] = [await leader.connect(t), await leader.connect(t)];
@@ -78,7 +78,7 @@ test('after a leader change, a pending WAIT moves to the new leader in proxy mod
   await follower.until(() => follower.service.replicaWaits.size === 1);
 });
 
-test('WAIT on a proxying follower waits for the writes that it forwarded', async (t) => {
+test('WAIT sent to a follower covers the writes that the follower forwarded to the leader', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const client = await nodes[1].connect(t);
   client.send('set k 1', 'wait 2 0', 'get k');

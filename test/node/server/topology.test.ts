@@ -29,7 +29,7 @@ test('every node names the leader as the owner of all slots', async (t) => {
   }
 });
 
-test('CLUSTER KEYSLOT, COUNTKEYSINSLOT, REPLICAS and SHARDS describe a single shard', async (t) => {
+test('CLUSTER subcommands present the Raft cluster as one Redis Cluster shard with two replicas', async (t) => {
   const [leader] = (await startElected(t, moved)).nodes;
   const client = await leader.connect(t);
   assert.equal(await client.ask('mset {a}1 x {a}2 x b x'), '+OK');
@@ -75,7 +75,7 @@ test('CLUSTER commands are disabled unless followers are set to redirect clients
   assert.equal(await client.ask('readonly'), '+OK');
 });
 
-test('every node answers as a Sentinel that watches the leader', async (t) => {
+test('every node answers SENTINEL commands and names the Raft leader as the master', async (t) => {
   const { nodes } = await startElected(t);
   const [leader] = nodes;
   for (const node of nodes) {
@@ -101,7 +101,7 @@ test('every node answers as a Sentinel that watches the leader', async (t) => {
   assert.match(String(await client.ask('sentinel master')), /^-ERR wrong number of arguments/);
 });
 
-test('when a leader steps down, it disconnects only the clients in RAFT FOLLOWER READONLY mode', async (t) => {
+test('a leader that steps down disconnects only clients that asked for followers to act as read-only Redis replicas', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   const [client, other] = [await leader.connect(t), await leader.connect(t)];

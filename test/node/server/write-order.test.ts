@@ -88,7 +88,7 @@ test("a deposed leader forwards a client's pending writes to the new leader in t
   assert.deepEqual(await reader.ask('lrange l 0 -1'), ['1', '2']);
 });
 
-test('once the leader answers a follower\'s forwarded write with "not leader", it rejects later writes on that connection', async (t) => {
+test('a node keeps rejecting a follower\'s forwarded writes on a connection where it has once replied "not leader"', async (t) => {
   const cluster = await startElected(t, { raft: { checkQuorum: false } });
   const [leader] = cluster.nodes;
   cluster.isolate(n2);
@@ -128,7 +128,7 @@ test("forwarded writes keep their order even if the leader's error reply to the 
   assert.match(String(set), /^-UNCERTAIN/);
 });
 
-test('commands pipelined through a follower behind a write that fails with OOM each get their own correct reply', async (t) => {
+test("a follower returns a pipeline's replies in order when the leader rejects some of its writes with OOM", async (t) => {
   const { leader, client } = await startFull(t);
   const pairs = Array.from({ length: 20 }, () => ['set k 1', 'del k']).flat();
   client.send(...pairs, 'get k', 'del filler');

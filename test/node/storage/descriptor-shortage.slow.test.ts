@@ -53,7 +53,7 @@ test('a write that fails with an I/O error is not retried', async () => {
   assert.deepEqual(calls, ['batch']);
 });
 
-test('EMFILE while opening the data is reported as unwritable, not as damaged', () => {
+test('running out of file descriptors while opening a data folder gives a ulimit hint, not a corruption error', () => {
   const cause = new Error('EMFILE: too many open files, open node.json');
   const error = toDataError('/data', new Error('Database failed to open', { cause }));
   assert.equal(error.code, 'LETO_DATA_UNWRITABLE');

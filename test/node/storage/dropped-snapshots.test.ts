@@ -87,7 +87,7 @@ for (const [what, fail] of Object.entries(failures)) {
   });
 }
 
-test('when a snapshot runs out of disk space, log entries written with it are saved or the write throws', async (t) => {
+test('a write of log entries and a snapshot chunk never silently drops the entries when disk space runs out', async (t) => {
   const { store } = await open(t);
   reportLowSpaceOnce(t);
   assert.equal(await writeChunk(store, 0, entries(10, 1, 1)), 'failed');

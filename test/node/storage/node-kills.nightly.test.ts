@@ -15,7 +15,7 @@ const killCount = 200;
  * Every kill happens while a synced write is in flight. In every tenth run, the thread is also stuck in a loop when it
  * is killed.
  */
-test(`none of ${killCount} kills of a node's thread loses a confirmed write`, async (t) => {
+test(`no confirmed write is lost when a node's thread is killed ${killCount} times`, async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const confirmed = new Int32Array(new SharedArrayBuffer(4));

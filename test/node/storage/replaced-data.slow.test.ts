@@ -79,7 +79,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     });
   }
 
-  test(`if an open data folder is replaced with a copy (${how}), closing the store adds no log segment to the copy`, async (t) => {
+  test(`closing a data folder that was replaced with a copy while open (${how}) creates no log file in the copy`, async (t) => {
     const { folder, data, putBack } = await openWithCopy(t, replace);
     const overHalf = 'x'.repeat(segmentBytesMin * 0.6);
     await data.store.persist(logWrite(hardState(2), entries(1, 1, 2, overHalf)));

@@ -44,7 +44,7 @@ async function checkImage(image: string, confirmed: number): Promise<void> {
   assert.equal(base.index + entries.length, lastIndex);
 }
 
-test('a copy of a data folder, taken while its writing process is frozen at any moment, is valid and has every confirmed write', async (t) => {
+test('copying a data folder while its writer is suspended with SIGSTOP gives a valid copy with every confirmed write', async (t) => {
   const parent = temporaryFolder(t);
   const [folder, image, output] = [
     join(parent, 'n1'),

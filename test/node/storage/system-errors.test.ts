@@ -33,7 +33,7 @@ function levelError(text: string, code = 'LEVEL_IO_ERROR'): Error {
   return Object.assign(new Error(text), { code });
 }
 
-test('only LevelDB corruption errors are reported as LETO_DATA_DAMAGED', () => {
+test('a LevelDB corruption error is reported as damaged data, but I/O, permission and memory errors are not', () => {
   for (const [cause, code] of [
     [levelError('IO error: /x/LOCK: Permission denied'), 'LETO_DATA_UNWRITABLE'],
     [levelError('IO error: /x/000005.ldb: No space left on device'), 'LETO_DATA_UNWRITABLE'],
@@ -49,7 +49,7 @@ test('only LevelDB corruption errors are reported as LETO_DATA_DAMAGED', () => {
   }
 });
 
-test('a temporary read error is not reported as damage, and the data loads once it clears', async (t) => {
+test('a temporary read error is not reported as corruption, and a later attempt loads the data', async (t) => {
   const folder = await usedFolder(t);
   const before = fileListing(folder);
   for (const [call, code, path] of [
@@ -87,14 +87,14 @@ test('verifying a data folder fails if an OS error prevents checking whether a n
   }
 });
 
-test("a stopped node's data can be deleted even when the system temp folder is read-only", async (t) => {
+test("a stopped node's data can be deleted even if the temp folder, used for checking its lock, is read-only", async (t) => {
   const folder = await usedFolder(t);
   failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /(?<!raft-log.)leto-lock-/ });
   await deleteUnusedData(folder);
   assert.equal(existsSync(folder), false);
 });
 
-test("a truncated log segment is reported as damage even if an OS error prevents checking the folder's lock", async (t) => {
+test('a truncated log file is reported as corrupt even when an OS error hides whether a node is still using it', async (t) => {
   const folder = await usedFolder(t);
   truncateSync(join(folder, 'raft-log', 'segments', '00000001.segment'), 10);
   failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /leto-lock-/ });

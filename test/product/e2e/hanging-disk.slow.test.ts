@@ -49,20 +49,24 @@ function signalUntilEnded(child: ChildProcess, signal: NodeJS.Signals): Promise<
 }
 
 for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-  test(`repeated ${signal} terminates leto while a disk flush hangs`, needs, async (t) => {
-    const nodes = await LetoNodes.create(t);
-    const ports = ['-listen', `:${nodes.respPort(1)}`, '-raftbind', `:${nodes.raftPort(1)}`];
-    const { start, hang } = run(t, letoFile, '-id', 'id1', '-raftdir', 'data', ...ports);
-    const child = start();
-    await nodes.command(1, 'set', 'key', 'kept');
-    await hang(() => nodes.ask(1, 'set', 'key', 'stuck').catch(() => {}));
-    await signalUntilEnded(child, signal);
-    assert.equal(child.signalCode, 'SIGKILL');
-  });
+  test(
+    `sending ${signal} repeatedly terminates a node that is stuck in a disk flush`,
+    needs,
+    async (t) => {
+      const nodes = await LetoNodes.create(t);
+      const ports = ['-listen', `:${nodes.respPort(1)}`, '-raftbind', `:${nodes.raftPort(1)}`];
+      const { start, hang } = run(t, letoFile, '-id', 'id1', '-raftdir', 'data', ...ports);
+      const child = start();
+      await nodes.command(1, 'set', 'key', 'kept');
+      await hang(() => nodes.ask(1, 'set', 'key', 'stuck').catch(() => {}));
+      await signalUntilEnded(child, signal);
+      assert.equal(child.signalCode, 'SIGKILL');
+    },
+  );
 }
 
 test(
-  'repeated SIGHUP terminates `up` while a disk flush hangs, and its temporary data is deleted',
+  'sending SIGHUP repeatedly terminates a cluster that is stuck in a disk flush, and deletes its temporary data',
   needs,
   async (t) => {
     const nodes = await LetoNodes.create(t);

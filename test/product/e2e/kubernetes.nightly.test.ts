@@ -41,7 +41,7 @@ test('the Kubernetes manifest and the documented commands work against a real AP
     },
   );
   await t.test(
-    'scaling up with an old Kubernetes manifest creates a second cluster, whose pod is rejected after an upgrade',
+    'an old Kubernetes manifest accidentally starts a second cluster on scale-up, and upgrading detects the stray pod',
     async (t) => {
       await api.run('create', 'namespace', 'released');
       const operator = new Operator(t, api, 'released', hosts);

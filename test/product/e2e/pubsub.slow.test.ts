@@ -9,7 +9,7 @@ import { endWithTest } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
 for (const transport of ['message-port', 'tcp'] as const) {
-  test(`${transport}: a published message reaches subscribers on all nodes, except across a cut link`, async (t) => {
+  test(`a published message reaches subscribers on every node that is not cut off from the publisher's node (${transport})`, async (t) => {
     const cluster = await endWithTest(
       t,
       LocalCluster.start({ ...steadyTiming, port: 0, transport }),

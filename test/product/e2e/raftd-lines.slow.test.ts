@@ -57,7 +57,7 @@ test("nodes can form a cluster by passing a member's HTTP address to -join", asy
   await answers('localhost:4004/db/foo', 'bar');
 });
 
-test("joining through an HTTP address requires the cluster's password and TLS settings", {
+test("a new node needs the cluster's password and TLS settings to join through a member's HTTP address", {
   skip: missing('openssl'),
 }, async (t) => {
   const { cwd, leto } = await terminals(t);

@@ -27,7 +27,7 @@ function eventsOf(stdout: string): ClusterEvent[] {
 }
 
 test(
-  "`up --record` saves a cluster's run to a file, `replay --json` prints its events, and `report` renders it as HTML",
+  "a cluster's events can be recorded to a file, then printed as JSON or rendered as an HTML report",
   options,
   async () => {
     const ready = join(program.home, 'ready.json');
@@ -67,7 +67,7 @@ test(
 );
 
 test(
-  'the recording file of `up --record` is readable after the process is killed',
+  "a recording of a cluster's events is still readable after the recording process is killed",
   options,
   async () => {
     const cut = join(program.home, 'killed.jsonl');
@@ -97,7 +97,7 @@ test(
 );
 
 test(
-  'up --record exits with code 1 if the file already exists or cannot be created',
+  '`leto-cluster up --record FILE` exits with code 1 if FILE already exists or cannot be created',
   options,
   async () => {
     const taken = join(program.home, 'taken.jsonl');
@@ -117,19 +117,23 @@ test(
   },
 );
 
-test('a cluster that fails to start leaves no recording', options, async (t) => {
-  const path = join(program.home, 'nothing.jsonl');
-  const port = await reservePorts(3);
-  await holdPort(t, port);
-  const flags = ['--headless', '-p', String(port), '--record', path];
-  const { code, stderr } = await program.run('up', ...flags);
-  assert.equal(code, 1);
-  assert.match(stderr, /in use/);
-  assert.ok(!existsSync(path));
-});
+test(
+  'a cluster that fails to start with --record FILE does not leave FILE behind',
+  options,
+  async (t) => {
+    const path = join(program.home, 'nothing.jsonl');
+    const port = await reservePorts(3);
+    await holdPort(t, port);
+    const flags = ['--headless', '-p', String(port), '--record', path];
+    const { code, stderr } = await program.run('up', ...flags);
+    assert.equal(code, 1);
+    assert.match(stderr, /in use/);
+    assert.ok(!existsSync(path));
+  },
+);
 
 test(
-  'replay and report reject invalid files and flags with a one-line error',
+  'the `replay` and `report` commands reject invalid recording files and flags with a one-line error',
   options,
   async () => {
     const foreign = join(program.home, 'foreign.jsonl');
@@ -153,7 +157,7 @@ test(
   },
 );
 
-test('replay plays a recording in the terminal', {
+test('`leto-cluster replay` plays back a recorded cluster run in the terminal', {
   ...options,
   skip: missing('tmux'),
 }, async (t) => {

@@ -42,7 +42,7 @@ async function curlWithRetry(...words: string[]): Promise<HttpReply> {
 
 const written = { status: 200, body: '' };
 
-test('the README examples of the raftd project work with leto: POST, GET on every node, and killing and restarting the leader', {
+test('the HTTP API runs the README examples of raftd, a Go key-value server, including killing and restarting the leader', {
   skip,
 }, async (t) => {
   const { nodes, run, urls, processes } = await three(t);
@@ -81,7 +81,7 @@ test('the README examples of the raftd project work with leto: POST, GET on ever
   assert.deepEqual(await curlWithRetry(`${urlOf(nodes, killed)}/db/foo`), expected);
 });
 
-test('a three-node cluster with the HTTP API handles missing keys, deletes, joins, reads and restarts correctly', {
+test('a three-node cluster serves reads, writes and deletes over HTTP, and keeps its data when a node restarts', {
   skip,
 }, async (t) => {
   const { nodes, processes, run, urls } = await three(t);

@@ -214,7 +214,7 @@ const furtherCalls = [
 ];
 
 for (const mode of followerModes.filter((each) => each !== 'proxy')) {
-  test(`a follower in ${mode} mode serves every command that a Redis replica serves`, {
+  test(`a follower serves every command that a Redis replica serves, when set to refuse writes with "${mode}" replies`, {
     skip,
   }, async (t) => {
     const { ours, theirs } = await connectBoth(t, mode);

@@ -105,7 +105,7 @@ const changes: readonly (readonly [from: string, to: string, ...losses: string[]
   ['timeoutMs?: number', '', 'Cluster.wait(timeoutMs) is gone'],
 ];
 
-test('lossesOf reports breaking changes to type declarations, but not additions or internal renames', () => {
+test('the API compatibility check reports breaking changes to type declarations, but not additions or internal renames', () => {
   for (const [from, to, ...losses] of changes) {
     assert.deepEqual(lossesOf(released, released.replaceAll(from, to)), losses, `${from} to ${to}`);
   }

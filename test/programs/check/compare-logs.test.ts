@@ -47,7 +47,7 @@ for (const [what, others, expected] of differing) {
   });
 }
 
-test("comparing the nodes' Raft logs reports every entry after a gap as missing", () => {
+test("the log comparison reports an entry that a node skipped, and all of that node's later entries, as missing", () => {
   const [one, , three] = entries(1, [1, 1, 2]) as [LoggedEntry, LoggedEntry, LoggedEntry];
   const slices = [sliceOf('n1', entries(1, [1, 1, 2])), sliceOf('n2', [one, three])];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [
@@ -64,7 +64,7 @@ test("comparing the nodes' Raft logs skips entries that one node has compacted",
   assert.deepEqual(logs.range, { from: 3, to: 3 });
 });
 
-test("an entry that is absent from a node's log is reported as missing if the node has not compacted it", () => {
+test('the log comparison distinguishes an entry that a node has lost from one that it has compacted', () => {
   const full = entries(1, [1, 1, 2]);
   const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 2)];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [
@@ -81,7 +81,7 @@ test("comparing the nodes' Raft logs reports that nothing was compared if one no
   assert.equal(logs.range, null);
 });
 
-test("comparing the nodes' Raft logs reports a requested index that no node has", () => {
+test('the log comparison reports "no node has entry N" when asked to compare beyond the end of every log', () => {
   const slices = [sliceOf('n1', entries(1, [1])), sliceOf('n2', entries(1, [1]))];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 2), ['no node has entry 2']);
 });

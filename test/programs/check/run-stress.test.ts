@@ -124,7 +124,7 @@ test("a stress run compares the nodes' data after inserting keys, after a restar
   assert.equal(cluster.hasData, false);
 });
 
-test('a key lost in the restart is reported and ends the stress run', async (t) => {
+test('a stress run stops and names the missing key when a node loses a key in a restart', async (t) => {
   await using cluster = await FakeCluster.start(t);
   cluster.onIntent = ({ type }) => {
     if (type === 'restart') cluster.members[2]?.machine.store.delete('entry:3');
@@ -158,7 +158,7 @@ test('failed cluster actions and node crashes are reported as failures of the st
   assert.deepEqual(failures, ['n3 crashed: out of memory', 'no leader could addVoter in 60 s']);
 });
 
-test('aborting the signal stops a stress run before its next step', async (t) => {
+test('an AbortSignal stops a stress run before its next step', async (t) => {
   await using cluster = await FakeCluster.start(t);
   const stopping = new AbortController();
   cluster.onIntent = () => stopping.abort(new Error('enough'));

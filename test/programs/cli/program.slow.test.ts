@@ -52,7 +52,7 @@ test('a background cluster can be controlled with up, status, kill, restart, eve
   assert.equal((await program.run('down')).code, 0);
 });
 
-test('down keeps the data of a cluster, and destroy deletes it', async (t) => {
+test("`leto-cluster down` keeps a cluster's data, and `leto-cluster destroy` deletes it", async (t) => {
   const dataDir = join(program.home, 'data');
   const port = String(await reservePorts(3));
   const flags = ['-n', '1', '--name', 'keep', '--port', port, '--data-dir', dataDir];
@@ -71,7 +71,7 @@ test('down keeps the data of a cluster, and destroy deletes it', async (t) => {
   assert.doesNotMatch((await program.run('ps')).stdout, /keep/);
 });
 
-test('without a terminal, up prints one line per event, writes its ready-file, and stops cleanly on SIGTERM', async () => {
+test('`leto-cluster up --json` prints one line per event, writes a status file when ready, and exits cleanly on SIGTERM', async () => {
   const readyFile = join(program.home, 'ready.json');
   const port = String(await reservePorts(3));
   const child = program.start(
@@ -119,7 +119,7 @@ test('a second cluster of the same name is refused, and the first keeps running'
   assert.equal((await program.run('status', '--name', 'twin')).code, 3);
 });
 
-test('up fails with a one-line error when a port is in use, and leaves no files behind', async (t) => {
+test('`leto-cluster up` fails with a one-line error when a port is in use, and leaves no files behind', async (t) => {
   const port = await reservePorts(3);
   await holdPort(t, port + 1);
   for (const flags of [['-d'], ['--headless']]) {
@@ -138,7 +138,7 @@ test('up fails with a one-line error when a port is in use, and leaves no files 
   assert.ok(!existsSync(join(program.home, 'home', 'taken')));
 });
 
-test('up fails with a one-line error when the data folder cannot be written', async () => {
+test('`leto-cluster up` fails with a one-line error when the data folder cannot be written', async () => {
   const file = join(program.home, 'file');
   await writeFile(file, '');
   const { code, stderr } = await program.run('up', '--headless', '--data-dir', join(file, 'x'));
@@ -149,7 +149,7 @@ test('up fails with a one-line error when the data folder cannot be written', as
   );
 });
 
-test('LETO_CLUSTER_HOME is empty after all clusters are stopped', async () => {
+test('stopping all clusters leaves no files in the LETO_CLUSTER_HOME folder', async () => {
   await program.run('down', '--all');
   const home = join(program.home, 'home');
   assert.deepEqual(existsSync(home) ? await readdir(home) : [], []);

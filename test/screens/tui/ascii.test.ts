@@ -28,7 +28,7 @@ test('each role keeps a distinct symbol in ASCII mode', () => {
   assert.equal(new Set(glyphs.map(asAscii)).size, glyphs.length);
 });
 
-test('ASCII mode leaves non-ASCII letters and colours unchanged', () => {
+test('ASCII mode replaces symbols such as ★, but keeps colours and letters such as ë', () => {
   const paint = paintFor(24, 'dark');
   assert.equal(
     inAscii(paint)([{ text: '★ Zoë 東京', term: 1 }]),

@@ -14,7 +14,7 @@ function afterFailover(): Scene {
   return sceneOf(world.view);
 }
 
-test("a failover summary shows the user's action, the following events with elapsed times, and the outcome", () => {
+test('a failover summary shows which node the user killed, when each later event happened, and how writes were affected', () => {
   const lines = episodeLines(afterFailover(), 100, 20);
   const gap = lines.findLastIndex(({ length }) => length === 0);
   assert.match(
@@ -34,7 +34,7 @@ test("a failover summary shows the user's action, the following events with elap
   );
 });
 
-test("a failover summary shortened to two lines still shows the user's action and its outcome", () => {
+test('a failover summary cut to two lines still shows that the user killed a node and how writes were affected', () => {
   const scene = afterFailover();
   assert.match(textOf(episodeLines(scene, 100, 2)), /You killed.*\n.*Writes/);
   for (let rows = 0; rows < 12; rows += 1) checkFits(episodeLines(scene, 56, rows), 56, rows);

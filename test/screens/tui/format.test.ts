@@ -54,7 +54,7 @@ test('a text that is too long is cut and ends with …', () => {
   assert.equal(cut('abcde', 0), '');
 });
 
-test('cutLine truncates a styled line inside the span that crosses the width limit', () => {
+test('cutLine truncates a line with an ellipsis and keeps the styles of the remaining text', () => {
   const line = [{ text: 'abc' }, { text: 'def', tone: 'strong' as const }, { text: 'ghi' }];
   assert.equal(cutLine(line, 9), line);
   assert.deepEqual(cutLine(line, 5), [{ text: 'abc' }, { text: 'd…', tone: 'strong' }]);

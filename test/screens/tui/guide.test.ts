@@ -52,7 +52,7 @@ test('on a small screen, a long lesson text is split into pages to leave room fo
   ]);
 });
 
-test('a lesson handles its shortcut keys unless the log panel or a prompt has the focus', () => {
+test("a lesson's keyboard shortcuts work unless the log panel or a text prompt has the focus", () => {
   const pressed: string[] = [];
   const guide: Guide = {
     ...noGuide,

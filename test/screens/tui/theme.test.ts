@@ -51,14 +51,14 @@ for (const [theme, ground, xtermGround] of [
       }
     });
 
-    test(`in the ${theme} theme with ${depth}-bit colour, the background colours of Raft terms are bright and colour-blind safe`, () => {
+    test(`the background colours that distinguish Raft terms are bright and colour-blind safe (${theme} theme, ${depth}-bit colour)`, () => {
       const fills = terms.map(({ solid }) => colourOf(solid?.[0]));
       // The background colours of terms must be bright, because a dark amber looks brown or olive.
       for (const fill of fills) assert.ok(contrast(fill, [0, 0, 0]) >= 7, String(fill));
       assertDistinct(fills, colourOf(alert.text), 15);
     });
 
-    test(`in the ${theme} theme, consecutive term colours and the alert red are distinguishable with colour blindness, in ${depth}-bit colour`, () => {
+    test(`colour-blind users can tell consecutive Raft terms apart from each other and from alerts (${theme} theme, ${depth}-bit colour)`, () => {
       assert.equal(terms.length, palettes[theme].terms.length);
       assertDistinct(
         terms.map(({ text }) => colourOf(text)),

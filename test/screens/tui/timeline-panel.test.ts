@@ -21,7 +21,7 @@ function draw(timeline: Partial<LeaderTimeline>, rows: number, writes = noWrites
   return timelinePanel.draw({ ...scene, timeline: { ...scene.timeline, ...timeline } }, 76, rows);
 }
 
-test('a failover is drawn as a gap between two leaders, above a gap in the write rate', () => {
+test('the timeline shows a failover as a period with no leader and no writes', () => {
   const runs = [led('n1', 1, 14), { columns: 2, leader: null }, led('n2', 2, 5)];
   const rates = [null, ...Array<number>(13).fill(8), 0, 0, 1, 4, 4, 4, 4];
   const frame = draw({ runs, rates, perSecond: 4 }, 2, { ...noWrites, acknowledged: 42 });

@@ -128,7 +128,7 @@ test(
 );
 
 test(
-  'each fault button has a button that repairs it, and clicking a disabled button shows the reason',
+  'the browser page has buttons to inject and undo faults, and a disabled button explains why it is disabled',
   options,
   async (t) => {
     const page = await openWorld(t, '#world');
@@ -218,7 +218,7 @@ test(
 );
 
 test(
-  "at projector sizes, a command's reply and an entry's history are visible without scrolling",
+  'the panels that show command replies and what happened to a log entry fit a projector screen without scrolling',
   options,
   async (t) => {
     const page = await openWorld(t, '#world');

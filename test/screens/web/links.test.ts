@@ -76,7 +76,7 @@ test('a compressed link that would expand beyond the size limit is rejected', as
   await assert.rejects(fromWorldLink(`#world=2.${packed.toString('base64url')}`), /the limit is/);
 });
 
-test('a lesson link with an invalid step or prediction opens anyway, and reports what was ignored', () => {
+test('a lesson link opens despite an invalid step number or quiz answer, and reports what was ignored', () => {
   assert.throws(() => fromLessonLink('#lesson=quit', lessons), /no lesson "quit", so choose one/);
   for (const step of ['0', '4', '-1', 'x', '']) {
     const opened = fromLessonLink(`#lesson=Quiz&step=${step}`, lessons);
