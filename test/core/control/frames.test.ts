@@ -62,18 +62,18 @@ const impossible: Readonly<Record<string, ClusterView>> = {
 };
 
 for (const [name, view] of Object.entries(possible)) {
-  test(`the validator of UI states accepts a cluster in which ${name}`, () => {
+  test(`the check for impossible Raft states accepts a cluster in which ${name}`, () => {
     assert.equal(findImpossible(view), null);
   });
 }
 
 for (const [found, view] of Object.entries(impossible)) {
-  test(`the validator of UI states rejects an impossible Raft state with the error "${found}"`, () => {
+  test(`the check for impossible Raft states detects the contradiction "${found}"`, () => {
     assert.equal(findImpossible(view), found);
   });
 }
 
-test('the validator of UI states reports cluster events that are listed out of order', () => {
+test('the check for impossible Raft states reports cluster events that are listed out of order', () => {
   const view = withEvents([...campaigned], [...won]);
   const events = [...view.events].reverse();
   assert.equal(findImpossible({ ...view, events }), 'event 1 stands after 2');
@@ -96,7 +96,7 @@ function checkAlteredGrid(from: number, to: number, cell: LogCell): string | nul
   return findImpossibleInGrid({ ...grid, rows });
 }
 
-test('the validator of UI states reports impossible Raft logs, such as a log with a gap', () => {
+test('the check for impossible Raft states reports invalid logs, such as a log with a gap', () => {
   assert.equal(checkAlteredGrid(5, 6, { type: 'missing' }), 'n2 is drawn with a hole before 7');
   assert.equal(checkAlteredGrid(8, 9, { type: 'missing' }), 'n2 is drawn without entry 8');
   const old = {

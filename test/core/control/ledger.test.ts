@@ -25,7 +25,7 @@ test('a node remembers when each of its latest 10,000 log entries was proposed, 
   assert.deepEqual(ledger.read(1).marks, []);
 });
 
-test('an event recorded for a range of log entries appears only in the history of entries in that range', () => {
+test('recording that log entries 5 to 900 were received updates the history of those entries only', () => {
   const ledger = new Ledger();
   ledger.mark('received', 5, 900, 12.5, 3);
   const mark = { kind: 'received', from: 5, to: 900, atMs: 12.5, term: 3, nodes: 0 };
@@ -34,7 +34,7 @@ test('an event recorded for a range of log entries appears only in the history o
   assert.deepEqual(ledger.read(901).marks, []);
 });
 
-test('two Ledger objects that share memory see the same client and reply for a log entry', () => {
+test("a log entry's client and reply can be recorded through one view of shared memory and read through another", () => {
   const ledger = new Ledger();
   const other = new Ledger(ledger.memory);
   other.mark('proposed', 1, 2, 1, 1);
@@ -63,7 +63,7 @@ test('a node forgets which client wrote a log entry after 16,384 newer entries',
   assert.equal(ledger.read(5).client, null);
 });
 
-test('a node remembers the command and client of a log entry after another entry has replaced it', () => {
+test('the history of an overwritten log entry still shows its command and the client that sent it', () => {
   const ledger = new Ledger();
   ledger.setClient(7, 50_000);
   ledger.keepDropped(7, 1, 'SET k v');
@@ -77,7 +77,7 @@ test('a node remembers the command and client of a log entry after another entry
   assert.deepEqual(ledger.read(7).dropped, []);
 });
 
-test('a log entry lost in a restart is recorded as lost only once, even after another restart', () => {
+test("a log entry's history records its loss in a restart only once, even after a second restart", () => {
   const ledger = new Ledger();
   for (const index of [5, 6]) {
     ledger.setClient(index, 50_000 + index);

@@ -122,7 +122,7 @@ test('the fuzzer has a grammar for every command', () => {
 });
 
 for (const { number } of allRuleSets)
-  test(`a state machine restored from a snapshot after random commands behaves like the original (version ${number} of the command rules)`, () => {
+  test(`a state machine restored from a snapshot behaves like the original under random commands (state machine version ${number})`, () => {
     const accepted = new Set<string>();
     let seed = firstSeed;
     // Some commands rarely succeed, so continue until each has succeeded once, up to a limit.

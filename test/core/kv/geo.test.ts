@@ -71,7 +71,7 @@ test('GEOSEARCH and GEORADIUS find members in an area', () => {
   `);
 });
 
-test('the built-in sine, cosine and arcsine match Math to within 5e-16', () => {
+test("the geo commands' own sine, cosine and arcsine match JavaScript's Math to within 5e-16", () => {
   for (let angle = -6; angle < 6; angle += 0.0137) {
     assert.ok(Math.abs(sine(angle) - Math.sin(angle)) < 3e-16);
     assert.ok(Math.abs(cosine(angle) - Math.cos(angle)) < 3e-16);
@@ -80,7 +80,7 @@ test('the built-in sine, cosine and arcsine match Math to within 5e-16', () => {
     assert.ok(Math.abs(arcsine(x) - Math.asin(x)) < 5e-16, String(x));
 });
 
-test('geo commands handle members whose ZADD score is not a valid geohash', () => {
+test('geo commands return no error for members whose ZADD score is not a valid geohash', () => {
   const machine = new StateMachine();
   const scores = ['inf', '-inf', '-1', '1.5', '1e300', '1e18', '18446744073709551616'];
   for (const score of scores) run(machine, ['zadd', 'z', score, `m${score}`]);

@@ -42,7 +42,7 @@ test('overwriting an expired key that has not been removed yet still emits `expi
 /** If the event name were looked up for each key, this many keys would take minutes. */
 const keyCount = 100_000;
 
-test('MSET and DEL of 100,000 keys emit each of their events once per key', () => {
+test('MSET and DEL of 100,000 keys emit the keyspace events `new`, `set` and `del` once per key', () => {
   const client = new MachineClient();
   const names = new Map<string, number>();
   client.machine.keyspace.events = new KeyEvents(({ name }) =>

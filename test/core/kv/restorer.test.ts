@@ -46,7 +46,7 @@ test('a snapshot with trailing bytes is rejected', () => {
   );
 });
 
-test('a snapshot with flipped bits is either rejected or restores a different state', () => {
+test('restoring a snapshot never ignores flipped bits: it either fails or produces a different state', () => {
   fc.assert(
     fc.property(whole, fc.nat(), fc.integer({ min: 1, max: 255 }), (data, place, bits) => {
       const at = place % data.length;

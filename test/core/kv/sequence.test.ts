@@ -115,7 +115,7 @@ test('countBefore and find locate an item in a sorted Sequence', () => {
   );
 });
 
-test('a Dictionary iterates independently of insertion order, and scan() misses no key despite concurrent changes', () => {
+test("a Dictionary's iteration order does not depend on insertion order, and scan() misses no key despite changes between calls", () => {
   const [one, other] = [new Dictionary<number>(), new Dictionary<number>()];
   for (let at = 0; at < 1000; at += 1) one.set(`${at}`, at);
   for (let at = 2000; at >= 0; at -= 1) other.set(`${at}`, at);

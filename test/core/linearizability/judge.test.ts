@@ -226,7 +226,7 @@ for (const [name, history, shown] of bad) {
   });
 }
 
-test('a violation on one key is found among other keys, and only that key is shown', () => {
+test('the linearizability checker reports only the violating key of a history with several keys', () => {
   const history = [on('x', set('a', 1, 2)), get('z', 3, 4), on('y', get(null, 5, 6))];
   const verdict = judge(history, bounds);
   assert.deepEqual(verdict, {
@@ -236,7 +236,7 @@ test('a violation on one key is found among other keys, and only that key is sho
   });
 });
 
-test('a violation report leaves out unrelated operations', () => {
+test('the linearizability checker leaves unrelated operations out of its counterexample', () => {
   const unrelated = Array.from({ length: 50 }, (_, at) => [
     set(`v${at}`, 10 * at, 10 * at + 2),
     get(`v${at}`, 10 * at + 3, 10 * at + 4),
@@ -264,7 +264,7 @@ test('the violation report for a stale read shows only that read and the two wri
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: stale });
 });
 
-test('a violation report includes an unacknowledged write if a reported read saw its value', () => {
+test('a linearizability counterexample that includes a read also includes the unacknowledged write whose value was read', () => {
   const history = [set('a', 1, 2), unknown(set('b', 3, 4)), get('b', 5, 6), get('a', 7, 8)];
   const verdict = judge(history, bounds);
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: history });

@@ -23,11 +23,11 @@ function announcementsFor(node: ReplicaNode, line: string): number {
   return node.state.announcementCount - before;
 }
 
-test('the estimated time to copy a large value exceeds the threshold for warning peers that the node will be busy', () => {
+test('copying a large value counts as slow enough for a node to warn its peers of a delay', () => {
   assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.foreseenUsMax);
 });
 
-test('a node warns peers that it will be busy only on the first partial read of a large string after APPEND', () => {
+test('after APPEND to a large string, the first GETRANGE or GETBIT warns peers of a delay, and the second does not', () => {
   const node = oneReplica(options);
   assert.equal(announcementsFor(node, `set a ${value}`), 1);
   for (const line of ['getrange a 1 2', 'getbit a 1', 'transaction_ro 0 4 getrange a 1 2']) {
@@ -68,7 +68,7 @@ test('before copying each large value into a snapshot, a node warns its peers th
   assert.ok(node.value('a') === value);
 });
 
-test('a very large stored value is displayed as its size in bytes instead of its contents', () => {
+test('a node gives the UI the size of a very large value instead of its contents', () => {
   const node = oneReplica(options);
   announcementsFor(node, `set a ${value}`);
   const size = `(${value.length} bytes)`;

@@ -98,7 +98,7 @@ test('a learner that lost its whole log gets it back from the leader', () => {
   assert.equal(losses(cluster).length, 1);
 });
 
-test('a follower catches up again after its disk has replaced acknowledged entries with entries of an older term', () => {
+test('a follower catches up after restarting with older-term entries in place of entries that it had acknowledged', () => {
   const cluster = threeReplicas();
   cluster.leader.sendAdmin({ type: 'transfer', target: n3 });
   cluster.advance(100);

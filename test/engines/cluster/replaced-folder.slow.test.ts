@@ -90,7 +90,7 @@ test("adding or removing a node is rejected after the cluster's data folder was 
   assert.equal(existsSync(join(dataDir, 'n3')), false);
 });
 
-test('an added node whose folder was moved away fails to restart instead of starting with no data', async (t) => {
+test('a node added at runtime refuses to restart if its data folder is missing, and creates no empty folder', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const cluster = await start(t, dataDir);
   await cluster.dispatch({ type: 'add', learner: true });

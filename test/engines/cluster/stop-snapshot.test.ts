@@ -38,7 +38,7 @@ test('a node with a long log and a full disk stops cleanly instead of crashing',
   assert.deepEqual([state, error], ['dead', null]);
 });
 
-test('a snapshot on a full disk is rejected, and the node keeps running', async () => {
+test('taking a snapshot fails when the disk is full, and the node keeps running', async () => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'full' });

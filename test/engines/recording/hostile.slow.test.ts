@@ -47,7 +47,7 @@ test('HTML and control characters in any field of a recording are escaped in the
   assert.match(screens.join(), /MARK/);
 });
 
-test('replay --json keeps the text of every field, and writes no control character', async (t) => {
+test('replaying a recording as JSON escapes its control characters without losing any text', async (t) => {
   const program = Program.create(t);
   const file = fileWith(t, marked);
   const { stdout } = await program.run('replay', file, '--json');
@@ -61,7 +61,7 @@ test('replay --json keeps the text of every field, and writes no control charact
 const wrongValues = [undefined, null, hostile, -1, 2 ** 53 - 1, 1e308, [[]], { toString: 0 }];
 
 for (const release of ['7d4de23', 'eeee35a']) {
-  test(`an invalid value in any field of a recording from release ${release} crashes neither the generated report nor the terminal UI`, async () => {
+  test(`the report generator and terminal UI survive an invalid value in any field of a recorded run (release ${release})`, async () => {
     const { lines, places } = sampleOf(release);
     const failures: string[] = [];
     for (const [place, at] of places) {

@@ -51,7 +51,7 @@ for (const [version, commit, name = 'figure-8'] of [
   [4, '34d4d37', 'one-at-a-time'],
   [4, '1bd065a'],
 ] as const) {
-  test(`a lesson file from commit ${commit}, in format version ${version}, runs to completion`, async ({
+  test(`an old lesson file still runs to completion (format version ${version}, from Git commit ${commit})`, async ({
     signal,
   }) => {
     const lesson = parseLesson(fixtureText(commit, `lesson-${name}.md`), 'old.md', 'old');

@@ -41,7 +41,7 @@ test('replaying a simulation is limited to 24 simulated hours, or proportionally
   assert.equal(replayWorld(slow).nowMs, 25 * hourMs);
 });
 
-test('replaying a saved simulation fails if single-stepping takes it past the limit on simulated time', () => {
+test('replaying a saved simulation enforces the limit on simulated time, even when the clock advances one event at a time', () => {
   const options = { nodes: 1, speed: 0, heartbeatMs: 20_000, electionTimeoutMs: [50_000, 60_000] };
   const acts = [{ atMs: 0, intent: { type: 'step', count: 10_000 } }];
   const replay = replayInSteps(recipeWith({ options, acts }), { msMax: 1000 });
@@ -67,7 +67,7 @@ test('a saved simulation with too many actions, deep nesting or long lists is re
   assertRefused({ acts: [{ atMs: 0, intent: { type: 'partition', groups } }] }, /100 items/);
 });
 
-test('replaying a saved simulation with an invalid value in any one field either succeeds or throws a LetoError', () => {
+test('replaying a saved simulation throws no error other than LetoError, whichever field holds an invalid value', () => {
   const world = createWorld({ nodes: 2, seed: 1, latencyMs: [1, 2], reads: 'local' });
   world.act({ type: 'partition', groups: [['n1']] });
   world.act({ type: 'disk', target: 'n1', fault: { type: 'slow', delayMs: 1 } });
@@ -88,7 +88,7 @@ test('replaying a saved simulation with an invalid value in any one field either
   }
 });
 
-test('loading a simulation from a link yields control frequently, even during one long action', () => {
+test('a simulation opened from a link is replayed in small slices, even within a single long-running action', () => {
   const waiting = replayOfLink(recipeWith({ nowMs: linkLimits.replayMsMax }));
   assert.ok(Number(waiting.next().value) < 1000);
   const acts = [{ atMs: 0, intent: { type: 'step', count: 100 } }];

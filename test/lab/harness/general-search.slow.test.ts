@@ -29,13 +29,13 @@ for (const [needs, stage, name] of kinds) {
   });
 }
 
-test('a correct node that uses every Raft extension passes without a warning', async () => {
+test('the grader gives no failure or warning to a correct Raft with PreVote, ReadIndex, pipelining and other extensions', async () => {
   const NodeClass = (await independentNodes('first', 'correct'))['streaming-library'];
   assert.ok(NodeClass);
   for (const stage of stagesOfVersion(2)) assertPassesCleanly(NodeClass, stage);
 });
 
-test('the grader catches a node with PreVote that persists its vote only when its term changes', async () => {
+test('the grader catches this bug in a Raft with PreVote: a vote is not persisted unless the term also changes', async () => {
   const NodeClass = (await independentNodes('second', 'harmful', ['pre-vote']))[
     'vote-saved-only-with-term'
   ];
@@ -43,7 +43,7 @@ test('the grader catches a node with PreVote that persists its vote only when it
   assertCaught(NodeClass, 'persistence', 1);
 });
 
-test("when a cluster makes no progress and no broken Raft rule explains it, the failure report lists the nodes' last inputs", () => {
+test("the grader lists the nodes' last inputs when a cluster stalls and it finds no broken Raft rule", () => {
   const NodeClass = mistakes['leader-never-forgotten'];
   const failure = NodeClass && caught(NodeClass, 'election', 1)?.failure;
   assert.ok(failure);

@@ -73,7 +73,7 @@ export function testStarter(starter: StarterUnderTest): void {
 function testSolution(starter: StarterUnderTest): void {
   const { language, skip = false, asWritten = (line) => line } = starter;
 
-  test(`the ${language} solution gives exactly the same output as the reference Raft on random runs`, {
+  test(`the lab's ${language} sample solution gives the same output as the grader's reference Raft on random inputs`, {
     skip,
   }, (t) => {
     const turns = [1, 3, 3, 3, 4, 5, 5, 2, 7].flatMap(randomTurns);
@@ -87,7 +87,7 @@ function testSolution(starter: StarterUnderTest): void {
     assert.deepEqual(lines, linesOfPaper(paper).map(asWritten));
   });
 
-  test(`the ${language} solution reproduces the example exchange in lab-protocol.md`, {
+  test(`the lab's ${language} sample solution produces the example messages in lab-protocol.md`, {
     skip,
   }, (t) => {
     const [block] = blocksOfDocument('docs/reference/lab-protocol.md');
@@ -112,7 +112,7 @@ function testPlumbing(starter: StarterUnderTest): void {
   const init = fromLab({ ...start, log: entries });
   const adding = (line: string) => (source: string) => starter.withLine(source, line);
 
-  test(`the ${language} starter's output stays correct when student code mutates a sent message or a log entry`, {
+  test(`the ${language} starter code ignores mutations of an already sent message, but reports mutated log entries to the grader`, {
     skip,
   }, (t) => {
     const { lines, stderr } = answers(
@@ -136,7 +136,7 @@ function testPlumbing(starter: StarterUnderTest): void {
     );
   });
 
-  test(`misusing the ${language} starter's API exits with code 1 and an error that explains the fix`, {
+  test(`the ${language} starter code exits with code 1 and explains the fix when a student misuses its API`, {
     skip,
   }, (t) => {
     for (const [line, error] of starter.slips) {

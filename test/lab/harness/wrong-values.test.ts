@@ -34,7 +34,7 @@ const deposed = [
   sendAppend('n2', 'n3'),
 ];
 
-test('the lab marks a log entry as wrong only on the node that applied it instead of the committed entry', () => {
+test("the lab's UI marks an entry as wrong only on the node that applied an entry other than the committed one", () => {
   const steps = [
     ...deposed,
     ...electWith('n3', 'n2'),
@@ -49,7 +49,7 @@ test('the lab marks a log entry as wrong only on the node that applied it instea
   );
 });
 
-test('the lab marks a missing committed entry as an error on a new leader, but not on a deposed one', () => {
+test("the lab's UI flags a new leader that lacks a committed entry, but not a deposed leader that lacks it", () => {
   assert.deepEqual(viewAfter(deposed, PaperRaft).indexes, [[], [], []]);
   const steps: LabStep[] = [
     ...deposed,

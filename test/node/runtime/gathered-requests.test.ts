@@ -34,7 +34,7 @@ for (const [uncommitted, count] of [
   });
 }
 
-test('an incomplete batch of writes is proposed as soon as all earlier entries are committed', (t) => {
+test('a leader stops waiting to fill a batch of writes once all earlier entries are committed', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   assert.ok(!requests.isDue);
@@ -42,7 +42,7 @@ test('an incomplete batch of writes is proposed as soon as all earlier entries a
   assert.ok(requests.isDue);
 });
 
-test('an incomplete batch of writes is proposed after a timeout, even while earlier entries are uncommitted', (t) => {
+test('a leader stops waiting to fill a batch of writes after a timeout, even while earlier entries are uncommitted', (t) => {
   const { node, requests, add } = gather(t, 20);
   for (let round = 0; round < 2; round += 1) {
     node.isTurnDue = false;
@@ -54,7 +54,7 @@ test('an incomplete batch of writes is proposed after a timeout, even while earl
   }
 });
 
-test('an incomplete batch of writes is proposed as soon as a read arrives', (t) => {
+test('a leader stops waiting to fill a batch of writes as soon as a read arrives', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   add('get a');

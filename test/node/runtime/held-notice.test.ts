@@ -10,7 +10,7 @@ function newNotice(t: TestContext) {
   return { posts, notice: new HeldNotice((message) => posts.push(message)) };
 }
 
-test("while the cluster's clock is stopped, a node reports a burst of incoming Raft messages in a single notification", (t) => {
+test('a node whose clock is stopped notifies the controlling thread once per burst of incoming Raft messages', (t) => {
   const { posts, notice } = newNotice(t);
   for (let message = 0; message < 20; message += 1) notice.messageHeld();
   mock.timers.tick(1000);
@@ -20,7 +20,7 @@ test("while the cluster's clock is stopped, a node reports a burst of incoming R
   assert.equal(posts.length, 2);
 });
 
-test("while the cluster's clock is stopped, a node reports its next timeout only when the deadline changes", (t) => {
+test('a node whose clock is stopped notifies the controlling thread of its next timeout only when the deadline changes', (t) => {
   const { posts, notice } = newNotice(t);
   for (const ms of [500, 500, 500, 700, 700]) {
     notice.nextTimerIsAt(ms);
@@ -29,7 +29,7 @@ test("while the cluster's clock is stopped, a node reports its next timeout only
   assert.equal(posts.length, 2);
 });
 
-test('a node that shuts down cancels its pending notification that Raft messages are waiting', (t) => {
+test('a node that shuts down no longer notifies the controlling thread of queued Raft messages', (t) => {
   const { posts, notice } = newNotice(t);
   notice.messageHeld();
   notice.stop();

@@ -89,7 +89,7 @@ function stopwatch(t: TestContext) {
   return watch;
 }
 
-test('the proxy forwards a command to the leader and returns its reply', async (t) => {
+test("a follower forwards a command to the leader and returns the leader's reply", async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward, proxy } = proxyTo(t, leader.address);
   const set = forward('set a b');
@@ -101,7 +101,7 @@ test('the proxy forwards a command to the leader and returns its reply', async (
   assert.deepEqual(leader.commands, ['set a b']);
 });
 
-test('the proxy sends a large command to the leader in small socket writes, and no later command overtakes it', async (t) => {
+test('a follower forwards a large command to the leader in small socket writes, and no later command overtakes it', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   const write = t.mock.method(Socket.prototype, 'write');
@@ -127,7 +127,7 @@ test('before relaying a 10 MB reply to a client, a follower warns the other node
   }
 });
 
-test("the proxy forwards a command together with its client's session id and serial number", async (t) => {
+test("a follower forwards a command to the leader together with the client's session id and serial number", async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   for (const serial of [7, 8]) {
@@ -164,14 +164,14 @@ for (const [bytes, reply] of replies) {
   });
 }
 
-test('a follower that forwards commands tells the presumed leader not to forward them again', async (t) => {
+test('a follower asks the presumed leader to reject forwarded commands rather than pass them on to a third node', async (t) => {
   const leader = await FakeLeader.start(t);
   proxyTo(t, leader.address).forward('get a');
   await leader.received(1);
   assert.deepEqual(leader.greetings, ['raft follower error forwarder']);
 });
 
-test('the proxy authenticates to the leader with the password of the node', async (t) => {
+test('a follower authenticates with its own configured password when it forwards commands to the leader', async (t) => {
   const leader = await FakeLeader.start(t);
   proxyTo(t, leader.address, 'pässwörd').forward('get a');
   await leader.received(1);
@@ -211,7 +211,7 @@ test('a command that gets "not leader" from a former leader is sent to the new l
   assert.deepEqual(leader.commands, ['set a b', 'get a']);
 });
 
-test('a write whose connection to the leader is lost is resent with its original session id and serial, so it runs once', async (t) => {
+test('a follower resends a forwarded write after a disconnect with the same session id and serial number, for deduplication', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   const [incr, next] = [forward('incr n'), forward('set a b')];
@@ -227,7 +227,7 @@ test('a write whose connection to the leader is lost is resent with its original
   assert.deepEqual(again, [first, second]);
 });
 
-test('a write that gets UNCERTAIN from a deposed leader is retried on the next leader', async (t) => {
+test('a follower retries a forwarded write on the new leader if the deposed leader reports its outcome as unknown', async (t) => {
   const [isolated, leader] = [await FakeLeader.start(t), await FakeLeader.start(t)];
   const { context, forward } = proxyTo(t, isolated.address);
   const [incr, set] = [forward('incr n'), forward('set a b')];
@@ -251,7 +251,7 @@ const refusals = [
 ];
 
 for (const text of refusals) {
-  test(`a write that is resent after a lost connection and then gets "${text}" is reported as UNCERTAIN`, async (t) => {
+  test(`a follower reports a forwarded write's outcome as unknown if the connection drops and the retry gets "${text}"`, async (t) => {
     const leader = await FakeLeader.start(t);
     const { forward } = proxyTo(t, leader.address);
     const incr = forward('incr n');
@@ -278,7 +278,7 @@ test('a command sent to an unresponsive leader is retried on the next leader', a
   assert.deepEqual(await incr.settled(), { type: 'integer', value: 1 });
 });
 
-test('a read whose connection is lost is sent again', async (t) => {
+test('a follower resends a forwarded read after losing its connection to the leader', async (t) => {
   const leader = await FakeLeader.start(t);
   const get = proxyTo(t, leader.address).forward('get a');
   await leader.received(1);
@@ -315,7 +315,7 @@ test('a command waits until a leader is known', async (t) => {
   assert.deepEqual(await set.settled(), ok);
 });
 
-test('a command is retried until the leader accepts connections', async (t) => {
+test('a follower retries forwarding a command until it can connect to the leader', async (t) => {
   const leader = await FakeLeader.start(t);
   const { context, forward } = proxyTo(t, { host: '127.0.0.1', port: 1 });
   const set = forward('set a b');
@@ -342,7 +342,7 @@ test('a command that waits 5 s for a leader is answered with CLUSTERDOWN', async
   assert.ok(!proxy.isBusy);
 });
 
-test('a command that gets "not leader" for 5 s fails with CLUSTERDOWN', async (t) => {
+test('a follower replies CLUSTERDOWN once the presumed leader has answered a forwarded command with "not leader" for 5 s', async (t) => {
   const watch = stopwatch(t);
   const leader = await FakeLeader.start(t);
   const set = proxyTo(t, leader.address).forward('set a b');

@@ -37,7 +37,7 @@ test('the last voter cannot leave', async (t) => {
 
 const addresses = { n1: '127.0.0.1:1', n2: '127.0.0.1:2' };
 
-test('JOIN with the address of another member is rejected without a log entry', async (t) => {
+test('JOIN rejects an address that another member already has, and appends nothing to the log', async (t) => {
   const node = await startLeader(t, { addresses });
   const client = await node.connect(t);
   const { lastIndex } = node.replica.raftState.log;
@@ -47,7 +47,7 @@ test('JOIN with the address of another member is rejected without a log entry', 
   assert.equal(node.replica.raftState.log.lastIndex, lastIndex);
 });
 
-test('JOIN of a new node to a cluster run by leto-cluster is rejected with a hint to use `leto-cluster add`', async (t) => {
+test('nodes started by leto-cluster reject a request to JOIN a new node, and suggest `leto-cluster add`', async (t) => {
   const { nodes } = await startElected(t);
   for (const node of nodes) {
     const reply = await (await node.connect(t)).ask('join :15380 n4');

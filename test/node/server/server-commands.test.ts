@@ -221,7 +221,7 @@ test('COMMAND lists every command with its subcommands', async (t) => {
   assert.equal(((await client.ask('command docs')) as Value[]).length, 2 * all.length);
 });
 
-test('every command whose error suggests HELP has a HELP subcommand', async (t) => {
+test('the error for an unknown subcommand suggests "<command> HELP", and that HELP subcommand exists', async (t) => {
   const [, client] = await connected(t);
   const containers = ((await client.ask('command list')) as string[]).filter((name) =>
     name.endsWith('|help'),
@@ -237,7 +237,7 @@ test('every command whose error suggests HELP has a HELP subcommand', async (t) 
   }
 });
 
-test('COMMAND INFO has the fields of Redis, and null for an unknown name', async (t) => {
+test("COMMAND INFO returns a command's arity, flags and key positions in Redis's format, and null for an unknown command", async (t) => {
   const [, client] = await connected(t);
   const [get, nothing, set, mset, auth, encoding, sort, publish, blpop] = (await client.ask(
     'command info GET nonsense set mset auth object|encoding sort publish blpop',

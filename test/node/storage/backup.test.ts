@@ -57,7 +57,7 @@ test('a backup is read back as written and leaves no temporary files', async (t)
   assert.deepEqual(readdirSync(folder), ['backup']);
 });
 
-test('a backup overwrites an existing file only when asked, and a discarded backup leaves no files', async (t) => {
+test('a backup overwrites an existing file only when asked, and leaves no temporary file when aborted', async (t) => {
   const folder = temporaryFolder(t);
   const path = join(folder, 'backup');
   const late = await BackupWriter.create(path, { replaces: false });
@@ -90,7 +90,7 @@ test('a backup that is truncated or corrupted at any byte is rejected', async (t
   await isRefused(Buffer.concat([whole, Buffer.from('x')]), 'a byte more');
 });
 
-test('reading a backup fails with different error codes for a file that is no backup, a damaged header and an unreadable path', async (t) => {
+test('reading a backup gives distinct error codes for a wrong file type, a damaged header and an unreadable path', async (t) => {
   const path = join(temporaryFolder(t), 'file');
   const refusals: [text: string, code: string, message: RegExp][] = [
     ['', 'LETO_DATA_FOREIGN', /is not a backup; give a file that/],

@@ -186,7 +186,7 @@ async function checkCrash(
   for (const each of [image, copy]) rmSync(each, { recursive: true });
 }
 
-test('in random crashes of the log store, a torn write is rolled back on restart, and a flipped bit is detected or harmless', async (t) => {
+test('the log store rolls back torn writes after random crashes, and never loads data corrupted by a flipped bit', async (t) => {
   const parent = temporaryFolder(t);
   let folders = 0;
   const check = async (crashes: readonly Crash[]): Promise<void> => {

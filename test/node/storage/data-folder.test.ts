@@ -137,7 +137,7 @@ test('a missing data folder of an existing node is an error and is not recreated
   assert.deepEqual(readdirSync(join(options.folder, '..')), []);
 });
 
-test('a non-empty database without node.json is rejected as damaged', async (t) => {
+test('a data folder is rejected as damaged if it has a Raft log but no metadata file (node.json)', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   rmSync(join(folder, 'node.json'));
   await checkRefused(
@@ -298,7 +298,7 @@ test('a process that is killed while it writes loses no confirmed write', async 
   }
 });
 
-test('a data folder can be replaced by a complete copy of itself', async (t) => {
+test('a node loads its log intact after its data folder is replaced with a complete copy', async (t) => {
   const options = dataOptions(nodeFolder(t));
   await writeData(options);
   const copy = crashImage(options.folder, `${options.folder}-copy`);

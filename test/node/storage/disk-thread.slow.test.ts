@@ -245,7 +245,7 @@ test('a node gets LETO_DISK_FAILED when its disk thread is closed', async (t) =>
   assert.equal((await gone).code, 'LETO_DISK_FAILED');
 });
 
-test('a disk write is confirmed only after the write counter stored on disk includes it', async (t) => {
+test('the disk thread persists its count of completed writes before it confirms each write', async (t) => {
   const folder = temporaryFolder(t);
   const disk = new Disk(t, dataOptions(folder));
   const port = disk.attach();
@@ -281,7 +281,7 @@ test('a write in flight when the node stops is stored but not confirmed', async 
   assert.deepEqual((await disk.attachClient().load()).entries, entries(1, 1, 1));
 });
 
-test('a write that fails with a real ENOSPC is reported and not confirmed', {
+test('the disk thread reports a failure instead of confirming a write when the operating system returns ENOSPC', {
   skip: process.platform !== 'linux' && 'it needs /dev/full',
 }, async (t) => {
   const options = dataOptions(temporaryFolder(t));

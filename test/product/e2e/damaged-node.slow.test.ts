@@ -18,7 +18,7 @@ interface StatusDocument {
   readonly links: readonly { readonly from: string; readonly to: string }[];
 }
 
-test('`up -d` with one damaged node starts the other nodes, exits with code 4, and prints repair steps that work', async (t) => {
+test("starting a cluster with one node's data damaged runs the other nodes, prints working repair steps and exits with code 4", async (t) => {
   const program = Program.create(t);
   const dataDir = join(program.home, 'data');
   const start = ['up', '-d', '--port', '0', '--data-dir', dataDir, '--json', ...steadyFlags];

@@ -108,7 +108,7 @@ test('a follower answers an HTTP write with a 307 redirect to the leader', async
   assert.equal((await fetch(location, { ...request, headers })).status, 200);
 });
 
-test('up prints a one-line error if the HTTP port is in use or overlaps the Redis ports', async (t) => {
+test('starting a cluster fails with a one-line error if the HTTP port is in use or overlaps the Redis ports', async (t) => {
   t.after(() => program.run('down', '--all'));
   const ports = await reservePorts(3);
   const same = ['-n', '1', '-p', `${ports}`, '--http-port', `${ports}`];

@@ -38,7 +38,7 @@ test('kill -9 of the whole program during writes loses no acknowledged write', a
   assert.equal((await program.run('destroy')).code, 0);
 });
 
-test('if a temporary cluster was killed with SIGKILL, the next `up` deletes its leftover data', async () => {
+test('starting a cluster deletes the data left behind by a temporary cluster that was killed with SIGKILL', async () => {
   const port = String(await reservePorts(3));
   const { child, status } = await startReady('temporary', '-n', '1', '--port', port);
   // Checked before the kill, because afterwards a cluster of any other test may delete the folder.

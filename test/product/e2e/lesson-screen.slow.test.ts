@@ -59,7 +59,7 @@ function run(terminal: Terminal, line: string): void {
 }
 
 test(
-  'a student can complete a lesson step by typing a command, using another shell or pressing a shortcut key',
+  "a student can complete lesson steps from the terminal UI's prompt, from another shell or with a shortcut key",
   options,
   async () => {
     const { terminal, program, lesson } = open();
@@ -86,7 +86,7 @@ test(
 );
 
 test(
-  '`lesson --report` asks before overwriting a file, and Space skips the wait in `lesson --auto`',
+  'a lesson asks before overwriting a report file, and Space skips the pause between steps during automatic playback',
   options,
   async () => {
     const { terminal, program, lesson } = open();

@@ -61,7 +61,7 @@ describe('lessons run with the `lesson` command', { concurrency: 2 }, () => {
   for (const lesson of lessons) {
     const { name, steps } = lesson;
     const skip = needsRedis(lesson) && missing('redis-server');
-    test(`lesson ${name} runs to its end with --auto, and its report lists what was observed in each step`, {
+    test(`the ${name} lesson runs unattended to its end, and its report lists each step's observed result`, {
       skip,
     }, async () => {
       const file = join(program.home, `${name}.md`);
@@ -133,7 +133,7 @@ test('a lesson advances on Enter or on a command from another shell, and Ctrl-C 
   assert.equal((await program.run('status', '--name', 'lesson')).code, 3);
 });
 
-test("a write sent to a lesson's cluster from another terminal gets its reply as the student steps through the lesson", async () => {
+test('a write sent from another terminal during a lesson returns OK once the student advances through the next steps', async () => {
   const { child, closed, says } = startLesson('first-write', '--json', '--name', 'other');
   await says(/"type":"step","number":1/);
   child.stdin?.write('\n');
@@ -173,7 +173,7 @@ test('`lesson list` marks the lessons that need Redis', async () => {
   );
 });
 
-test('lesson exits with code 2 for an unknown lesson, or if stdin is closed without --auto', async () => {
+test('`lesson` exits with code 2 if the lesson is unknown, or if it needs keyboard input and stdin is closed', async () => {
   const unknown = await program.run('lesson', 'paxos');
   assert.equal(unknown.code, 2);
   assert.match(

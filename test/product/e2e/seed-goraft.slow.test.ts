@@ -74,19 +74,19 @@ const idleMs = 2000;
  */
 const socketsMax = 20;
 
-test('a three-node leto cluster avoids the crashes, socket leaks and wrong HTTP replies known from the goraft project', async (t) => {
+test('a three-node leto cluster is free of the bugs reported against goraft, a Raft implementation in Go', async (t) => {
   // The ids start at 0, as in goraft's README. goraft's own program rejects that id.
   const { nodes, get, leader, followers } = await start(t, 0, 1, 2);
   const [one] = followers as [number, number];
   const all = [leader, ...followers];
 
-  await t.test('unlike goraft, leto accepts 0 as a node id', async () => {
+  await t.test('leto accepts 0 as a node id', async () => {
     const { id } = JSON.parse((await nodes.http(0, '/status')).text);
     assert.equal(id, '0');
   });
 
   await t.test(
-    'HTTP /get returns 404 for a missing key, with or without relaxed=true',
+    'HTTP /get returns 404 for a missing key, whether or not stale reads are allowed',
     async () => {
       for (const number of all) {
         assert.equal((await nodes.http(number, '/get?key=missing')).status, 404);
@@ -106,17 +106,14 @@ test('a three-node leto cluster avoids the crashes, socket leaks and wrong HTTP 
     for (const number of all) assert.equal((await nodes.http(number, '/get?key=a')).text, '1');
   });
 
-  await t.test(
-    'a value of more than 112 bytes, the limit of the goraft project, is stored and read back without crashing the node',
-    async () => {
-      for (const bytes of [113, 1025, 2 * 1024 * 1024]) {
-        const body = 'x'.repeat(bytes);
-        assert.equal((await nodes.http(one, `/db/${bytes}`, { method: 'POST', body })).status, 200);
-        const { status, text } = await nodes.http(one, `/get?key=${bytes}`);
-        assert.deepEqual([status, text], [200, body]);
-      }
-    },
-  );
+  await t.test('values of 113 bytes to 2 MiB can be written and read back over HTTP', async () => {
+    for (const bytes of [113, 1025, 2 * 1024 * 1024]) {
+      const body = 'x'.repeat(bytes);
+      assert.equal((await nodes.http(one, `/db/${bytes}`, { method: 'POST', body })).status, 200);
+      const { status, text } = await nodes.http(one, `/get?key=${bytes}`);
+      assert.deepEqual([status, text], [200, body]);
+    }
+  });
 
   await t.test('100 writes do not leak sockets between peers', { skip: noProcesses }, async () => {
     const { pid } = get(one);

@@ -106,7 +106,7 @@ export const disk: DiskThread = new DiskThread(new URL('file:///disk-worker.js')
 });
 `;
 
-test('with the packed package, the node-test example passes and a program written for 0.1.0 compiles', async () => {
+test('the npm tarball works with the node:test example, and its types still accept a program written for 0.1.0', async () => {
   const project = await createProject('node-test', folder, tarball);
   const env = { ...process.env, NODE_TEST_CONTEXT: undefined };
   const { stdout } = await executeLine('npm test', { cwd: project, env });

@@ -51,7 +51,7 @@ test("the linearizability checker allows a key to expire late if the cluster's c
   assert.ok(toMs >= 5000 && toMs <= 5030, `${toMs}`);
 });
 
-test('the linearizability checker allows a key to expire early if the cluster was in single-step mode during its TTL', () => {
+test("the linearizability checker allows a key to expire early if the cluster's clock was under manual control during the TTL", () => {
   const stopped = { fromNs: 1500 * msNs, speed: 0 };
   assert.equal(expiryOf(2000, [...always, stopped]).fromMs, 1500);
   const before = { fromNs: 500 * msNs, speed: 0 };

@@ -17,7 +17,7 @@ import { fileScope } from '../../helpers/resources.js';
 
 const program = Program.create(fileScope());
 
-test('lab init writes a starter into a new folder, and prints the commands to run next', async () => {
+test('`lab init` writes the starter code into a new folder, and prints the commands to run next', async () => {
   const folder = join(program.home, 'new/my raft');
   const { code, stdout } = await program.run('lab', 'init', folder);
   assert.equal(code, 0);
@@ -25,7 +25,7 @@ test('lab init writes a starter into a new folder, and prints the commands to ru
   assert.match(stdout, /cd ['"].*my raft['"]\n.* lab check --stage election -- node raft\.mjs\n$/);
 });
 
-test('lab init accepts a folder with other files, but never overwrites one', async () => {
+test('`lab init` can write into a non-empty folder, but never overwrites a file', async () => {
   const dir = join(program.home, 'used');
   mkdirSync(dir);
   writeFileSync(join(dir, 'raft.mjs'), 'mine');
@@ -38,12 +38,12 @@ test('lab init accepts a folder with other files, but never overwrites one', asy
   assert.equal(readFileSync(join(dir, 'raft.mjs'), 'utf8'), 'mine');
 });
 
-test('lab init --lang go prints `go build` before the check command', async () => {
+test('`lab init --lang go` tells the student to run `go build` before running the grader', async () => {
   const { stdout } = await program.run('lab', 'init', join(program.home, 'go'), '--lang', 'go');
   assert.match(stdout, /\n {2}go build\n.* -- \.\/raft\n$/);
 });
 
-test('lab init --autograder adds the autograder to a new or existing starter, and overwrites nothing', async () => {
+test('`lab init --autograder` adds grading scripts to a new or existing assignment folder, and overwrites nothing', async () => {
   const init = (name: string, ...flags: string[]) =>
     program.run('lab', 'init', join(program.home, name), '--json', ...flags);
   const added = [...autograderFiles().keys()];
@@ -58,7 +58,7 @@ test('lab init --autograder adds the autograder to a new or existing starter, an
   assert.equal(readFileSync(script, 'utf8'), 'mine');
 });
 
-test('lab init --autograder writes no seed, and asks the teacher to choose one', async () => {
+test('`lab init --autograder` asks the teacher to choose the secret random seed for grading instead of generating one', async () => {
   const dir = join(program.home, 'seedless');
   const { stdout } = await program.run('lab', 'init', dir, '--autograder');
   assert.match(stdout, /secret number .* into autograder\/seed\.txt/);
@@ -98,7 +98,7 @@ test("if one of a starter's files cannot be written, no new files or folders are
   assert.equal(existsSync(join(program.home, 'half')), false);
 });
 
-test("each starter's README covers every stage, and mentions only identifiers that exist in its code", () => {
+test("the starter code's README shows how to check each stage of the assignment, and mentions only identifiers that exist", () => {
   for (const language of starterLanguages) {
     const { files, program: command } = starterOf(language, false);
     const [readme = '', ...code] = files.values();
@@ -115,7 +115,7 @@ test("each starter's README covers every stage, and mentions only identifiers th
   }
 });
 
-test('an argument of a printed command is quoted for a Unix or Windows shell only when needed', () => {
+test('shell commands suggested to the user quote an argument only when needed, on Unix and Windows', () => {
   assert.equal(shellWord('über/raft-1', false), 'über/raft-1');
   assert.equal(shellWord("it's $HOME", false), "'it'\\''s $HOME'");
   assert.equal(shellWord('C:\\raft', true), 'C:\\raft');

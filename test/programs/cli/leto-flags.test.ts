@@ -127,7 +127,7 @@ test("leto derives a node's id, ports and data folder from a short command line 
   }
 });
 
-test('with -insecure, a node may listen on 0.0.0.0 with a warning, and gives peers and clients the host from -advertise', () => {
+test('a node that listens on 0.0.0.0 announces the host given in -advertise to peers and clients', () => {
   const { advertised, warnings } = plan(
     '-id id1 -insecure -listen 0.0.0.0:5379 -http 0.0.0.0:80 -raftbind 0.0.0.0:15379 -advertise 10.0.0.7:15379',
   );
@@ -188,7 +188,7 @@ test('-h prints a usage text that lists every flag and the defaults', () => {
   }
 });
 
-test("adding -p to a command line that has -id does not change the node's data folder", () => {
+test('a node with an explicit id gets the same default data folder with or without an HTTP port (-p)', () => {
   assert.equal(plan('-id id1 -p 4001').folder, plan('-id id1').folder);
 });
 

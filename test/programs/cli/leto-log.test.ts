@@ -76,7 +76,7 @@ const commands: readonly [words: readonly string[], text: string][] = [
 ];
 
 for (const [words, text] of commands) {
-  test(`with -trace, the client command ${JSON.stringify(words).slice(0, 40)} is logged as just "${text.slice(0, 20)}"`, () => {
+  test(`the trace log omits values and passwords: ${JSON.stringify(words).slice(0, 40)} is logged as "${text.slice(0, 20)}"`, () => {
     const lines = linesAt('trace', (log) => log.observe(toCommandActivity(7, words)));
     assert.deepEqual(lines, [`id1's client 7 sent ${text}`]);
   });

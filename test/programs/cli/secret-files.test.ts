@@ -92,11 +92,11 @@ test('a group-readable secret file is accepted only if root owns it and the proc
   }
 });
 
-test('a secret passed through an anonymous pipe passes the file permission check even if the pipe is group-readable', () => {
+test('the permission check for secret files accepts an anonymous pipe, even a group-readable one', () => {
   assert.ok(!isOpenToOthers({ mode: 0o010660, uid: 501, nlink: 0 }, 501));
 });
 
-test('reading a secret or password file returns its content as UTF-8, plus the decoded text if the encoding differs', async (t) => {
+test("a non-UTF-8 secret or password file yields two values: one decoded as UTF-8, one in the file's own encoding", async (t) => {
   for (const [form, bytes] of textEncodings(`${secret}\n`)) {
     const file = await fileWith(t, bytes);
     const literal = bytes.toString('utf8');
@@ -124,7 +124,7 @@ const suspiciousPasswords: readonly [
   [Buffer.from('h\rorse\0\0\x01'), 'h\rorse\0\0\x01', null, /is a binary file/],
 ];
 
-test('a password with quotes, a comment or invisible characters is used as is, with a warning that does not reveal it', async (t) => {
+test('quotes, comments and invisible characters in a password file count as part of the password, and cause a warning', async (t) => {
   for (const [bytes, value, alias, cause] of suspiciousPasswords) {
     const { warnings, ...read } = readPassword(await fileWith(t, bytes), '-password-file');
     assert.deepEqual(read, { value, alias });
@@ -143,7 +143,7 @@ test('a password file in RTF, or with only a byte order mark, is rejected', asyn
   }
 });
 
-test('if a UTF-16 secret file has fewer than 16 characters, it is read as UTF-8 with a warning', async (t) => {
+test('a secret that is too short when decoded as UTF-16 causes a warning, and only its UTF-8 decoding is used', async (t) => {
   const bytes = Buffer.from('\ufeffonly nine', 'utf16le');
   const { warnings, ...read } = readSecret(await fileWith(t, bytes), '-secret-file');
   assert.deepEqual(read, { value: bytes.toString('utf8'), alias: null });

@@ -144,7 +144,7 @@ const lines: readonly (readonly [line: string, expected: Intent | RegExp])[] = [
   ['disk n1 Full', /It must be one of ok, slow, full, failing, lying\. \(Did you mean full\?\)$/],
 ];
 
-test("a command parses the same in a shell and at the terminal UI's : prompt", () => {
+test("a command is parsed the same way in a shell and at the terminal UI's command prompt", () => {
   for (const [line, expected] of lines) {
     const outcome = onLine(line);
     if (expected instanceof RegExp) assert.match(String(outcome), expected, line);
@@ -153,7 +153,7 @@ test("a command parses the same in a shell and at the terminal UI's : prompt", (
   }
 });
 
-test('flags of up, check and bench accept units such as MB and s, also as a separate argument', () => {
+test('CLI flags accept sizes and durations with units, even with a space before the unit, as in `--max-memory 512 MB`', () => {
   const optionsOf = (line: string) => {
     const words = line.split(' ');
     assert.equal(inShell(words), undefined, line);
@@ -183,7 +183,7 @@ test('flags of up, check and bench accept units such as MB and s, also as a sepa
   assert.match(String(inShell(['up', '--data-dir', '5', 'm'])), /^too many arguments/);
 });
 
-test("the terminal UI's : prompt rejects shell-only commands with a hint, and answers --help", () => {
+test("the terminal UI's command prompt says when a command works only in a shell, and shows usage for --help", () => {
   assert.equal(onLine('log n1 --from 3'), 'log runs only in a shell: leto-cluster log n1 --from 3');
   assert.match(String(onLine('kill n1 --name demo')), /^--name works only in a shell/);
   assert.deepEqual(inShell(['--name', 'kill', 'heal', '--name=demo']), { type: 'heal' });

@@ -113,7 +113,7 @@ test('in a lesson, Enter and N continue, H asks for a hint, B goes back and O re
   }
 });
 
-test('in presenter mode, the lesson advances when its delay expires or earlier if space is pressed', () => {
+test('during automatic playback, a lesson advances after the configured pause, or as soon as Space is pressed', () => {
   const guide = new LessonGuide(clusterView, new LessonPace(3_600_000));
   assert.equal(guide.takeRequest(), null);
   assert.equal(guide.press(' '), true);

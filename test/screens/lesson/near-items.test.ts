@@ -62,18 +62,18 @@ test('the lesson parser does not warn about ordinary prose with colons, lists or
     assert.deepEqual(parse(line).warnings, [], line);
 });
 
-test('in a lesson file of format version 2, the line "- reveal:roles" is kept as plain text and causes a warning', () => {
+test('lesson format version 2 treats a directive with no space after its colon as plain text, with a warning', () => {
   const { steps, warnings } = parse('- reveal:roles', 2);
   assert.equal(steps[0]?.instructions, 'Look.\n\n- reveal:roles');
   assert.equal(warnings.length, 1);
 });
 
-test('a lesson file with a "- first:" or "- suppose:" line is rejected unless it declares format version 4', () => {
+test('a lesson file must declare format version 4 to use setup actions ("first:") or hypothetical steps ("suppose:")', () => {
   for (const item of ['first: kill n1', 'suppose: that it rains'])
     assert.throws(() => parse(`- ${item}`, 3), { message: /^my\.md:11: .* - version: 4$/ });
 });
 
-test('the lesson parser rejects "- point: majority of n1, n2" in a step that has no "- suppose:" line', () => {
+test('a lesson step may highlight a hand-picked majority of nodes only if the step is marked as hypothetical', () => {
   const point = '- point: majority of n1, n2';
   assert.throws(() => parse(point), { message: /^my\.md:11: .* needs an item suppose/ });
   assert.equal(parse(`${point}\n- suppose: so`).steps[0]?.cues?.after.supposition, 'so');

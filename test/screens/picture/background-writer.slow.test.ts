@@ -75,7 +75,7 @@ function write(t: TestContext, cluster: ClusterHandle) {
 
 for (const engine of ['raft', 'sentinel', 'lab'] as const) {
   const isRedis = engine === 'sentinel';
-  test(`the background writer counts exactly how many acknowledged writes are lost when the leader is isolated (${engine})`, {
+  test(`the UI's demo client counts exactly how many acknowledged writes are lost when the leader is isolated (${engine})`, {
     skip: isRedis && skip,
   }, async (t) => {
     const cluster = await start(t, engine);
@@ -115,7 +115,7 @@ for (const engine of ['raft', 'sentinel', 'lab'] as const) {
   });
 }
 
-test('the background writer resets its count of acknowledged writes when it switches to a new cluster', async (t) => {
+test("the UI's demo client resets its count of acknowledged writes when it switches to a new cluster", async (t) => {
   const first = await endWithTest(t, LocalCluster.start({ nodes: 1, port: 0 }));
   const { state, untilMore } = write(t, first);
   await untilMore(5);

@@ -168,7 +168,7 @@ test("a lesson's slides of an election show why each node grants or refuses its 
   assert.deepEqual(pointedCells(slide(2)), ['n3 2'], 'new entries were not compared');
 });
 
-test("a lesson's slide shows a log entry as deleted even if the entry was appended during the same step", async ({
+test('a slide shows a log entry as deleted even if it was both appended and truncated within one lesson step', async ({
   signal,
 }) => {
   const { slide } = await run(signal, [
@@ -181,7 +181,7 @@ test("a lesson's slide shows a log entry as deleted even if the entry was append
   assert.deepEqual(deleted(slide(0)), ['2/1', '', '']);
 });
 
-test('a lesson that sets --no-first-leader starts with all nodes as followers in term 0', async ({
+test('a lesson can start without a leader, with all nodes as followers in term 0', async ({
   signal,
 }) => {
   const { slide } = await run(signal, ['look: nodes'], ['cluster: --no-first-leader']);

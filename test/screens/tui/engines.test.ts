@@ -59,7 +59,7 @@ test("a Redis Sentinel node's status has the same fields as a Raft node's, with 
   assert.deepEqual(other, { ...own, ...unknown, peers: [] });
 });
 
-test('for a Redis Sentinel cluster, commands accept "master" in place of "leader"', () => {
+test('terminal UI commands such as `kill` accept "master" for "leader" in a Redis Sentinel cluster', () => {
   assert.deepEqual(verbCompletions('kill m', redis), ['master']);
   const intent = { type: 'kill', target: 'Master' } as const;
   assert.deepEqual(withExactNames(redis, intent), { type: 'kill', target: 'leader' });

@@ -16,7 +16,7 @@ const sceneWith = (...events: Scene['view']['events']) =>
   sceneOf({ ...healthy(), events }, { focus: 'events' });
 const textOf = (lines: readonly Line[]) => lines.map(paintPlain);
 
-test('the newest events are shown, with the oldest of them on top', () => {
+test('the events panel shows the most recent events in chronological order', () => {
   const events = [1, 2, 3, 4, 5].map((second) => makeEvent(second, `n${second}`, 'resumed'));
   const lines = textOf(linesOf(eventsPanel, sceneWith(...events), 40, 4)).slice(1);
   assert.deepEqual(lines, ['03:04:03  n3 resumed', '03:04:04  n4 resumed', '03:04:05  n5 resumed']);
@@ -63,7 +63,7 @@ test('the title bar truncates or omits a long cluster name to keep the cluster s
   assert.match(titleAt(58), /^leader n1 in term 2 +✓ accepts writes, 3 of 3 nodes *$/);
 });
 
-test("the title bar shows the cluster's --primary-port even on a narrow terminal", () => {
+test('the title bar shows the port that always leads to the leader (--primary-port), even on a narrow terminal', () => {
   const titleAt = (columns: number) =>
     textOf(titleLines(sceneOf({ ...healthy(), primaryPort: 6379 }), columns)).join('\n');
   assert.match(titleAt(140), /3 of 3 nodes +primary :6379$/);
@@ -100,7 +100,7 @@ test("the events panel's heading shows the filter and the scroll offset", () => 
   assert.deepEqual(top.slice(1), ['03:04:01  n11 started', '03:04:02  n12 started']);
 });
 
-test("the title bar shows the cluster's clock speed unless it is 1x, and whether the UI's automatic writes succeed", () => {
+test("the title bar shows any clock speed other than 1x, and whether the demo client's writes succeed", () => {
   const titleAt = (speed: number, ui: Partial<UiState> = {}) =>
     paintPlain(titleLines(sceneOf({ ...healthy(), speed }, ui), 120)[0] ?? []);
   assert.doesNotMatch(titleAt(1), /x|time|succeed/);
@@ -156,14 +156,14 @@ for (const focus of panelNames) {
   });
 }
 
-test('the title bar stays on one line when it shows a paused replay or lost writes', () => {
+test("the title bar stays on one line when it includes a replay's position or a count of lost writes", () => {
   const replay = { ...sceneOf(healthy()), isReadOnly: true, playback: 'REPLAY 0:05 / 0:06 paused' };
   assert.match(textOf(titleLines(replay, 78)).join('\n'), /^leader n1 .* paused$/);
   const lost = sceneOf(healthy(), { writes: { ...initialUi.writes, lost: 9 } });
   assert.match(textOf(titleLines(lost, 58)).join('\n'), /^leader n1 .*9 writes LOST/);
 });
 
-test('the title bar shows "no quorum" for a cluster without a majority, even while time is stopped', () => {
+test('the title bar shows "no quorum" when most nodes are dead, even while the cluster clock is stopped', () => {
   const view = change(change(healthy(), 'n2', { state: 'dead' }), 'n3', { state: 'dead' });
   assert.match(textOf(titleLines(sceneOf({ ...view, speed: 0 }), 78)).join(), /no quorum/);
 });

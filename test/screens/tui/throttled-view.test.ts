@@ -52,7 +52,7 @@ test('a thousand cluster changes within one frame cause a single UI update, with
   assert.equal(view.current().speed, 999);
 });
 
-test('a cluster that changes during every frame notifies the UI once per frame', (context) => {
+test('the terminal UI gets one update per frame while the cluster state keeps changing', (context) => {
   const { timer, cluster, listener } = follow(context);
   for (let frame = 1; frame <= 3; frame += 1) {
     cluster.become({ ...changed, speed: frame });
@@ -83,7 +83,7 @@ test('the UI receives a cluster change that happened just before it subscribed t
   assert.equal(view.current(), changed);
 });
 
-test('after unsubscribing, the listener is not called and the cluster is no longer watched', (context) => {
+test('unsubscribing from cluster updates cancels the pending UI update and leaves no listener on the cluster', (context) => {
   const { timer, cluster, listener, stop } = follow(context);
   cluster.become(changed);
   stop();
@@ -92,7 +92,7 @@ test('after unsubscribing, the listener is not called and the cluster is no long
   assert.equal(listener.mock.callCount(), 0);
 });
 
-test('the frame rate rises when an event occurs, and returns to the idle rate afterwards', (context) => {
+test('the terminal UI raises its frame rate after a cluster event, and lowers it once the cluster is idle', (context) => {
   let nowMs = 0;
   mock.method(performance, 'now', () => nowMs);
   const { timer, cluster } = follow(context);

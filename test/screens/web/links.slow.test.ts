@@ -24,7 +24,7 @@ async function openSite(t: CleanupScope, fragment: string, baseUrl: string | nul
 }
 
 test(
-  'reloading the page restores the simulated run and the time being shown',
+  'reloading the page restores the simulation and the selected position on its timeline',
   options,
   async (t) => {
     const page = await openSite(t, '', null);
@@ -44,7 +44,7 @@ test(
 );
 
 test(
-  "a reload and a copied link both keep the lesson step and the student's predictions",
+  "a page reload and a copied link both keep the current lesson step and the student's quiz answers",
   options,
   async (t) => {
     const base = 'https://example.org/raft/';

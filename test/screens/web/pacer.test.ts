@@ -118,7 +118,7 @@ test("a follower's conflicting entry is shown being removed before the leader's 
   assert.equal(logsOf(watched.shown), '12 12 12');
 });
 
-test('during a stream of writes, the animation follows one write at a time from request to reply', () => {
+test('during a stream of writes, the browser page animates one write at a time from request to reply', () => {
   const watched = new AnimatedCluster();
   let count = 0;
   const movements = watched.watch(14_000, () => watched.world.request('n1', `SET n ${++count}`));
@@ -127,7 +127,7 @@ test('during a stream of writes, the animation follows one write at a time from 
   assert.deepEqual(steps.slice(5, 15), [...round, ...round]);
 });
 
-test('while time is stopped, a message that the user delivers is shown arriving before its entry appears in the log', () => {
+test("in a paused simulation, the page shows a manually delivered AppendEntries arriving before the follower's log grows", () => {
   const watched = new AnimatedCluster();
   watched.world.request('n1', 'SET x 8');
   watched.watch(5 * frameMs);
@@ -146,7 +146,7 @@ test('while time is stopped, a message that the user delivers is shown arriving 
   assert.equal(logsOf(watched.shown), '11(1) 11(1) 11');
 });
 
-test('when two writes and a read are sent at once, only the last write is animated, followed by the read', () => {
+test('when two writes and a read are sent together, the animation skips the first write', () => {
   const watched = new AnimatedCluster();
   for (const command of ['SET a 1', 'SET b 2', 'GET b']) watched.world.request('n1', command);
   watched.world.advance(200);
@@ -247,7 +247,7 @@ test('under random faults, no entry is drawn as committed too early, and the ani
   }
 });
 
-test('while time is stopped, a leader is shown committing its own removal before it disappears', () => {
+test('in a paused simulation, a removed leader stays on the page until it is shown committing its own removal', () => {
   const watched = new AnimatedCluster();
   const { world } = watched;
   world.act({ type: 'speed', factor: 0 });
