@@ -4,7 +4,7 @@ import { checkDiskIntent, type DiskFault } from '../../../src/core/control/index
 
 const check = (fault: DiskFault) => checkDiskIntent({ type: 'disk', target: 'n1', fault });
 
-test('validation accepts each simulated disk state: ok, full, failing, lying and slow', () => {
+test('a simulated disk can be set to ok, full, failing, slow or lying (pretending to sync)', () => {
   for (const type of ['ok', 'full', 'failing', 'lying'] as const) check({ type });
   for (const delayMs of [0, 0.5, 60_000]) check({ type: 'slow', delayMs });
 });

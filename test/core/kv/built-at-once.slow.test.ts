@@ -108,7 +108,7 @@ test('sortByNumber sorts items by their number, and breaks ties by key', () => {
   );
 });
 
-test('a bulk-built dictionary has the same order as one built key by key, even with hash collisions', () => {
+test('Dictionary.of(entries) gives the same key order as inserting the entries one by one, even with hash collisions', () => {
   const grown = new Dictionary<number>();
   for (let at = 0; at < 100_000; at += 1) grown.set(`${at}`, at);
   const entries = joinParts(grown.parts());
@@ -155,7 +155,7 @@ test('ZUNIONSTORE sums the scores of equally large sets in argument order, which
   assert.equal(stored('zunionstore', sets, SortedSet).scoreOf('a'), 1);
 });
 
-test('a bulk-built sorted set equals one built member by member', () => {
+test('a sorted set is the same whether its members are added all at once or one by one', () => {
   fc.assert(
     fc.property(scored, (pairs) => {
       const [grown, made] = [builtOneByOne(pairs), builtInBulk(pairs)];
@@ -165,7 +165,7 @@ test('a bulk-built sorted set equals one built member by member', () => {
   );
 });
 
-test('a bulk-built list equals one built by pushing each element', () => {
+test('List.of(elements) builds the same list as pushing the elements one by one', () => {
   fc.assert(
     fc.property(members, (all) => {
       const list = new List();

@@ -38,7 +38,7 @@ test('a key expires exactly when its TTL, in seconds or milliseconds, has elapse
   `);
 });
 
-test('an expired key counts as absent, for writes too', () => {
+test('write commands such as SET NX, INCR and DEL treat an expired key as missing', () => {
   play(`
     > mset a 1 b 1 c 1 d 1 e 1
     OK

@@ -42,7 +42,7 @@ const keeping = {
 };
 
 for (const [what, body] of Object.entries(keeping)) {
-  test(`actual heap use exceeds the store's usedBytes by less than 16 MiB when it holds ${what}`, () => {
+  test(`a store underestimates its heap use by less than 16 MiB when it holds ${what}`, () => {
     const before = usedHeapBytes();
     const machine = machineWith([script(body)]);
     assert.ok(usedHeapBytes() - before < machine.keyspace.usedBytes + 16 * mebibyte);
@@ -64,7 +64,7 @@ test('a transaction whose reply is too large returns an error but still runs all
   }
 });
 
-test('a snapshot omits the zeros of a sparse bitmap (since version 2 of the command rules)', () => {
+test('a snapshot omits the zeros of a sparse bitmap, unless the cluster still runs version 1 of the command set', () => {
   const commands = [
     ['setbit', 'sparse', '70000', '1'],
     ['setbit', 'sparse', `${8 * mebibyte + 9}`, '1'],
@@ -85,7 +85,7 @@ const stream = [
   ['xreadgroup', 'group', 'g', 'first', 'count', '1', 'streams', 's', '>'],
 ];
 
-test('stream group and consumer names longer than 1,024 bytes are rejected, unless they already exist', () => {
+test('new stream group and consumer names are limited to 1,024 bytes, but longer names from before an upgrade still work', () => {
   const naming = (name: string) => [
     ['xgroup', 'create', 's', name, '0'],
     ['xgroup', 'createconsumer', 's', 'g', name],

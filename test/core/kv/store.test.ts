@@ -44,7 +44,7 @@ test("a store's usedBytes equals the size of its keys and values plus a fixed ov
   );
 });
 
-test('a stored value does not keep the rest of its command in memory', () => {
+test("a small value stored by MSET does not prevent garbage collection of the command's other, large arguments", () => {
   const machine = new StateMachine();
   const large = 4_000_000;
   for (let at = 0; at < 25; at += 1) {
@@ -56,7 +56,7 @@ test('a stored value does not keep the rest of its command in memory', () => {
   assert.ok(heapUsed < 10 * large, `${heapUsed} bytes are used for ${machine.store.usedBytes}`);
 });
 
-test("a database's key count subtracts at most 1,000 keys that have expired but are not yet deleted", () => {
+test('when 5,000 keys expire together, the key count drops by only 1,000 until they are actually deleted', () => {
   const keyspace = new Keyspace();
   const store = keyspace.database(0);
   for (let at = 0; at < 5000; at += 1) store.set(`key ${at}`, '', 1);

@@ -26,7 +26,7 @@ test("a command's arity includes its name, and a negative arity is a minimum", (
   assert.ok(!hasRightArity(-3, 1));
 });
 
-test('every command has a unique lower-case name, a summary, and enough required arguments to include its first key', () => {
+test('every command has a unique lower-case name, a summary, and an arity greater than the position of its first key', () => {
   const names = [...allCommands()].map((spec) => spec.name);
   assert.equal(new Set(names).size, names.length);
   for (const { name, summary, arity, keys } of allCommands()) {
@@ -62,18 +62,18 @@ test('no read-only command has the growsMemory flag, which makes a command fail 
   }
 });
 
-test('every command lists the Redis version that introduced it, except internal commands and DELETE', () => {
+test('the command table records which Redis version introduced each command, except internal commands and the non-Redis DELETE', () => {
   for (const { name, since, internalTo } of allCommands())
     assert.equal(since === undefined, internalTo !== undefined || name === 'delete', name);
 });
 
-test('a user-defined CommandSpec without a cost field still runs', () => {
+test('a user-defined command runs even if its definition omits the estimate of its execution cost', () => {
   const { cost: _, ...published } = findCommand('strlen') ?? assert.fail();
   const command = { spec: published as CommandSpec, args: ['k'] };
   assert.deepEqual(new StateMachine().run(command), { type: 'integer', value: 0 });
 });
 
-test('scripts can call GETRANGE under version 2 of the command rules, but not under version 1', () => {
+test("scripts can call GETRANGE in version 2 of the cluster's command set, but not in version 1", () => {
   const [first, second] = allRuleSets.map((rules) => {
     const machine = new StateMachine();
     machine.keyspace.rules = rules;

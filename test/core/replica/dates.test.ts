@@ -31,7 +31,7 @@ function integer(value: number) {
   return { type: 'integer', value };
 }
 
-test("nodes with different wall clocks all expire a key at the absolute time given to PXAT or PEXPIREAT, by the leader's clock", () => {
+test("PXAT and PEXPIREAT expire a key by the leader's clock, even on nodes whose wall clocks differ", () => {
   const cluster = clusterWithDates();
   const { leader } = cluster;
   const dueMs = startMs + leader.state.nowMs + 5000;

@@ -27,7 +27,7 @@ function five() {
   return { writes, requests, entries: entriesOf([1, 1, 1, 1, 1]) };
 }
 
-test('PendingWrites.take(entry) returns the client request for a log entry only once, and only in log order', () => {
+test("PendingWrites.take(entry) returns the entry's client request, or null if the entry is taken twice or out of order", () => {
   const { writes, requests, entries } = five();
   const [first, second] = entries as [Entry, Entry];
   assert.equal(writes.take(second), null);

@@ -103,7 +103,7 @@ test('a read sees the writes that its own connection sent before it', () => {
   }
 });
 
-test("a GET sees the same connection's SET that is already on disk but not yet answered", () => {
+test('a GET sees the preceding SET of its connection when that SET is on disk but not yet answered', () => {
   const node = oneReplica();
   const client = connection();
   node.send(client, 'set k v');
@@ -244,7 +244,7 @@ test('a node that is elected while its ReadIndex is pending serves the read itse
   assert.deepEqual(node.outcome(read), missing);
 });
 
-test('a reply to a ReadIndex that was sent before a restart is ignored (6.4)', () => {
+test('a restarted follower ignores the reply to a ReadIndex request from its previous run (6.4)', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   follower.send(connection(), 'get k');
@@ -356,7 +356,7 @@ test("a follower serves lease reads using its leader's lease (6.4.1)", () => {
   assert.deepEqual(follower.outcome(read), bulk('v'));
 });
 
-test('reads that reach a follower together share one ReadIndex request per read mode (6.4)', () => {
+test('a follower batches concurrent reads into two ReadIndex requests: one for lease reads and one for quorum reads (6.4)', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   for (let at = 0; at < 100; at += 1) follower.send(connection(), 'get k');

@@ -39,7 +39,7 @@ test('a leader reports its log, its term and the progress of its peers', () => {
   });
 });
 
-test('a follower reports its leader and no peers', () => {
+test("a follower's status report names the leader and has no replication progress for other nodes", () => {
   const cluster = clusterWith([{}, {}, {}]);
   cluster.elect(n2);
   const { role, leader, votedFor, peers, termStartIndex } = toNodeReport(

@@ -35,7 +35,7 @@ async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Prom
   ];
 }
 
-test('cluster.view() lists client requests and stored keys only while watch() is active, and omits passwords', async (t) => {
+test('cluster.view() includes client requests and stored keys only while the cluster has a watch() subscriber, and never includes passwords', async (t) => {
   const cluster = await startReady(t, false);
   await withClient(cluster, 'n1', (client) => client.set('early', '1'));
   assert.ok(cluster.view().nodes.every(({ requests, store }) => !requests && !store));
@@ -58,7 +58,7 @@ test('cluster.view() lists client requests and stored keys only while watch() is
   await cluster.waitUntil(isCleared, waitTimeoutMs, 'the end of the reports');
 });
 
-test('with hideValues, the requests, replies and keys that watch() subscribers see show "(hidden)" in place of values', async (t) => {
+test('the hideValues option replaces values with "(hidden)" in the displayed requests, replies and stored data', async (t) => {
   const cluster = await startReady(t, true);
   cluster.watch(() => {});
   assert.deepEqual(await shownAfter(cluster, ['SET lamp on', 'GET lamp']), [

@@ -34,7 +34,7 @@ test("pause('leader') and resume('all') return the ids of the nodes that they pa
   assert.deepEqual(await cluster.resume('all'), { nodes });
 });
 
-test("add() rolls back when the new node's port is taken, and succeeds once the port is free", async (t) => {
+test('adding a node on a port that is in use leaves no member or folder behind, and can be retried', async (t) => {
   const port = await reservePorts(4);
   await using cluster = await LocalCluster.start({ ...steadyTiming, port });
   await cluster.waitForReady();

@@ -43,7 +43,7 @@ test('undo reverts link, disk and node faults in reverse order', async (t) => {
   await assert.rejects(undo(), { code: 'LETO_NODE_STATE', message: /no fault left to undo/ });
 });
 
-test("if a killed node has already been restarted, undo reverts the user's action before the kill", async (t) => {
+test('undo skips a kill whose node has already been restarted, and reverts the preceding action instead', async (t) => {
   const cluster = await readyCluster(t);
   await cluster.cut('n1', 'n2');
   const { links } = cluster.view();
@@ -54,7 +54,7 @@ test("if a killed node has already been restarted, undo reverts the user's actio
   assert.deepEqual(cluster.view().links, links);
 });
 
-test('a scheduled split vote disappears from the cluster status after undo or after the leader is killed', async (t) => {
+test('a request to force a split vote in the next election is cleared by undo, or once the leader is killed', async (t) => {
   const cluster = await readyCluster(t);
 
   await cluster.align();

@@ -31,7 +31,7 @@ async function attach(t: TestContext, port: number, access = open) {
   };
 }
 
-test('attach tracks members that join, fail and leave, including one that runs an earlier release', async (t) => {
+test('the view of a remote cluster updates as members join, fail and leave, even if one runs an earlier release', async (t) => {
   const earlier = join(await releaseBuild('eeee35a'), 'bin', 'leto.js');
   const nodes = await LetoNodes.create(t);
   const first = nodes.runProgram(earlier, 1);
@@ -67,7 +67,7 @@ test('attach tracks members that join, fail and leave, including one that runs a
   await reports(/^id1 has left the cluster$/);
 });
 
-test("when attach reaches only one member through a forwarded port, it says that the members' advertised addresses do not work", async (t) => {
+test("attaching to a cluster through a forwarded port reports that the members' advertised addresses are unreachable", async (t) => {
   const { nodes } = await LetoNodes.three(t);
   const closedPort = await reservePorts(1);
   // The forwarder imitates another network: it rewrites the members' advertised ports to a closed
@@ -93,7 +93,7 @@ test("when attach reaches only one member through a forwarded port, it says that
   await reports(/the addresses that they advertise do not work from here/);
 });
 
-test('when attach cannot connect, its error says whether the password or the TLS certificate is missing or wrong', {
+test('attaching to a remote cluster with a missing or wrong password or TLS certificate fails with an error that says which', {
   skip: missing('openssl'),
 }, async (t) => {
   const [authority, stranger] = await Promise.all([Authority.create(t), Authority.create(t)]);

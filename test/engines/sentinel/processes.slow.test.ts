@@ -74,14 +74,14 @@ for (const engine of ['sentinel', 'raft'] as const) {
   });
 }
 
-test('when the helper process that runs Redis crashes, startup rejects with its error', {
+test('if the helper process that launches Redis crashes, the startup error includes the cause of the crash', {
   skip,
 }, async (t) => {
   setEnvironment(t, { LETO_THREAD_OPTIONS: '--require ./missing.cjs' });
   await assert.rejects(start(t), { message: /has ended: .*Cannot find module '.\/missing.cjs'$/ });
 });
 
-test('when redis-server exits, startup rejects with its last line of output', {
+test('if redis-server exits during startup, the error quotes the last line that redis-server printed', {
   skip,
 }, async (t) => {
   const PATH = temporaryFolder(t);
@@ -91,7 +91,9 @@ test('when redis-server exits, startup rejects with its last line of output', {
   await assert.rejects(start(t), { message: /exited with code 1 after: no memory$/ });
 });
 
-test('`up` exits with an error when its port is in use', { skip }, async (t) => {
+test('starting a Redis Sentinel cluster from the command line fails if the port is in use', {
+  skip,
+}, async (t) => {
   const program = Program.create(t);
   const port = String(await holdPort(t));
   const { code, stderr } = await program.run('up', '--engine', 'sentinel', '-n', '1', '-p', port);
@@ -116,7 +118,7 @@ test('Redis exits when the process that started it is killed, and a cluster left
   assert.deepEqual([processesIn(folder), readdirSync(folder)], [[], []]);
 });
 
-test('`check` reports a linearizability violation when an isolated Redis master loses writes', {
+test('the linearizability checker reports a violation when an isolated Redis master loses writes', {
   skip,
 }, async (t) => {
   const program = Program.create(t);

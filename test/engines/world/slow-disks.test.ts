@@ -53,7 +53,7 @@ for (const preVote of [true, false]) {
   }
 }
 
-test("two nodes with slow disks do not prevent an election by repeatedly raising each other's terms", () => {
+test('a leader is elected even if two of the four running nodes have disks with a 3 s delay', () => {
   for (let seed = 1; seed <= 12; seed += 1) {
     const world = worldWithSlowDisks([0, 0, 0, 3000, 3000], { seed });
     for (const target of ['n5', 'n1']) world.act({ type: 'kill', target });

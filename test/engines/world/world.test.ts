@@ -204,7 +204,7 @@ test('nodes can be added, promoted and removed in a simulated cluster', () => {
   assert.equal(leaderOf(world.view)?.report?.voters.includes(added ?? ('' as never)), true);
 });
 
-test('when the simulator fails to remove the last voter, it reports the reason as an event', () => {
+test('the simulator refuses to remove the last voter, and emits an event that says why', () => {
   const world = readyWorld({ nodes: 1 });
   world.act({ type: 'remove', target: 'n1' });
   world.advance(100);
@@ -213,7 +213,7 @@ test('when the simulator fails to remove the last voter, it reports the reason a
   assert.throws(() => world.act({ type: 'add', learner: false }), /no leader: n1 is down/);
 });
 
-test('a full disk crashes its node, and a disk that fakes its syncs loses entries at a kill', () => {
+test('a node crashes if its disk is full, and a killed node loses entries if its disk only pretended to sync', () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   const [full = '', lying = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
@@ -230,7 +230,7 @@ test('a full disk crashes its node, and a disk that fakes its syncs loses entrie
   assert.equal(stateOf(lying)?.report?.lastLogIndex, lastIndex - 1);
 });
 
-test("the leader resends entries that a follower's disk lost after reporting them as synced, and emits a followerLostEntries event", () => {
+test('the leader resends entries that a follower acknowledged but then lost, and emits a followerLostEntries event', () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   const [target = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
@@ -343,7 +343,7 @@ test('the simulator rejects a client request with invalid session or read option
   assert.ok(isReady(world.view));
 });
 
-test('fork and replayWorld reject a negative, non-finite or future time', () => {
+test('a simulation cannot be forked at, or replayed to, a negative, non-finite or future time', () => {
   const world = readyWorld();
   for (const ms of [-1, Number.NaN, Number.POSITIVE_INFINITY, world.nowMs + 1]) {
     assert.throws(() => world.fork(ms), { code: 'LETO_BAD_OPTION' });

@@ -13,11 +13,11 @@ const program = [process.execPath, fileURLToPath(new URL('run-own-raft.js', impo
  */
 const protectsLeader = /saw term \d+ in RequestVoteReply, and stayed in term/;
 
-test('leto-cluster/raft passes all stages of the lab', async () => {
+test("this project's own Raft library passes every stage of the student lab", async () => {
   assertPassed(await checkLab({ command: program }));
 });
 
-test('leto-cluster/raft passes all stages with PreVote, CheckQuorum and ReadIndex enabled', async () => {
+test("this project's own Raft library passes the student lab with PreVote, CheckQuorum and ReadIndex enabled", async () => {
   const command = [...program, 'prevote', 'checkquorum', 'readindex'];
   assertPassed(await checkLab({ command }), [protectsLeader]);
 });

@@ -112,7 +112,7 @@ test('verifying a data folder rejects a truncated snapshot even though its check
   });
 });
 
-test('a backup can stop just before a log entry that cannot be applied', async (t) => {
+test('if applying a log entry throws, a backup can still recover the data from before that entry', async (t) => {
   t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
   const folder = await writeData(t, [
     entryOf('set', 'a', '1'),
@@ -128,7 +128,7 @@ test('a backup can stop just before a log entry that cannot be applied', async (
   assert.deepEqual(await backUp(t, folder, 3), { index: 2, keys: 0 });
 });
 
-test('a backup can stop before a command that cannot be applied, even if the command spans several log entries', async (t) => {
+test('a backup can recover the data that precedes a crashing command, even if that command spans several log entries', async (t) => {
   t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
   const splitter = new CommandSplitter([entryOf('append', 'b', 'x'.repeat(30))], 30);
   const folder = await writeData(
@@ -139,7 +139,7 @@ test('a backup can stop before a command that cannot be applied, even if the com
   assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 0 });
 });
 
-test('a backup with -before-index is rejected if the snapshot covers that index or the log ends before it', async (t) => {
+test('a backup is rejected if its requested cut-off index is inside the snapshot or beyond the end of the log', async (t) => {
   const folder = await writeData(t, [entryOf('set', 'a', '1')]);
   const refusal = (reason: string) => ({
     code: 'LETO_BAD_OPTION',
@@ -153,7 +153,7 @@ test('a backup with -before-index is rejected if the snapshot covers that index 
   assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 1 });
 });
 
-test('the -before-index flag is accepted only for an offline backup, and must be a positive integer', () => {
+test('-before-index, which cuts a backup off at a log index, requires an offline backup and a positive integer', () => {
   const flagsOf = (line: string) => parseFlags(line.split(' ')) ?? assert.fail();
   for (const others of ['-verify', '-id a', '-backup b -join :1', '-restore b'])
     assert.throws(() => checkBeforeIndex(flagsOf(`-before-index 4 ${others}`)), /needs -backup/);
@@ -161,7 +161,7 @@ test('the -before-index flag is accepted only for an offline backup, and must be
     assert.throws(() => planBackup(flagsOf(`-before-index ${text}`), 'b'), /give the index/);
 });
 
-test('the error for a log entry that cannot be applied never includes stored values, whatever was thrown', () => {
+test('when applying a log entry throws, the reported error names the index and command but leaks no stored values', () => {
   const thrown = [
     new RangeError('secret\n    at secret (secret)'),
     new LetoError('LETO_ASSERTION', 'a key is missing (secret)'),

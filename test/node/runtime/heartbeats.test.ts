@@ -47,14 +47,14 @@ async function idle(t: TestContext, role: 'leader' | 'follower') {
   return { ...node, pass, reply, beat, taken };
 }
 
-test("an idle leader checks for pending work (takeEffects) once per heartbeat, not after each follower's reply", async (t) => {
+test("an idle leader polls its Raft core for output once per heartbeat, not after each follower's reply", async (t) => {
   const { beat, handlers, taken } = await idle(t, 'leader');
   await beat(40);
   assert.equal(ofType(handlers.messages, 'AppendEntries').length, 80);
   assert.equal(taken.callCount(), 40);
 });
 
-test('a leader checks for pending work (takeEffects) only twice per write: on arrival and on commit', async (t) => {
+test('a leader polls its Raft core for output only twice per write: when the write arrives and when it commits', async (t) => {
   const { driver, handlers, replica, taken } = await idle(t, 'leader');
   const round = replica.raftState.leadership?.rounds.latest ?? 0;
   const counts = [];

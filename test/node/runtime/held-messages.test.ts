@@ -23,7 +23,7 @@ test("messages queued while the cluster's clock is stopped are numbered in arriv
   assert.equal(a.first(1)[0]?.message.term, 1);
 });
 
-test('removing one Raft message from the queue of held messages leaves the others in order', () => {
+test("removing one Raft message from a node's queue of undelivered messages leaves the others in order", () => {
   const held = new HeldMessages(countUp());
   for (const term of [1, 2, 3]) held.add(vote(term));
   assert.deepEqual(held.take(2), vote(2));

@@ -26,7 +26,7 @@ test('a node that cannot reach any member warns after a delay, and repeats the w
   assert.equal(unreached.check(unreachedMsMin + repeatMsMin, members(), true), text);
 });
 
-test('a leaderless node that reaches only some members names the unreachable ones in its warning', () => {
+test('a leaderless node warns about the members that it cannot reach, even if it can reach others', () => {
   const unreached = new UnreachedMembers();
   unreached.check(0, members(true), false);
   assert.match(unreached.check(unreachedMsMin, members(true), false) ?? '', /reach n3 at a:2/);

@@ -39,7 +39,7 @@ test('CLIENT PAUSE blocks all commands until its timeout expires', async (t) => 
   assert.deepEqual([await own.value(), await other.value()], ['+OK', '+PONG']);
 });
 
-test('CLIENT PAUSE WRITE inside MULTI starts after that transaction, and blocks only transactions and scripts that may write', async (t) => {
+test('CLIENT PAUSE WRITE inside MULTI lets its own transaction finish, then blocks other transactions unless they are read-only', async (t) => {
   const { own, other, postponed } = await start(t);
   await other.ask('multi');
   await other.ask('set a 1');
@@ -103,7 +103,7 @@ test('a paused write is dropped if its client disconnects', async (t) => {
   assert.deepEqual(await own.ask('mget a b'), [null, '1']);
 });
 
-test('CLIENT PAUSE argument errors and the client tracking subcommands reply as in Redis', async (t) => {
+test('CLIENT PAUSE rejects invalid arguments, and the client tracking subcommands reply as Redis does with tracking off', async (t) => {
   const { own } = await start(t);
   const caching =
     '-ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled';

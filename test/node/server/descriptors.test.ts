@@ -38,7 +38,7 @@ test('the client limit is derived from the open file limit and capped at 10,000'
   assert.equal(clientsWithin(Number.POSITIVE_INFINITY, 59), 10_000);
 });
 
-test('askShellForLimit and readDescriptorsMax return the same open file limit', () => {
+test('the open file limit that the server detects equals the limit that a shell reports', () => {
   assert.equal(askShellForLimit(), readDescriptorsMax());
 });
 

@@ -11,7 +11,7 @@ import { startElected } from './test-cluster.js';
 
 const reading = "return redis.call('get', 'k')";
 
-test('a follower in mode "readonly" runs read-only scripts under the caller\'s ACL rules, and rejects scripts that write', async (t) => {
+test("a follower configured as a read-only replica enforces the caller's ACL rules in scripts, and rejects scripts that write", async (t) => {
   const [leader, follower] = (await startElected(t, { settings: { follower: 'readonly' } })).nodes;
   const [writer, client] = [await leader.connect(t), await follower.connect(t)];
   const ask = (...words: string[]) => {

@@ -23,7 +23,7 @@ test('a 64 MiB value can be written with Content-Length or chunked encoding, and
   }
 });
 
-test('a Content-Length above the value limit is rejected with 413 before the body is sent', async (t) => {
+test('a PUT gets 413 before its body is sent if Content-Length exceeds the maximum size of a value', async (t) => {
   const http = await start(t);
   const headers = { 'content-length': valueBytesMax + 1, expect: '100-continue' };
   const options = { host: '127.0.0.1', port: http.port, method: 'PUT', path: '/db/a', headers };
@@ -63,7 +63,7 @@ test('a large request body is rejected with 503 while other clients have used up
   assert.equal(clientMemory.bytes, 0);
 });
 
-test('a client that disconnects in the middle of its request body writes nothing', async (t) => {
+test('a PUT stores no key if the client disconnects in the middle of the request body', async (t) => {
   const node = await startLeader(t);
   const http = await HttpNode.start(t, node);
   const client = await http.connect();
@@ -109,7 +109,7 @@ test('an idle HTTP connection is closed', async (t) => {
   assert.match(await client.closed(), /^HTTP\/1.1 200 OK\r\n/);
 });
 
-test('connections beyond the limit are closed, and the others stay open', async (t) => {
+test('the HTTP server closes a new connection when it already has the maximum number of active clients', async (t) => {
   const http = await start(t, { connectionsMax: 2 });
   const [first, second] = [await http.connect(), await http.connect()];
   for (const client of [first, second]) {

@@ -4,7 +4,7 @@ import { encodeRequest } from '../../../src/node/resp/index.js';
 import { startElected } from './test-cluster.js';
 import { startLeader } from './test-node.js';
 
-test('a command that is repeated with the same RAFT SESSION id and serial runs only once (Raft dissertation, 6.3)', async (t) => {
+test('a command runs only once if it is resent with the same session id and serial number (Raft dissertation, 6.3)', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (let sent = 0; sent < 3; sent += 1) {
     assert.equal(await client.ask('raft session c 1'), '+OK');
@@ -41,7 +41,7 @@ test('pipelined commands are deduplicated by the RAFT SESSION serial number sent
   );
 });
 
-test("a command whose RAFT SESSION serial is below the session's latest is rejected as stale (Raft dissertation, 6.3)", async (t) => {
+test('a command is rejected as stale if its client session has already used a higher serial number (Raft dissertation, 6.3)', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('raft session c 5', 'incr n', 'raft session c 4', 'incr n', 'get n');
   const [, , , stale, value] = await client.values(5);
@@ -62,7 +62,7 @@ const wrong = [
 ];
 
 for (const words of wrong) {
-  test(`the malformed command "${words.join(' ').slice(0, 40)}" is rejected, and so is the one command that follows it`, async (t) => {
+  test(`the malformed "${words.join(' ').slice(0, 40)}" is rejected, and the next command fails rather than run without deduplication`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     const error =
       '-ERR RAFT SESSION takes an id and a serial number that increases with each command';
@@ -84,7 +84,7 @@ test('the RAFT SESSION command accepts a 256-byte session id and a 15-digit seri
   }
 });
 
-test('a command sent to several nodes with one RAFT SESSION id and serial runs only once (Raft dissertation, 6.3)', async (t) => {
+test('a command runs only once if several nodes receive it with the same session id and serial number (Raft dissertation, 6.3)', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   for (const node of [nodes[1], nodes[2], nodes[0]]) {
     const client = await node.connect(t);

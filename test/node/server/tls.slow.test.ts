@@ -43,23 +43,27 @@ function sendOverTls(t: TestContext, port: number, text: string, options: Connec
   return readUntilClosed(t, socket);
 }
 
-test('a RESP port with TLS serves clients with a certificate of its CA', openssl, async (t) => {
-  const tls = await identity(t);
-  const { port } = await startLeader(t, { settings: { tls } });
-  assert.equal(
-    await sendOverTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
-    '+PONG\r\n+OK\r\n',
-  );
-  const foreign = toTlsDialOptions(await identity(t));
-  for (const options of [{}, { ...foreign, ca: tls.ca }, { maxVersion: 'TLSv1.1' as const }]) {
-    assert.equal(await sendOverTls(t, port, 'PING\r\n', options), '');
-  }
-  assert.ok(!(await sendPlain(t, port, 'PING\r\nPING\r\n')).includes('PONG'));
-  assert.equal(
-    await sendOverTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
-    '+PONG\r\n+OK\r\n',
-  );
-});
+test(
+  "a RESP port with TLS serves only clients that present a certificate signed by the node's CA",
+  openssl,
+  async (t) => {
+    const tls = await identity(t);
+    const { port } = await startLeader(t, { settings: { tls } });
+    assert.equal(
+      await sendOverTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
+      '+PONG\r\n+OK\r\n',
+    );
+    const foreign = toTlsDialOptions(await identity(t));
+    for (const options of [{}, { ...foreign, ca: tls.ca }, { maxVersion: 'TLSv1.1' as const }]) {
+      assert.equal(await sendOverTls(t, port, 'PING\r\n', options), '');
+    }
+    assert.ok(!(await sendPlain(t, port, 'PING\r\nPING\r\n')).includes('PONG'));
+    assert.equal(
+      await sendOverTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
+      '+PONG\r\n+OK\r\n',
+    );
+  },
+);
 
 /** Starts a TLS client that sends only its first handshake message until `finishHandshake` is called. */
 async function beginHandshake(t: TestContext, port: number, tls: TlsSettings) {
@@ -101,16 +105,20 @@ test('a TLS client on a plain RESP port is disconnected', async (t) => {
 
 const close = 'Host: localhost\r\nConnection: close\r\n';
 
-test('an HTTP port with TLS serves clients with a certificate of its CA', openssl, async (t) => {
-  const tls = await identity(t);
-  const { port } = await HttpNode.start(t, await startLeader(t, { settings: { tls } }));
-  const get = `GET /healthz HTTP/1.1\r\n${close}\r\n`;
-  assert.match(await sendOverTls(t, port, get, toTlsDialOptions(tls)), /^HTTP\/1.1 200 OK\r\n/);
-  assert.equal(await sendOverTls(t, port, get, {}), '');
-  assert.ok(!(await sendPlain(t, port, get)).includes('200 OK'));
-  const own = `GET /db/a HTTP/1.1\r\n${close}Origin: https://localhost\r\n\r\n`;
-  assert.match(await sendOverTls(t, port, own, toTlsDialOptions(tls)), /^HTTP\/1.1 404 /);
-});
+test(
+  "an HTTPS port serves clients that present a certificate signed by the node's CA",
+  openssl,
+  async (t) => {
+    const tls = await identity(t);
+    const { port } = await HttpNode.start(t, await startLeader(t, { settings: { tls } }));
+    const get = `GET /healthz HTTP/1.1\r\n${close}\r\n`;
+    assert.match(await sendOverTls(t, port, get, toTlsDialOptions(tls)), /^HTTP\/1.1 200 OK\r\n/);
+    assert.equal(await sendOverTls(t, port, get, {}), '');
+    assert.ok(!(await sendPlain(t, port, get)).includes('200 OK'));
+    const own = `GET /db/a HTTP/1.1\r\n${close}Origin: https://localhost\r\n\r\n`;
+    assert.match(await sendOverTls(t, port, own, toTlsDialOptions(tls)), /^HTTP\/1.1 404 /);
+  },
+);
 
 test(
   'a follower with TLS redirects to https and forwards commands over TLS',

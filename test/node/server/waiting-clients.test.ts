@@ -133,7 +133,7 @@ test('BLPOP from a half-closed client returns an existing element but does not b
   }
 });
 
-test('the disconnect of a blocked client is detected even with many small commands queued behind it', async (t) => {
+test('a node notices that a client blocked in BLPOP has disconnected, even if the client sent 20 more commands first', async (t) => {
   const node = await startLeader(t);
   const gone = await node.connect(t);
   gone.send('blpop l 0');
@@ -204,7 +204,7 @@ test('a blocking command forwarded by a follower moves to the new leader after a
   assert.deepEqual(await pusher.ask('lrange l 0 -1'), ['b']);
 });
 
-test('a blocking command that moves to a new leader keeps only its remaining timeout', async (t) => {
+test("a blocking command's timeout does not start over after a leader change", async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, next, follower] = nodes;
   const monitor = await next.connect(t);

@@ -110,7 +110,7 @@ for (const [what, damage] of Object.entries(damages)) {
   });
 }
 
-test('a backup reads the snapshot chunks from both LevelDB and the chunk file', async (t) => {
+test('a backup reads all of a large snapshot that is split between LevelDB and a separate file', async (t) => {
   const { folder } = await withFirst(t);
   const taken: unknown[] = [];
   await visitState(folder, { takeChunk: (...chunk) => taken.push(chunk), takeEntry: () => {} });
@@ -134,7 +134,7 @@ test('a large snapshot that an earlier version stored entirely in LevelDB can be
   assert.deepEqual(await withData(options, piecesOf), large('new'));
 });
 
-test("a snapshot's overflow file shrinks with a smaller snapshot, and is deleted once a snapshot fits in LevelDB", async (t) => {
+test('the file for snapshot data that does not fit in LevelDB shrinks with the snapshot, and is deleted when no longer needed', async (t) => {
   const { options, file } = await withFirst(t);
   await withData(options, async (data) => {
     await install(data, 2, large('a'));
@@ -146,7 +146,7 @@ test("a snapshot's overflow file shrinks with a smaller snapshot, and is deleted
   assert.deepEqual(await withData(options, piecesOf), first);
 });
 
-test('the chunk file of a partly written snapshot is deleted on startup', async (t) => {
+test('a partly written snapshot file is deleted on startup, and the previous snapshot is kept', async (t) => {
   const { folder, options } = await withFirst(t);
   await withData(options, async ({ store }) => {
     for (const write of snapshotWrites(point(2, 1), first).slice(0, -1)) await store.persist(write);

@@ -106,7 +106,7 @@ test('a lock on a deleted folder does not block a new folder at the same path', 
 const onLinux = { skip: process.platform !== 'linux' };
 
 test(
-  'the name of the socket that locks a folder is padded to 108 bytes, so that it is the same in all Node versions',
+  "a folder's lock socket has a name of the full 108 bytes, so that Node versions cannot pad it differently",
   onLinux,
   async (t) => {
     const folder = temporaryFolder(t);

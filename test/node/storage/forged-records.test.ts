@@ -68,7 +68,7 @@ function change(path: string, edit: (bytes: Buffer) => Buffer): void {
   writeFileSync(path, edit(readFileSync(path)));
 }
 
-test('user values that look like log records, left over in a reused segment file, are not loaded after a stop or a kill', async (t) => {
+test('a restart does not mistake old user values in a reused segment file for log records, even if they imitate records', async (t) => {
   const folder = join(temporaryFolder(t), 'n1');
   await withData(dataOptions(folder), async ({ store }) => {
     for (const length of [200_000, 1e6, 4e6, 1e6]) await append(store, forgedValue(store, length));

@@ -178,7 +178,9 @@ test('leto-cluster up starts all nodes when an unfinished snapshot of one node h
   }
 });
 
-test('leto starts on a disk that its unfinished snapshot has filled', { skip }, async (t) => {
+test('a standalone node starts even if its unfinished snapshot has filled the disk', {
+  skip,
+}, async (t) => {
   const [disk] = smallDisk(t, '3m');
   const nodes = await LetoNodes.create(t);
   for (const isFull of [false, true]) {
@@ -189,7 +191,7 @@ test('leto starts on a disk that its unfinished snapshot has filled', { skip }, 
   }
 });
 
-test('a node that cannot fit its snapshot on shutdown deletes the partial file and can restart', {
+test('a node deletes its partial snapshot if the disk fills during shutdown, and restarts with its data intact', {
   skip,
 }, async (t) => {
   const [dataDir] = smallDisk(t, '8m');

@@ -151,7 +151,7 @@ test('damage in the middle of the log is rejected with an error that names the r
   }
 });
 
-test('a log that lost its last write while the node was down is refused', async (t) => {
+test('a log fails to load if its last write was erased after a clean shutdown', async (t) => {
   const { closed, last } = await writeLog(t, 30);
   const segment = readFileSync(segmentIn(closed, 1));
   writeFileSync(segmentIn(closed, 1), segment.fill(0, last.from));
@@ -199,7 +199,7 @@ test('a truncated log segment is detected even if the file that counts synced wr
   }
 });
 
-test('a log loads if an older release wrote entries into a segment file that was only partly preallocated', async (t) => {
+test('all entries load from a log segment that an older release preallocated only in part', async (t) => {
   const folder = join(temporaryFolder(t), 'n1');
   const log = entries(1, 3, 1, 'x'.repeat(100_000));
   const data = await DataFolder.open(dataOptions(folder));

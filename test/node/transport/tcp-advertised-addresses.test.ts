@@ -81,7 +81,7 @@ test('a peer announces its addresses in the handshake if it has any to advertise
   ]);
 });
 
-test('onPeerDisconnected fires when a peer closes its connection, but not when it replaces it', async (t) => {
+test('onPeerDisconnected fires when a peer disconnects, but not when the peer switches to a new connection', async (t) => {
   const listener = new Listener(receiver);
   const { port } = await startNode(t, listener, null);
   const caller = await startNode(t, new Endpoint(sender), addresses);

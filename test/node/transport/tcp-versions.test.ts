@@ -37,7 +37,7 @@ test('handshakes from the previous and the next protocol version are accepted, a
   assert.throws(() => ruleSetMaxIn(helloOf(8, 9, 2)), { reason: 'version' });
 });
 
-test('a peer on an older release is disconnected once the cluster upgrades to command behavior that the peer lacks', async (t) => {
+test('a peer is disconnected when the cluster upgrades to a command set version that the peer does not support', async (t) => {
   const endpoint = new Endpoint(receiver);
   const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
   const claims = { advertisedAddresses: null, protection: open, historyClaim: () => hasHistory };

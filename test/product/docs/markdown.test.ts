@@ -27,7 +27,7 @@ a;
 \`\`\`
 `;
 
-test('the Markdown parser returns each code block with its language, line number and test directive', () => {
+test("the Markdown parser returns each code block's language, line number and annotation on how to test the block", () => {
   const blocks = blocksOf('a.md', document);
   assert.deepEqual(
     blocks.map(({ language, line, use }) => [language, line, use]),
@@ -40,7 +40,7 @@ test('the Markdown parser returns each code block with its language, line number
   );
 });
 
-test('a shell block is parsed into commands and their output lines, without trailing comments', () => {
+test('the Markdown parser splits a shell transcript into commands and their output, and strips trailing comments', () => {
   const [walk] = blocksOf('a.md', document);
   assert.ok(walk);
   assert.deepEqual(commandsOf(walk), [

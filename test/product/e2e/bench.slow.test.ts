@@ -48,7 +48,7 @@ test('bench reports throughput, failover time, memory and startup time, and comp
   assert.match(lines.join('\n'), /\nfailover: median \d+ ms, maximum \d+ ms of 10 kills\n/);
 });
 
-test('bench rejects a --save path that is unwritable or holds other content, before measuring', async (t) => {
+test('`bench --save` fails before measuring if the results file is unwritable or would overwrite an unrelated file', async (t) => {
   const folder = temporaryFolder(t);
   const unwritable = await program.run('bench', '--save', folder);
   assert.deepEqual([unwritable.code, unwritable.stdout], [1, '']);

@@ -6,7 +6,7 @@ import { Program, programFile } from '../../helpers/program.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { execute } from '../package/packed.js';
 
-test('send prints replies like redis-cli, and exits with code 1 on an error reply', async (t) => {
+test("`leto-cluster send` prints a Redis command's reply as redis-cli would, and exits with code 1 on an error reply", async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'password');
   writeFileSync(file, 'pässword\n', { mode: 0o600 });
@@ -37,7 +37,7 @@ test('send prints replies like redis-cli, and exits with code 1 on an error repl
   assert.match((await program.run('send', 'n1', 'get', 'a')).stdout, /^\(error\) NOAUTH/);
 });
 
-test('a `send` command line that a lesson prints can be pasted into a shell, even if it has quotes and shell metacharacters', async (t) => {
+test('a lesson escapes quotes and metacharacters in the shell commands that it prints, so they work when pasted', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'words.md');
   const value = "$(pwd)`pwd`;日本'";

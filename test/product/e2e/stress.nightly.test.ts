@@ -26,13 +26,13 @@ test('the `stress` subcommand finds equal data on all nodes after its inserts, a
   assert.match(stderr, /^inserting 100 %$/m);
 });
 
-test('the `stress` subcommand finds that all nodes agree even after their oldest log entries are evicted from memory', async () => {
+test("the `stress` subcommand can still compare the nodes' data after their oldest log entries are evicted from memory", async () => {
   const { code, stdout, stderr } = await program.run('stress', '--entries', '100000');
   assert.equal(code, 0, stderr + stdout);
   assert.match(stdout, /\(earlier ones have left the memory\); 100000 keys with their values$/m);
 });
 
-test('`stress --json` reports each stage of a run on four nodes over TCP, and does not delete the folder given as --data-dir', async () => {
+test("`stress --json` reports the cluster's state after the inserts, after a restart and after a node is replaced", async () => {
   const dataDir = join(program.home, 'kept');
   const place = ['--transport', 'tcp', '-n', '4', '--data-dir', dataDir];
   const { code, stdout, stderr } = await program.run('stress', ...small, ...place, '--json');

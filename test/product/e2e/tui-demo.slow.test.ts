@@ -75,7 +75,7 @@ function isAhead(id: string): boolean {
 }
 
 test(
-  "while the cluster's clock is stopped, pressing n steps through an election one message at a time",
+  "the `n` key steps through an election one message at a time while the cluster's clock is stopped",
   options,
   async () => {
     await retryUntil('time stopped during an election', async () => {

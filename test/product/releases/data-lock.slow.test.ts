@@ -89,7 +89,7 @@ test("a running cluster's data folder cannot be opened by another thread, anothe
   assert.equal(existsSync(dataDir), false);
 });
 
-test('this build refuses a data folder that release eeee35a has open, and each can open the folder once the other has closed it', async (t) => {
+test('this build cannot open a data folder until the older release (eeee35a) that is using the folder closes it', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const release = await releaseBuild('eeee35a');
   const old = await start(t, release, dataDir);

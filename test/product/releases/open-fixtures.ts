@@ -80,7 +80,7 @@ function testData(fixture: DataFixture): void {
   // version, and is named after it.
   const isOfRelease = name === 'leto' || name === 'cluster';
 
-  test(`data folder "${name}" written by commit ${commit} passes -verify, loads completely and accepts writes`, async (t) => {
+  test(`data folder "${name}" written by commit ${commit} passes the integrity check, loads completely and accepts writes`, async (t) => {
     const data = join(unpack(t, fixture), dataName);
     const run = (leaders: readonly string[], use: Use) =>
       program === 'leto' ? withLeto(t, ['-raftdir', data], use) : withCluster(data, leaders, use);

@@ -45,7 +45,7 @@ test('the table in src/README.md lists every folder with the npm packages that i
   );
 });
 
-test("the table in src/README.md lists each folder's subfolders in the order that the import rules define", () => {
+test("the table in src/README.md lists every folder's subfolders in dependency order", () => {
   for (const [, folder = '', contents = ''] of rows) {
     const named = [...(contents.match(/[\w-]+(?=\/)/g) ?? [])];
     const existing = foldersIn('src', folder);

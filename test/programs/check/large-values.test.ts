@@ -17,7 +17,7 @@ test('a large test value is recorded as a short placeholder for the linearizabil
   assert.equal(toShortValue(sent), name);
 });
 
-test('a small test value is recorded unchanged for the linearizability checker', () => {
+test('small values are not abbreviated in the history that the linearizability checker reads', () => {
   for (const value of ['', 'v17', 'x'.repeat(2000)]) {
     assert.equal(toSentValue(value), value);
     assert.equal(toShortValue(value), value);
@@ -36,7 +36,7 @@ const damaged: readonly (readonly [name: string, value: string])[] = [
 ];
 
 for (const [what, value] of damaged) {
-  test(`a corrupted large value is not recorded as a valid one for the linearizability checker: ${what}`, () => {
+  test(`corruption of a large value stays detectable after the value is abbreviated for the linearizability checker: ${what}`, () => {
     const shown = toShortValue(value);
     assert.ok(shown.length < 100);
     assert.doesNotMatch(shown, /^v\d+(\*\d+)?$/);

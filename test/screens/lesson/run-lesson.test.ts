@@ -145,7 +145,7 @@ test('a lesson retries an action that fails temporarily, and shows the error onl
   assert.equal(ui.lines().filter((line) => line === 'trouble not yet').length, 1);
 });
 
-test('a lesson retries a command after "not leader" or CLUSTERDOWN, but gives up on the second error of any other kind', async () => {
+test('a lesson keeps retrying a command after "not leader" or CLUSTERDOWN, but retries only once after other errors', async () => {
   const cluster = settingCluster();
   const replies = ['(error) not leader', '(error) CLUSTERDOWN no leader', '(error) ERR no'];
   replies.push('(error) ERR no');
@@ -389,7 +389,7 @@ test("when the leader changes, a lesson updates its suggested redis-cli command 
   assert.equal((await run).type, 'done');
 });
 
-test('a lesson that waits for a Raft message does not miss one sent during a poll of the cluster', async () => {
+test("a lesson notices an awaited Raft message even if the message arrives while the lesson is reading the nodes' data", async () => {
   const cluster = new FakeCluster();
   const node = nodeView('n3').id;
   const { term } = assertPresent(nodeView('n3').report, 'a running node reports');

@@ -49,7 +49,7 @@ function start(t: TestContext, count = 1) {
   return { cluster, tallies, run };
 }
 
-test('two clients that generate background writes on one cluster do not interfere with each other', async (t) => {
+test('two write generators can share a cluster, and each reads back all of its own writes', async (t) => {
   const { cluster, tallies, run } = start(t, 2);
   cluster.world.request('leader', 'SET trickle 7');
   await run(4000);
@@ -59,7 +59,7 @@ test('two clients that generate background writes on one cluster do not interfer
   assert.deepEqual([report?.keys, report?.lastLogIndex], [3, 42]);
 });
 
-test('the background writer verifies its acknowledged writes after a failover, even if it has stopped writing', async (t) => {
+test('the write generator reads back its acknowledged writes after a failover, even if it has stopped writing', async (t) => {
   const { cluster, run } = start(t);
   await run(30_000);
   await run(1000, false);
@@ -85,7 +85,7 @@ for (const type of ['isolate', 'pause'] as const) {
 }
 
 for (const isOn of [true, false]) {
-  test(`FLUSHALL while background writes are ${isOn ? 'on' : 'off'} resets the write counts and is not reported as data loss`, async (t) => {
+  test(`the write generator does not report keys deleted by FLUSHALL as lost writes (generator ${isOn ? 'on' : 'off'})`, async (t) => {
     const { cluster, tallies, run } = start(t);
     await run(4000);
     await run(500, isOn);
@@ -97,7 +97,7 @@ for (const isOn of [true, false]) {
   });
 }
 
-test('the status text for background writes shows how many were lost, and fits in 54 characters', () => {
+test("the write generator's status line shows how many acknowledged writes were lost, and fits in 54 characters", () => {
   assert.equal(tallyText(noWrites), '');
   assert.equal(
     tallyText({ ...noWrites, acknowledged: 42, lost: 7 }),
@@ -108,7 +108,7 @@ test('the status text for background writes shows how many were lost, and fits i
   );
 });
 
-test('a log entry from the background writer is labelled with a serial number, such as w#41, instead of its command', () => {
+test('the log view labels an automatically generated write with its number, such as w#41, instead of its command', () => {
   const world = createWorld({ nodes: 1, seed: 1 });
   world.advance(2000);
   const grid = logGrid(world.view, { narrow: 9, wide: 9 }, null);

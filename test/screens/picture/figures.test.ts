@@ -41,7 +41,7 @@ const diagramOf = ({ view }: World) =>
   spaceTimeFigure([], view.events, { columnsMax: 200, timeText: (at) => `${Date.parse(at)} ms` });
 const textsOf = ({ drawing }: Figure) => drawing.parts.flatMap(({ text }) => text ?? []);
 
-test('roleHistoryOf returns a timeline that ends with the current node roles and number of faulty links', () => {
+test("the last point on the timeline of node roles matches the cluster's current roles and number of faulty links", () => {
   for (const seed of [1, 2, 3]) {
     worldWithFaults(seed, ({ view, nowMs }) => {
       const { lanes, faultyLinks } = roleHistoryOf(view, nowMs);
@@ -54,7 +54,7 @@ test('roleHistoryOf returns a timeline that ends with the current node roles and
   }
 });
 
-test('the space-time diagram labels times, messages, roles, terms and faults, and has a legend', () => {
+test('the message sequence diagram labels times, messages, roles, terms and faults, and has a legend', () => {
   const figure = diagramOf(worldWithFaults(1));
   const texts = textsOf(figure);
   const named = ['RequestVote', 'vote', 'AppendEntries', '★ leader, term 2', 'candidate, term 2'];
@@ -67,7 +67,7 @@ test('the space-time diagram labels times, messages, roles, terms and faults, an
     assert.ok(explained.includes(text));
 });
 
-test('labels in the space-time diagram neither overlap nor extend past its edge', () => {
+test('labels in the message sequence diagram neither overlap nor extend past its edge', () => {
   const { drawing } = diagramOf(worldWithFaults(2));
   const ends = new Map<unknown, number>();
   for (const { text, attributes } of drawing.parts) {
@@ -79,7 +79,7 @@ test('labels in the space-time diagram neither overlap nor extend past its edge'
   assert.ok(Math.max(...ends.values()) <= drawing.width);
 });
 
-test('the space-time diagram marks kills, cuts and pauses as faults, but not their repairs', () => {
+test('the message sequence diagram highlights kills, cut links and pauses as faults, but does not highlight recoveries', () => {
   const { parts } = diagramOf(worldWithFaults(1)).drawing;
   const red = parts
     .filter(({ kind }) => kind.includes('is-fault'))
@@ -87,7 +87,7 @@ test('the space-time diagram marks kills, cuts and pauses as faults, but not the
   assert.deepEqual(red, ['killed', '4 links cut', 'paused']);
 });
 
-test('the timeline of node roles draws a visible bar even for a brief candidacy, with the right term', () => {
+test('the timeline of node roles draws a bar at least 4 pixels wide, even for a brief candidacy', () => {
   const { view, nowMs } = worldWithFaults(1);
   const axis = { fromMs: 0, toMs: nowMs, width: 600, timeText: String };
   const { parts } = roleTimeline(roleHistoryOf(view, nowMs), axis).drawing;

@@ -40,7 +40,7 @@ for (const [theme, panel, contrastMin, distanceMin] of [
       assertDistinct(colours.map(rgbOf), rgbOf(alert), distanceMin);
   });
 
-  test(`terms cycle through all colours of the ${theme} theme, and the style sheet contains each colour`, () => {
+  test(`Raft terms are assigned the ${theme} theme's colours in rotation, and the style sheet defines every colour`, () => {
     assert.deepEqual(
       terms.map((_, at) => termColour(terms.length + at)),
       [...terms.keys()],
@@ -50,6 +50,6 @@ for (const [theme, panel, contrastMin, distanceMin] of [
   });
 }
 
-test("text on a term's fill colour has a contrast of at least 7, enough for a projector", () => {
+test('text has a contrast ratio of at least 7 on every background colour that marks a Raft term', () => {
   for (const fill of termFills) assert.ok(contrast(rgbOf(fill), rgbOf(onTermFill)) >= 7, fill);
 });

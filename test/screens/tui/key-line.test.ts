@@ -53,7 +53,7 @@ test('the key hints fit any width, end with help and quit, and list no key twice
   }
 });
 
-test('while time is stopped, the hints list the step and resume keys first', () => {
+test("while the cluster's clock is stopped, the terminal UI suggests single-stepping and lists the resume shortcut first", () => {
   const { suggestion, hints } = bottomOf(sceneOf(stopped), 60);
   assert.match(suggestion, /press n /);
   assert.match(hints, /^space resume/);
@@ -65,7 +65,7 @@ test('after a node discards a conflicting log entry, the terminal UI suggests pr
   assert.doesNotMatch(bottomOf(sceneOf(healthy()), 200).hints, /Enter/);
 });
 
-test('the "Next:" line suggests, in this order, starting writes, killing the leader, isolating the leader and typing a command', () => {
+test('the terminal UI prompts the user to start writes, then kill the leader, then isolate the leader, then type a command', () => {
   const ui = { isWriting: true };
   const killed = withEvents(healthy(), makeEvent(9, 'n2', 'killed'));
   assert.equal(suggested(healthy()), 'Next: press w to start writing.');
@@ -75,7 +75,7 @@ test('the "Next:" line suggests, in this order, starting writes, killing the lea
   assert.match(suggested(withEvents(killed, makeEvent(9, null, 'linkChanged')), ui), /press : /);
 });
 
-test('the "Next:" line suggests repairing a fault if there is one, and suggests nothing during an election', () => {
+test('the terminal UI suggests a key to repair the current fault, but makes no suggestion during an election', () => {
   assert.equal(suggested(deadLeader()), 'Next: press r to restart n1.');
   assert.match(suggested(partitioned()), /restart n4, and watch it catch up/);
   assert.equal(suggested(paused), 'Next: select n2 and press p to resume n2.');
@@ -84,7 +84,7 @@ test('the "Next:" line suggests repairing a fault if there is one, and suggests 
   assert.equal(suggested(election()), '');
 });
 
-test('the hints omit keys for actions that the cluster does not support', () => {
+test('the terminal UI lists no keyboard shortcuts for actions that the cluster does not support', () => {
   const { suggestion, hints } = bottomOf(
     sceneOf({ ...partitioned(), supports: ['raft', 'transfer'] }),
     200,
@@ -93,7 +93,7 @@ test('the hints omit keys for actions that the cluster does not support', () => 
   assert.doesNotMatch(suggestion + hints, /kill|restart|heal|writ|pause/);
 });
 
-test('when watching read-only or replaying a recording, there is no "Next:" line and no hint for keys that change the cluster', () => {
+test('the terminal UI suggests no action that changes the cluster while it is read-only or replaying a recording', () => {
   for (const scene of scenes.filter(({ ui }) => !ui.isWriting)) {
     const watching = bottomOf({ ...scene, isReadOnly: true }, 200);
     const replaying = bottomOf({ ...scene, isReadOnly: true, playback: 'REPLAY' }, 200);

@@ -40,7 +40,7 @@ const marked = ({ columns, rows }: LogGrid, row: number, mark: string) =>
     .filter((_, at) => rows[row]?.marks[at]?.some((one) => one === mark))
     .map(({ from }) => from);
 
-test("each cell shows its entry's term, and is marked committed according to that node's commitIndex", () => {
+test("the log grid shows each entry's term, and marks entries as committed by each node's own commitIndex", () => {
   assert.deepEqual(rowsOf(partitioned()), [
     '11111112222bbb...',
     '111111122223333c.',
@@ -91,7 +91,7 @@ test('the log grid shows entries that are neither in memory nor in a snapshot as
   assert.deepEqual(rowsOf(change(healthy(1), 'n1', { report })), ['____?????33c.']);
 });
 
-test('a node that has not reported its state yet has an empty row in the log grid, and a cluster without nodes has no rows', () => {
+test('the log grid shows an empty row for a node that has not reported its state yet', () => {
   const view = change(healthy(1), 'n1', { report: null });
   assert.deepEqual(rowsOf(view), ['.']);
   assert.deepEqual(rowsOf({ ...view, nodes: [] }), []);
@@ -115,7 +115,7 @@ function started(nodes: number): { readonly world: World; readonly leader: strin
   return { world, leader: leaderOf(world.view)?.id ?? '' };
 }
 
-test('the log grid still shows the index where the logs diverged after 400 more writes', () => {
+test('the log grid keeps the first conflicting index visible, even when 400 newer entries follow it', () => {
   const { world, leader } = started(3);
   world.act({ type: 'isolate', target: leader });
   world.request(leader, 'SET doomed 1');
@@ -134,7 +134,7 @@ test('the log grid still shows the index where the logs diverged after 400 more 
   assert.match(headOf(gridOf(world.view, 10)), /^1 2 3-/);
 });
 
-test('entries covered by a snapshot are marked as such, even while they are still in the log', () => {
+test('the log grid marks the entries that a snapshot covers, even before they are compacted away', () => {
   const { world } = started(3);
   world.act({ type: 'snapshot', target: 'n2' });
   world.advance(500);
@@ -198,14 +198,14 @@ test("the log grid shows an entry's command even if only a dead node has that en
   assert.deepEqual(await textsOf(world, leader, 100), ['no-op', 'SET x 1', '']);
 });
 
-test('a log cell reserves space for a command that is still being fetched', () => {
+test('the log grid reserves column width for an entry whose command text has not loaded yet', () => {
   const grid = gridOf(change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], 2, 1)) }));
   const commandOf = (index: number) => (index === 1 ? 'SET x 1' : null);
   assert.deepEqual(logLabels(grid, commandOf, 8).chars, [4, 4, 0]);
   assert.deepEqual(logLabels(grid, commandOf, 4).chars, [4, 0, 0]);
 });
 
-test('after a lesson starts a new cluster, the log grid ignores late entries from the old cluster', async (t) => {
+test('after a lesson switches to a new cluster, the log grid discards entries that it was still fetching from the old one', async (t) => {
   const [former, next] = ['1', '2'].map((at) => {
     const { world, leader } = started(3);
     world.request(leader, `SET x ${at}`);

@@ -102,7 +102,7 @@ test('the Kill button kills the leader, and the Restart button restarts it', opt
 });
 
 test(
-  "a node's Pause, Resume, Isolate, Reconnect, Disk and Make leader controls change the cluster",
+  "the page's controls can pause, resume, isolate and reconnect a node, inject a disk fault and transfer leadership",
   options,
   async () => {
     const { cluster, page } = await show();
@@ -129,26 +129,30 @@ test(
   },
 );
 
-test('dragging a line between nodes partitions them', options, async () => {
-  const { cluster, page } = await show();
-  const box = await page.locator('.partition').boundingBox();
-  assert.ok(box);
-  // n1 is drawn above the other two nodes, so a horizontal line just below it separates it from them.
-  const top = await page.locator('[data-node=n1]').boundingBox();
-  assert.ok(top);
-  const below = top.y + top.height + 2;
-  await page.mouse.move(box.x + 2, below);
-  await page.mouse.down();
-  await page.mouse.move(box.x + box.width - 10, below);
-  await page.mouse.up();
-  await waitForStatus(
-    cluster,
-    ({ links }) =>
-      links.length === 4 && links.every(({ from, to }) => from === 'n1' || to === 'n1'),
-  );
-  await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
-  await waitForStatus(cluster, ({ links }) => links.length === 0);
-});
+test(
+  'drawing a dividing line between nodes with the mouse partitions the cluster',
+  options,
+  async () => {
+    const { cluster, page } = await show();
+    const box = await page.locator('.partition').boundingBox();
+    assert.ok(box);
+    // n1 is drawn above the other two nodes, so a horizontal line just below it separates it from them.
+    const top = await page.locator('[data-node=n1]').boundingBox();
+    assert.ok(top);
+    const below = top.y + top.height + 2;
+    await page.mouse.move(box.x + 2, below);
+    await page.mouse.down();
+    await page.mouse.move(box.x + box.width - 10, below);
+    await page.mouse.up();
+    await waitForStatus(
+      cluster,
+      ({ links }) =>
+        links.length === 4 && links.every(({ from, to }) => from === 'n1' || to === 'n1'),
+    );
+    await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
+    await waitForStatus(cluster, ({ links }) => links.length === 0);
+  },
+);
 
 test(
   "the page's command line completes and validates cluster commands as the terminal UI does",
@@ -183,7 +187,7 @@ async function write({ cluster, page }: OpenPage, line: string): Promise<void> {
 }
 
 test(
-  "a typed SET gets a reply and appears in every log, and clicking its index opens the entry's history",
+  "a SET typed on the page appears in every node's log, and clicking the entry's index shows the entry's history",
   options,
   async () => {
     const { page } = await show();
@@ -213,26 +217,34 @@ async function waitingFrom(cluster: LocalCluster, page: Page, id: string): Promi
   return page.locator(`[data-held="${event?.type === 'message' ? event.number : ''}"]`);
 }
 
-test('while time is stopped, the user can deliver or drop a pending message', options, async () => {
-  const { cluster, page } = await show();
-  await cluster.waitForReady(clusterTimeoutMs);
-  const leader = cluster.status().leader ?? '';
-  await press(page, 'Stop time');
-  // When its timer expires, the leader sends a heartbeat to each of the others.
-  await page.getByText(`The timer of ${leader} expires`).locator('..').getByRole('button').click();
-  const delivered = await waitingFrom(cluster, page, leader);
-  await delivered.click();
-  const fields = page.getByRole('region', { name: /^Fields of AppendEntries/ });
-  await fields.getByText('prevLogIndex').waitFor();
-  await fields.getByRole('button', { name: 'Deliver' }).click();
-  await delivered.waitFor({ state: 'detached' });
-  const lost = await waitingFrom(cluster, page, leader);
-  await lost.focus();
-  await page.keyboard.press('Backspace');
-  await lost.waitFor({ state: 'detached' });
-  await press(page, 'Resume time');
-  await waitForStatus(cluster, ({ speed }) => speed === 1);
-});
+test(
+  "the user can deliver or drop an in-flight Raft message while the cluster's clock is stopped",
+  options,
+  async () => {
+    const { cluster, page } = await show();
+    await cluster.waitForReady(clusterTimeoutMs);
+    const leader = cluster.status().leader ?? '';
+    await press(page, 'Stop time');
+    // When its timer expires, the leader sends a heartbeat to each of the others.
+    await page
+      .getByText(`The timer of ${leader} expires`)
+      .locator('..')
+      .getByRole('button')
+      .click();
+    const delivered = await waitingFrom(cluster, page, leader);
+    await delivered.click();
+    const fields = page.getByRole('region', { name: /^Fields of AppendEntries/ });
+    await fields.getByText('prevLogIndex').waitFor();
+    await fields.getByRole('button', { name: 'Deliver' }).click();
+    await delivered.waitFor({ state: 'detached' });
+    const lost = await waitingFrom(cluster, page, leader);
+    await lost.focus();
+    await page.keyboard.press('Backspace');
+    await lost.waitFor({ state: 'detached' });
+    await press(page, 'Resume time');
+    await waitForStatus(cluster, ({ speed }) => speed === 1);
+  },
+);
 
 test("the open help dialog blocks the page's keys, and Escape closes it", options, async () => {
   const { cluster, page } = await show();
@@ -304,7 +316,7 @@ test(
 );
 
 test(
-  'a dropped file that is not a recording shows an error, which Escape closes',
+  'dragging a file onto the page shows a dismissible error if the file is not a cluster recording',
   options,
   async () => {
     const { page } = await show();
@@ -377,7 +389,7 @@ test(
 );
 
 test(
-  'after the cluster shuts down, the page says so, removes its controls and can still be rewound',
+  'after the cluster shuts down, the page says so and removes the cluster controls, but can still show earlier states',
   options,
   async (t) => {
     const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
