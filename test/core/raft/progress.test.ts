@@ -327,7 +327,7 @@ for (const [size, bytes, copies] of [
   ['small', 10, 4],
   ['large', 50_000, 1],
 ] as const) {
-  test(`when a peer does not reply, ${copies} of a new leader's next 4 heartbeats resend a ${size} entry`, () => {
+  test(`a new leader resends a ${size} entry to a silent peer with ${copies} out of 4 heartbeats`, () => {
     const node = new Node({ log: [1] });
     makeLeader(node);
     node.raft.propose('x'.repeat(bytes));

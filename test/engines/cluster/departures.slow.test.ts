@@ -51,7 +51,7 @@ test('a node that is removed with the LEAVE command stays out of the cluster aft
   await assertN2Leaves(second, dataDir);
 });
 
-test('stop(), kill() and remove() succeed both while and after a node shuts down because the LEAVE command removed it', async () => {
+test('stop(), kill() and remove() accept a node that the LEAVE command has already removed', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   await cluster.transfer('n1');

@@ -72,7 +72,7 @@ test('activity on an idle node briefly shortens its telemetry sampling interval 
   }
 });
 
-test('an event loop wake-up that changes nothing does not make an idle node sample telemetry more often', (t) => {
+test('an idle node keeps its low sampling rate when it wakes up and finds nothing to do', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   telemetry.turnEnded(replica.raftState, 1);
   wakeUpsIn(3000);

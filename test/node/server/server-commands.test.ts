@@ -199,7 +199,7 @@ test('COMMAND INFO, COMMAND DOCS and CONFIG GET accept at most 1,024 names', asy
   }
 });
 
-test('in RESP3 CONFIG GET, COMMAND DOCS and RAFT STATUS are maps', async (t) => {
+test('CONFIG GET, COMMAND DOCS and RAFT STATUS reply with maps in RESP3', async (t) => {
   const [, client] = await connected(t);
   await client.ask('hello 3');
   assert.deepEqual(await client.ask('config get save'), new Map([['save', '']]));

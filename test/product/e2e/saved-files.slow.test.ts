@@ -69,7 +69,7 @@ test('a node can join a cluster on an earlier release even if the shared secret 
   await until(async () => (await nodes.leader(2)) > 0);
 });
 
-test('leto keeps using an existing data folder after an earlier release misread a config comment as part of the path', async (t) => {
+test('leto still finds the data that release 0.1.0 stored in a wrongly named folder', async (t) => {
   const nodes = await LetoNodes.create(t);
   const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
   writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);
