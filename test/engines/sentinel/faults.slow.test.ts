@@ -24,7 +24,9 @@ for (const [engine, expected] of [
     await until(async () => (await valuesOfOthers()).every((value) => value === '100'));
     const isAcknowledged = await cluster.during(cluster.isolate(old.id), async () => {
       const reply = await redisCli(old.port, 'set', 'balance', '250');
-      await cluster.waitForLeader({ not: old });
+      const next = await cluster.waitForLeader({ not: old });
+      // Sentinel disconnects a replica's clients when it points that replica at the new master.
+      await until(() => others.every(({ id }) => cluster.node(id).status().leader === next.id));
       assert.deepEqual(await valuesOfOthers(), ['100', '100']);
       return reply === 'OK';
     });

@@ -108,6 +108,20 @@ const harmless: readonly Difference[] = [
   },
 ];
 
+/** Races in the tests themselves, which could also fail against their own release. Each edit only adds a wait. */
+const races: readonly Difference[] = (['e392ceda', 'bcf2ca57', '1bd065a7'] as const).map(
+  (release) => ({
+    release,
+    reason: 'The test read from a Redis replica just as Sentinel disconnected its clients.',
+    edit: [
+      'await cluster.waitForLeader({ not: old });\n      assert.deepEqual(await valuesOfOthers()',
+      `const next = await cluster.waitForLeader({ not: old });
+      await until(() => others.every(({ id }) => cluster.node(id).status().leader === next.id));
+      assert.deepEqual(await valuesOfOthers()`,
+    ],
+  }),
+);
+
 /**
  * Reworded help texts and human-readable messages. Exit codes, statuses and JSON fields are
  * unchanged.
@@ -182,7 +196,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
 };
 
 export function editsFor(release: Release): Edit[] {
-  const differences = [...corrections, ...breaks, ...harmless];
+  const differences = [...corrections, ...breaks, ...harmless, ...races];
   const own = differences.filter((difference) => difference.release === release);
   return [...own.map(({ edit }) => edit), ...rewordings[release]];
 }
