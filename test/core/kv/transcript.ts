@@ -42,7 +42,7 @@ export function run(
   return spec.check?.(args) ?? machine.apply(encodeCommand(command, envelope));
 }
 
-/** A client with its own state machine, which supports SELECT. */
+/** A client with its own state machine. The client remembers the database chosen with SELECT. */
 export class MachineClient {
   readonly machine: StateMachine;
   #database = 0;

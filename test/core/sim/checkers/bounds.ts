@@ -50,10 +50,10 @@ export class Bounds {
   }
 
   /**
-   * Checks that no client waits beyond the request timeout, even without a quorum. A read may take
-   * two timeouts: one to get its read index, and one until that index is applied. A large write,
-   * and the requests queued behind it, may wait as long as the leader is still appending large
-   * writes.
+   * Checks that no client waits beyond the request timeout, even without a quorum. These requests may take longer:
+   * - A read gets one timeout to obtain its read index, and another until that index is applied.
+   * - A write that needs several log entries does not time out on a leader until all of them are appended. Neither do
+   *   the later requests on the same connection.
    */
   afterTick(
     node: SimNode,

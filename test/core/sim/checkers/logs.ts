@@ -153,8 +153,10 @@ export class Logs {
   }
 
   /**
-   * Checks that a leader appends a timestamp-only entry only for a valid reason: a key is due to expire, the last
-   * logged timestamp is old, or its disk hangs and it needs a new entry in order to transfer leadership.
+   * Checks that a leader appends a timestamp-only entry only for one of these reasons:
+   * - A key is due to expire.
+   * - A key has a TTL, and the last logged timestamp is old.
+   * - The leader's disk hangs. The new entry shows which peers can still write, and so could take over.
    */
   #checkTime({ id }: SimNode, raft: Readonly<RaftState>, entry: Entry): void {
     if (isDiskBlockingCommits(raft)) return;
