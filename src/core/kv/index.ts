@@ -21,10 +21,12 @@ export { allCommands, findCommand, joinCommands } from './commands/table.js';
 export { transactionWords, transactionWordsMax } from './commands/transaction.js';
 export { categoriesOf, isCategory } from './commands/users/categories.js';
 export {
+  firstKeyOf,
   hasMovableKeys,
   type KeyAccess,
   keyAfterSubcommand,
   keysOf,
+  onlyKeys,
 } from './commands/users/key-access.js';
 export {
   type Denial,

@@ -5,8 +5,9 @@
 
 import { printable, unreachable } from '../base/index.js';
 import type { RequestNote, RequestSample } from '../control/index.js';
+import { firstKeyOf } from '../kv/index.js';
 import type { Outcome, Request } from '../replica/index.js';
-import { describeRequest, hiddenText, keysAmong, sizeIfLong } from './log-lines.js';
+import { describeRequest, hiddenText, sizeIfLong } from './log-lines.js';
 
 /** The maximum number of pending requests that are tracked. Further requests are not shown. */
 const followedMax = 1000;
@@ -79,7 +80,7 @@ export class ClientRequests {
     number: number,
   ): RequestNote {
     const { spec, args } = command;
-    const [key = ''] = spec.internalTo ? [] : keysAmong(spec, args.slice(0, 2), args.length);
+    const key = spec.internalTo ? '' : (firstKeyOf(spec, args) ?? '');
     return {
       number,
       order: number,

@@ -7,13 +7,13 @@ import { type ByteString, printable } from '../base/index.js';
 import { forwardedSessionPrefix } from '../control/index.js';
 import {
   type Command,
-  type CommandSpec,
   type CommandStart,
   decodePart,
   decodeStart,
   decodeTime,
   findCommand,
   longCopyBytesMin,
+  onlyKeys,
   transactionWords,
   withoutSecret,
 } from '../kv/index.js';
@@ -75,23 +75,7 @@ export function describeRequest(
 export function keysOfEntry({ kind, data }: Entry): ByteString[] {
   if (kind !== 'command' || decodePart(data) || decodeTime(data) !== null) return [];
   const { spec, args, argCount, database = 0 } = decodeStart(data, argumentsShownMax);
-  return database === 0 ? keysAmong(spec, args, argCount) : [];
-}
-
-/** Returns the keys in `args`, which may be only a prefix of the command's `argCount` arguments. */
-export function keysAmong(
-  spec: CommandSpec,
-  args: readonly ByteString[],
-  argCount: number,
-): ByteString[] {
-  return args.filter((_, at) => isKeyAt(spec, at + 1, argCount));
-}
-
-function isKeyAt(spec: CommandSpec | undefined, at: number, argCount: number): boolean {
-  if (!spec?.keys) return false;
-  const { first, last, step } = spec.keys;
-  const end = last < 0 ? argCount + 1 + last : last;
-  return at >= first && at <= end && (at - first) % step === 0;
+  return database === 0 ? onlyKeys(spec, args, argCount).filter((key) => key !== null) : [];
 }
 
 function describeConfiguration({ voters, learners, addresses }: Configuration): string {
@@ -134,9 +118,8 @@ function wordsText([name = '', ...args]: readonly ByteString[]): string {
 
 /** Formats a command's name and keys, replacing each run of other arguments with one `(hidden)`. */
 function keysText([name = '', ...args]: readonly ByteString[], argCount: number): string {
-  const spec = findCommand(name);
-  const words = args.map((arg, at) =>
-    isKeyAt(spec, at + 1, argCount) ? argumentText(arg) : hiddenText,
+  const words = onlyKeys(findCommand(name), args, argCount).map((key) =>
+    key === null ? hiddenText : argumentText(key),
   );
   const shown = words.filter((word, at) => word !== hiddenText || words[at - 1] !== hiddenText);
   return [name.toUpperCase(), ...shown].join(' ');

@@ -4,7 +4,7 @@
  */
 
 import type { ByteString } from '../../../core/base/index.js';
-import { findCommand } from '../../../core/kv/index.js';
+import { findCommand, firstKeyOf } from '../../../core/kv/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 import type { RawRequest } from '../../resp/index.js';
 import { findServerCommand } from '../commands/server-commands.js';
@@ -38,6 +38,5 @@ export function toCommandActivity(
 ): CommandActivity {
   const spec = findCommand(word);
   const name = spec?.name ?? findServerCommand(word)?.name ?? null;
-  const key = spec?.keys ? (args[spec.keys.first - 1] ?? null) : null;
-  return { type: 'command', client, name, key };
+  return { type: 'command', client, name, key: firstKeyOf(spec, args) };
 }

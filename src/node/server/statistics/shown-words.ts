@@ -1,7 +1,7 @@
 /** Redacts and truncates commands for SLOWLOG and MONITOR. Passwords are always hidden, and values optionally. */
 
 import type { ByteString } from '../../../core/base/index.js';
-import { findCommand } from '../../../core/kv/index.js';
+import { findCommand, firstKeyOf } from '../../../core/kv/index.js';
 
 /** The commands that may carry passwords. As in Redis, their arguments are shown as `(redacted)`. */
 const secretNames = new Set('auth hello acl config migrate user_set'.split(' '));
@@ -25,9 +25,8 @@ function withoutSecrets(words: readonly ByteString[], hidesValues: boolean): rea
   const lower = name.toLowerCase();
   if (secretNames.has(lower)) return [name, redacted];
   if (!hidesValues) return words;
-  const keys = findCommand(lower)?.keys;
-  const key = keys ? args[keys.first - 1] : undefined;
-  return key === undefined ? [name, redacted] : [name, key, redacted];
+  const key = firstKeyOf(findCommand(lower), args);
+  return key === null ? [name, redacted] : [name, key, redacted];
 }
 
 function shortened(words: readonly ByteString[]): ByteString[] {

@@ -40,6 +40,41 @@ export function keysOf(command: KeyedCommand, args: Args): readonly KeyAccess[] 
   });
 }
 
+/**
+ * Returns the arguments that may be displayed where values are hidden, with null in place of the others. `args` may be
+ * only the first of `argCount` arguments, and need not be valid. Keys that follow a keyword stay hidden, because a value
+ * can look like that keyword.
+ */
+export function onlyKeys(
+  command: Pick<KeyedCommand, 'keys'> | undefined,
+  args: Args,
+  argCount = args.length,
+): (ByteString | null)[] {
+  const positions = command?.keys;
+  return args.map((arg, at) =>
+    positions && isKeyAt(positions, args, at + 1, argCount) ? arg : null,
+  );
+}
+
+/** Returns a command's first key, or null if it has none. Like `onlyKeys`, it never returns a value. */
+export function firstKeyOf(
+  command: Pick<KeyedCommand, 'keys'> | undefined,
+  args: Args,
+): ByteString | null {
+  const positions = command?.keys;
+  if (!positions || !isKeyAt(positions, args, positions.first, args.length)) return null;
+  return args[positions.first - 1] ?? null;
+}
+
+function isKeyAt(positions: KeyPositions, args: Args, position: number, argCount: number): boolean {
+  const { first, last, step, countAt } = positions;
+  if (countAt === undefined || position <= countAt)
+    return isBetween(position, first, last < 0 ? argCount + 1 + last : last, step);
+  const count = args[countAt - 1] ?? '';
+  const end = /^[0-9]{1,9}$/.test(count) ? countAt + Number(count) : countAt;
+  return position <= end && end <= argCount;
+}
+
 export const keyAfterSubcommand: FindKeys = (args) => args.slice(1, 2);
 
 /**
