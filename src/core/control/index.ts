@@ -23,6 +23,11 @@ export { type HeldEvent, heldName, heldShownMax } from './events/held-event.js';
 export { describeLink, diffLinks, type FaultyLink, type LinkFault } from './events/link-fault.js';
 export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
 export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
+export {
+  endOverrideCommand,
+  findPasswordOverride,
+  passwordOverrideWarning,
+} from './events/password-override.js';
 export { predictEvent } from './events/predict-event.js';
 export { checkDiskIntent, checkTimeIntent } from './intents/check-intent.js';
 export {

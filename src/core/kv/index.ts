@@ -34,7 +34,7 @@ export {
   type JudgedCommand,
   mayUseChannel,
 } from './commands/users/permissions.js';
-export { onBehalfOf, withoutSecret } from './commands/users/user-commands.js';
+export { changesUsers, onBehalfOf, withoutSecret } from './commands/users/user-commands.js';
 export { argsAfterWait, mayWait } from './commands/waiting.js';
 export { isScript, mayMultiply, outOfMemoryText } from './costs/growth.js';
 export {
@@ -54,15 +54,23 @@ export { type SessionSerial, sessionIdBytesMax } from './machine/sessions.js';
 export { StateMachine } from './machine/state-machine.js';
 export { StateMachineRestorer } from './machine/state-machine-restorer.js';
 export type { StateMachineSnapshot } from './machine/state-machine-snapshot.js';
+export { UsersPreview, userChangeTimeMs } from './machine/users-preview.js';
 export { parseInt64 } from './numbers/integers.js';
 export { unknownCommand, wrongArity } from './replies/command-errors.js';
 export { refusalIn } from './replies/refusal.js';
 export { fieldsReply, helpReply, simpleReply } from './replies/reply-forms.js';
 export { allRuleSets, firstRuleSet } from './rule-sets.js';
+export {
+  configuredPasswordRule,
+  defaultUserName,
+  initialDefaultUser,
+  restoringRules,
+  usesConfiguredPassword,
+} from './store/default-user.js';
 export { matchesGlob, patternFinder } from './store/glob.js';
 export { type KeyEvent, type KeyEventKind, KeyEvents } from './store/key-events.js';
 export type { Keyspace } from './store/keyspace.js';
 export type { Store } from './store/store.js';
 export { countWords, describeUser, mayDoAll, type Selector, type User } from './store/user.js';
-export { defaultUserName, Users } from './store/users.js';
+export { Users } from './store/users.js';
 export { flatten, longCopyBytesMin, longCopyUs } from './values/ropes.js';

@@ -54,6 +54,17 @@ export interface RuleSet {
    * @internal
    */
   readonly followsStreamsOf72: boolean;
+  /**
+   * Whether the default user keeps the configured password until an ACL rule sets or removes one. If not, the first
+   * ACL SETUSER for that user copies the password.
+   * @internal
+   */
+  readonly keepsConfiguredPassword: boolean;
+  /**
+   * Whether each ACL user has separate client sessions. If not, all users share one set of session ids.
+   * @internal
+   */
+  readonly hasSessionOwners: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -71,6 +82,8 @@ export const firstRuleSet: RuleSet = {
   movesInPlace: false,
   measuresStreamNodes: false,
   followsStreamsOf72: false,
+  keepsConfiguredPassword: false,
+  hasSessionOwners: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -95,11 +108,19 @@ const fourthRuleSet: RuleSet = {
   followsStreamsOf72: true,
 };
 
+const fifthRuleSet: RuleSet = {
+  ...fourthRuleSet,
+  number: 5,
+  keepsConfiguredPassword: true,
+  hasSessionOwners: true,
+};
+
 export const allRuleSets: readonly RuleSet[] = [
   firstRuleSet,
   secondRuleSet,
   thirdRuleSet,
   fourthRuleSet,
+  fifthRuleSet,
 ];
 
 /**

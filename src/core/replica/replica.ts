@@ -6,6 +6,7 @@
 import { Prng, type Reply, unreachable } from '../base/index.js';
 import {
   type CommandMetadata,
+  changesUsers,
   encodeCommand,
   encodeTime,
   isScript,
@@ -366,8 +367,17 @@ export class Replica {
     const needsLimit =
       mayMultiply(request.command.spec) && this.#machine.keyspace.rules.countsSizes;
     if (needsLimit && Number.isSafeInteger(usedBytesMax)) metadata = { ...metadata, usedBytesMax };
-    const ruleSet = this.#ruleSets.next(this.#state, this.#machine);
+    const ruleSet = this.#ruleSets.next(this.#state, this.#machine, changesUsers(request.command));
+    const { session } = metadata;
+    if (session?.owner !== undefined && !this.#rulesFrom(ruleSet).hasSessionOwners)
+      metadata = { ...metadata, session: { id: session.id, serial: session.serial } };
     return ruleSet === null ? metadata : { ...metadata, ruleSet };
+  }
+
+  /** Returns the rule set that applies to a new entry which switches to `ruleSet`, or to none. */
+  #rulesFrom(ruleSet: number | null) {
+    const { ruleSets, keyspace } = this.#machine;
+    return (ruleSet !== null && ruleSets[ruleSet - 1]) || keyspace.rules;
   }
 
   #awaitCommit(request: Request, index: LogIndex): void {

@@ -10,6 +10,8 @@ export class RuleSetAgreement {
   readonly #peersRunSameVersion: boolean;
   /** The newest rule set (version of the command limits and costs) that each connected peer supports. */
   readonly #announced = new Map<NodeId, number>();
+  /** The same, but it keeps the peers that have disconnected. */
+  readonly #lastAnnounced = new Map<NodeId, number>();
 
   constructor(peersRunSameVersion: boolean) {
     this.#peersRunSameVersion = peersRunSameVersion;
@@ -21,20 +23,27 @@ export class RuleSetAgreement {
    */
   announce(peer: NodeId, ruleSetMax: number | null): void {
     if (ruleSetMax === null) this.#announced.delete(peer);
-    else this.#announced.set(peer, ruleSetMax);
+    else for (const known of [this.#announced, this.#lastAnnounced]) known.set(peer, ruleSetMax);
   }
 
   /**
    * Returns the rule set (version of the command limits and costs) that the next entry should switch to, or null. All
-   * members must support it, even learners, as they apply the log. A disconnected member blocks the upgrade.
+   * members must support it, even learners, as they apply the log. A disconnected member blocks the upgrade,
+   * unless the entry `changesUsers`: under an old rule set, an ACL rule may pin a password for good, so what that member
+   * last announced counts.
    */
-  next({ id, configuration }: Readonly<RaftState>, machine: StateMachine): number | null {
+  next(
+    { id, configuration }: Readonly<RaftState>,
+    machine: StateMachine,
+    changesUsers = false,
+  ): number | null {
     const current = machine.keyspace.rules.number;
     const own = machine.ruleSets.length;
     if (own === current) return null;
     if (this.#peersRunSameVersion) return own;
+    const announced = changesUsers ? this.#lastAnnounced : this.#announced;
     const supported = peersOf(configuration, id).map(
-      (peer) => this.#announced.get(peer) ?? firstRuleSet.number,
+      (peer) => announced.get(peer) ?? firstRuleSet.number,
     );
     const agreed = Math.min(own, ...supported);
     return agreed > current ? agreed : null;

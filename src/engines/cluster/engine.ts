@@ -42,6 +42,8 @@ export interface ClusterEngine {
   watch?(listener: (telemetry: Telemetry) => void, level?: WatchLevel): () => void;
   /** Subscribes to a node's log output, if the engine has it. Returns a function that unsubscribes. */
   onLines?(node: NodeId, listener: (lines: readonly string[]) => void): () => void;
+  /** See `LocalCluster.restoreDefaultUser`. Only an engine that owns its nodes has this. */
+  restoreDefaultUser?(): Promise<boolean>;
   /** Advances the stopped clock by at most `ms`. Omitted if the engine cannot stop time. */
   passTime?(ms: number): Promise<void>;
 }

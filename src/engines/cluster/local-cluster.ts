@@ -209,6 +209,15 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     await this.#settle();
   }
 
+  /**
+   * @internal Undoes every ACL rule of the default user. It acts as the owner of the nodes, because no client may be able
+   * to log in any more. Resolves with false if it must be tried again, for example for lack of a leader.
+   */
+  async restoreDefaultUser(): Promise<boolean> {
+    this.board.checkOpen();
+    return (await this.#engine.restoreDefaultUser?.()) ?? false;
+  }
+
   async #execute(plan: IntentPlan): Promise<ReturnType<Planner['complete']>> {
     const members = await allDone(plan.orders.map((order) => this.#engine.carryOut(order)));
     return this.#planner.complete(plan, members.flat());

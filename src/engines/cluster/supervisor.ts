@@ -14,6 +14,7 @@ import {
   faultyLinksWith,
   Ledger,
   type LifeState,
+  leaderOf,
   type MemberIntent,
   type NodeId,
   type NodeOrder,
@@ -152,7 +153,8 @@ class Supervisor implements ClusterEngine {
       if (threads.letProcessEnd) disk.unref();
       return disk;
     };
-    const settings = toNodeSettings(this.#plan, clusterId, view);
+    const joinsClusterWithUsers = [...this.#nodes.values()].some(({ hasUsers }) => hasUsers);
+    const settings = { ...toNodeSettings(this.#plan, clusterId, view), joinsClusterWithUsers };
     const resources = {
       pool: this.#pool.threads,
       worker: threads.node,
@@ -344,6 +346,11 @@ class Supervisor implements ClusterEngine {
 
   #sendLinkFaults(): void {
     for (const node of this.#nodes.values()) node.setLinkFaults(this.board.view.links);
+  }
+
+  async restoreDefaultUser(): Promise<boolean> {
+    const leader = leaderOf(this.board.view);
+    return leader !== null && this.#node(leader.id).restoreDefaultUser();
   }
 
   async answer(question: Question): Promise<Answers[Question['type']]> {

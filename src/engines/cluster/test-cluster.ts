@@ -38,6 +38,7 @@ export interface TestCluster {
   nowMs(): number;
   dispatchFault(intent: Intent): Promise<DispatchedIntent>;
   endFaults(): Promise<void>;
+  restoreDefaultUser(): Promise<boolean>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   waitForReady(timeoutMs?: number): Promise<void>;
   waitUntil(

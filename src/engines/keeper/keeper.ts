@@ -53,6 +53,8 @@ export class Keeper {
         return this.#transfer(this.#host(order.id));
       case 'refresh':
         return this.#host(order.id).refresh();
+      case 'restoreDefaultUser':
+        return this.#host(order.id).restoreDefaultUser();
       case 'links':
         return this.#network.setLinks(order.links);
       case 'close':

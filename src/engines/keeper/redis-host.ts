@@ -15,6 +15,7 @@ import {
 } from '../../core/control/index.js';
 import type { RespReply } from '../../node/client/index.js';
 import { type Part, type RedisMember, sentinelPeriods, socketNameOf } from './config-files.js';
+import { restoreByCommand, restoreInConfig } from './default-user.js';
 import type { RelayedNetwork } from './network.js';
 import { readSentinel, readServer, sentinelQuestions, serverQuestions } from './readings.js';
 import { RedisProcess } from './redis-process.js';
@@ -40,6 +41,8 @@ export class RedisHost {
   readonly #context: HostContext;
   readonly #processes = new Map<Part, RedisProcess>();
   #relays: Server[] = [];
+  /** True if the config file may still hold rules of the default user that have been undone. */
+  #restoresConfig = false;
   #lastChange: Promise<unknown> = Promise.resolve();
 
   constructor(member: RedisMember, context: HostContext) {
@@ -107,8 +110,7 @@ export class RedisHost {
       if (error) throw error;
       switch (type) {
         case 'kill':
-          await this.end();
-          return this.#show('dead', { type: 'killed' }, { startedAtMs: null });
+          return this.#kill();
         case 'restart':
           return this.#restart();
         case 'pause':
@@ -120,6 +122,17 @@ export class RedisHost {
         default:
           return unreachable(type);
       }
+    });
+  }
+
+  /** Redis has no way in for its owner but its config file, so a server that refuses the commands is restarted. */
+  restoreDefaultUser(): Promise<void> {
+    return this.#serialize(async () => {
+      const server = this.state === 'running' ? this.#processes.get('server') : undefined;
+      this.#restoresConfig = true;
+      if (!server || (await restoreByCommand(server))) return;
+      await this.#kill();
+      await this.#restart();
     });
   }
 
@@ -154,8 +167,15 @@ export class RedisHost {
     await Promise.all(ended);
   }
 
+  async #kill(): Promise<void> {
+    await this.end();
+    this.#show('dead', { type: 'killed' }, { startedAtMs: null });
+  }
+
   async #restart(): Promise<void> {
     try {
+      if (this.#restoresConfig) await restoreInConfig(this.id);
+      this.#restoresConfig = false;
       await this.openPorts();
       await this.startPart('server');
       await this.startPart('sentinel');

@@ -61,7 +61,12 @@ export class RedisProcess {
     const deadlineMs = performance.now() + startMsMax;
     while (performance.now() < deadlineMs) {
       const [reply] = (await this.ask([['PING']])) ?? [];
-      if (reply?.type === 'simple') return;
+      // A server serves even if the ACL rules that it has saved refuse our PING.
+      if (
+        reply?.type === 'simple' ||
+        (reply?.type === 'error' && /^NO(AUTH|PERM)/.test(reply.text))
+      )
+        return;
       if (this.#ending !== null) throw new LetoError('LETO_NODE_STATE', this.#ending);
       await sleep(retryMs);
     }

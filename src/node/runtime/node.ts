@@ -52,10 +52,13 @@ import {
   type NodeAdminRequest,
   type NodeObserver,
   type NodeRequest,
+  type Passwords,
   RespServer,
+  restoreDefaultUser,
 } from '../server/index.js';
 import { DiskClient } from '../storage/index.js';
 import type { HistoryClaim } from '../transport/index.js';
+import { type AccessHandlers, AccessReports } from './access-reports.js';
 import { answerQuestion } from './answer-question.js';
 import { Driver, type EffectHandlers } from './driver.js';
 import { forceEvent, nextTimerAtMs } from './force-event.js';
@@ -76,6 +79,7 @@ interface NodeOptions {
   /** Called when the disk fails. The node acknowledges no writes after that. */
   readonly onDiskFailed: (error: LetoError) => void;
   readonly observer?: NodeObserver;
+  readonly onOpen?: AccessHandlers['onOpen'];
   /** The source of sequence numbers for events and messages, shared by all nodes of a cluster in one process. */
   readonly counters?: ClusterCounters;
   /** Shared memory in which the node publishes its Raft state to other threads. A standalone node has none. */
@@ -118,6 +122,7 @@ export class Node {
   readonly #replica: Replica;
   readonly #driver: Driver;
   readonly #clients: ClientService;
+  readonly #accessReports: AccessReports;
   readonly #server: RespServer;
   readonly #http: HttpServer | null;
   readonly #metrics: Metrics | null;
@@ -160,6 +165,11 @@ export class Node {
     disk.onShortage = () =>
       this.#telemetry.warn('the disk waits: too many files are open; raise ulimit -n');
     this.#clients = this.#newClientService();
+    this.#accessReports = new AccessReports(this.#clients.access, {
+      warn: (message) => this.#telemetry.warn(message),
+      onUsers: () => post({ type: 'hasUsers' }),
+      onOpen: options.onOpen,
+    });
     this.#server = new RespServer(this.#clients);
     this.#metrics = http && new Metrics(this.#clients, http);
     this.#http = http && this.#newHttpServer(http);
@@ -239,6 +249,7 @@ export class Node {
    * @throws {LetoError} as `listen` in `transport` does: LETO_PORT_TAKEN, for example
    */
   async start(): Promise<void> {
+    this.#accessReports.checkOpen();
     const respPort = await this.#server.listen();
     const httpPort = (await this.#http?.listen()) ?? null;
     // Open the peer network last, because it announces the client ports to the peers.
@@ -252,6 +263,7 @@ export class Node {
       this.#driver.push({ type: 'nodeAddress', node: id, address: formatAddress(advertised.raft) });
     this.#post({ type: 'running', ...this.#ports });
     this.#telemetry.start();
+    this.#accessReports.passwordRead();
   }
 
   #openNetwork(clientPorts: Omit<NodePorts, 'raftPort'>): Promise<PeerNetwork> {
@@ -312,6 +324,12 @@ export class Node {
   protect(protection: Pick<NodeSettings, 'password' | 'passwordAlias' | 'tls'>): void {
     Object.assign(this.#settings, protection);
     for (const part of [this.#server, this.#http, this.#network]) part?.renewCertificates();
+    this.#accessReports.passwordRead();
+  }
+
+  /** True if new clients would need no password, were this the node's configured password. */
+  isOpenWith(configured: Passwords): boolean {
+    return this.#clients.access.isOpenWith(configured);
   }
 
   /** Adds Raft addresses at which to try to reach members, which may have moved while this node was down. */
@@ -337,6 +355,11 @@ export class Node {
       case 'admin':
         this.#admin(message.command, (outcome) =>
           this.#post({ type: 'adminAnswered', number: message.number, outcome }),
+        );
+        break;
+      case 'restoreDefaultUser':
+        void restoreDefaultUser(this.#clients).then((isDone) =>
+          this.#post({ type: 'defaultUserRestored', number: message.number, isDone }),
         );
         break;
       case 'clockChanged':

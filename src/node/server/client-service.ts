@@ -10,6 +10,7 @@ import {
   memoryBudget,
   type NodeSettings,
 } from '../../core/control/index.js';
+import { findCommand } from '../../core/kv/index.js';
 import { isCaughtUp, type NodeId, type RaftState } from '../../core/raft/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { AccessControl } from './access/access-control.js';
@@ -117,8 +118,12 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.statistics = new Statistics(this.settings.hideValues);
     this.monitors = new Monitors(this.settings.hideValues);
     this.backupReads = new BackupReads(options.readSnapshotChunk);
-    const users = () => this.replica.machine.keyspace.users;
-    this.access = new AccessControl(this.settings, users, this.submit);
+    this.access = new AccessControl({
+      ...options,
+      connections: this.connections,
+      isMonitor: (connection) => this.monitors.has(connection),
+      findCommand: (name) => findCommand(name) ?? findServerCommand(name),
+    });
     const { clientBytes } = memoryBudget(this.settings.maxMemoryBytes);
     this.clientMemory = new ClientMemory(clientBytes, () => closeSlowest(this.connections));
     this.waitingClients = new WaitingClients({
@@ -151,6 +156,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   /** Wakes blocked clients and publishes pending events. Call after the replica has processed each batch of inputs. */
   turnEnded(): void {
     this.statistics.slowLog.settle();
+    this.access.turnEnded();
     const { lastApplied, leaderId, snapshot } = this.replica.raftState;
     const seen = this.#seen;
     const isSame =
@@ -175,7 +181,6 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.#seen = { lastApplied, leaderId, snapshot };
     if (this.health.followLeader()) this.#publishSentinelEvents();
     this.waitingClients.turnEnded();
-    this.access.closeForbidden(this.connections);
     this.lastSave.follow(snapshot.index);
     // Drop messages and keyspace events from log entries replayed after a restart: they predate the subscribers.
     this.#hasCaughtUp ||= isCaughtUp(raftState);
@@ -250,7 +255,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
       performance.now(),
       socket.remotePort ?? 0,
       this.settings,
-      this.access.isOpen,
+      this.access,
     );
     const connection = new Connection(socket, client, this.#router, this);
     this.connections.add(connection);

@@ -13,6 +13,7 @@ import {
   wrongArity,
 } from '../../core/kv/index.js';
 import type { RawRequest } from '../resp/index.js';
+import { changedSinceMulti, notAuthenticated } from './access/access-control.js';
 import { noDatabaseReply } from './client/client-state.js';
 import type { Connection } from './client/connection.js';
 import { type PendingCommand, PendingReply } from './client/pending-command.js';
@@ -22,9 +23,9 @@ import { refuseRdbCommand } from './commands/operator-commands.js';
 import type { CommandContext, NodeCommand } from './commands/server-command.js';
 import { findServerCommand } from './commands/server-commands.js';
 import { followerServiceOf, scriptAsRead } from './forward/follower-service.js';
+import { otherUsersReply } from './forward/redirection.js';
 import type { NodeContext } from './node-context.js';
 
-const notAuthenticated = errorReply('NOAUTH Authentication required.');
 const notInTransaction = errorReply('ERR Command not allowed inside a transaction');
 const printedCharsMax = 128;
 
@@ -43,6 +44,11 @@ export function dispatch(
   submit: (command: PendingCommand) => void,
 ): void {
   const { client } = connection;
+  node.access.update();
+  if (client.hasOtherUsers) {
+    connection.answer(otherUsersReply);
+    return;
+  }
   const name = request[0] ?? '';
   const args = request.slice(1);
   // RAFT SESSION sets a deduplication id for one command only, so consume it even if this command is refused.
@@ -51,7 +57,9 @@ export function dispatch(
   // so that the client can send RAFT SESSION again.
   const isRefused = session === 'refused' && name.toLowerCase() !== 'raft';
   const context = { node, connection, session: session === 'refused' ? null : session, submit };
+  client.request = request;
   const refusal = isRefused ? sessionRefused : run(context, name, args);
+  client.request = null;
   if (refusal) refuse(node, connection, request, refusal);
 }
 
@@ -162,8 +170,13 @@ function queue(
   const refusal = command.check?.(args);
   if (refusal) return refusal;
   const inExec = { ...context, isInExec: true };
-  const step = { run: () => command.run(inExec, args) ?? notInTransaction };
-  context.connection.answer(transaction.add(step, args) ?? queuedReply);
+  const { node, connection } = context;
+  const run = () => {
+    if (node.access.isUsed && node.access.refuse(connection, command, args))
+      return changedSinceMulti;
+    return command.run(inExec, args) ?? notInTransaction;
+  };
+  connection.answer(transaction.add({ run }, args) ?? queuedReply);
   return null;
 }
 

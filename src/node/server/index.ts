@@ -1,4 +1,7 @@
 /** The public interface of src/node/server: the RESP port, the HTTP port, and their commands. */
+export type { AccessControl } from './access/access-control.js';
+export type { Passwords } from './access/default-password.js';
+export { restoreDefaultUser } from './access/user-changes.js';
 export { endThenDestroy } from './client/end-then-destroy.js';
 export { ClientService } from './client-service.js';
 export { healthCheckIntervalMs } from './forward/member-health.js';

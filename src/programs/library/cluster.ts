@@ -291,9 +291,9 @@ export class Cluster extends DeprecatedMethods {
 
   /**
    * Prepares the cluster for the next test: ends all faults, restarts the dead nodes, deletes all keys, and waits until
-   * the cluster is ready. It also ends a CLIENT PAUSE, and gives the default user all permissions back. The members,
+   * the cluster is ready. It also ends a CLIENT PAUSE, and undoes every ACL rule of the default user. The members,
    * scripts, functions, sessions and other users stay.
-   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, LETO_NODE_STATE when the default user may not run ACL
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example t.after(() => cluster.reset());
    */
   async reset(options: WaitOptions | number = {}): Promise<void> {

@@ -19,11 +19,8 @@ import {
 } from '../../node/client/index.js';
 
 const retryMs = 20;
-/** Refusals that no change of leader explains, so that another attempt would get them again. */
-const lastingRefusal = /^(NOPERM|NOAUTH|WRONGPASS)/;
 /** A node that takes longer to answer counts as stuck. */
 const answerMsMax = 2000;
-const allPermissions = ['~*', '&*', '+@all'];
 
 /** @throws {LetoError} LETO_TIMED_OUT, LETO_NODE_STATE, LETO_CLUSTER_GONE, or what keeps a node from starting */
 export async function resetCluster(
@@ -36,14 +33,17 @@ export async function resetCluster(
   // The faults of the last test may still cost a leader its term, or crash a node whose write was failing.
   for (;;) {
     await cluster.endFaults();
+    // This comes before the wait, because Redis's replicas and Sentinels are clients too, and may have been locked out.
+    const isRestored = await cluster
+      .restoreDefaultUser()
+      .catch((error) => restoreAsClient(cluster, access, error));
     await cluster.waitUntil(isReadyOrCrashed, msLeft(), 'the cluster to be ready');
-    const obstacle = isReady(cluster.board.view)
+    const failure = isReady(cluster.board.view)
       ? await clearNodes(cluster, access, msLeft())
       : 'a node is dead';
+    const obstacle = failure ?? (isRestored ? null : 'no leader has restored the default user');
     if (obstacle === null) return cluster.waitForReady(msLeft());
     const message = `the cluster cannot be reset: ${obstacle}`;
-    if (lastingRefusal.test(obstacle))
-      throw new LetoError('LETO_NODE_STATE', `${message}; let the default user run ACL again`);
     if (performance.now() > deadlineMs) throw new LetoError('LETO_TIMED_OUT', message);
     await delay(retryMs);
   }
@@ -63,16 +63,14 @@ async function clearNodes(
   const leader = leaderOf(view);
   const clear = async (node: NodeView) => {
     // Only a restart ends CLIENT PAUSE ALL, which holds CLIENT UNPAUSE too, or a script that Redis cannot finish.
-    await withConnection(node, access, answerMsMax, unpause).catch(async (error) => {
-      if (error instanceof ConnectionClosed || thrownMessage(error).startsWith('BUSY'))
-        await cluster.dispatchFault({ type: 'kill', target: node.id });
-      throw error;
-    });
-    await withConnection(node, access, timeoutMs, async (ask) => {
-      // Redis does not replicate its users.
-      if (node === leader || !isSupported(view, 'raft')) await restoreDefaultUser(ask);
-      if (node === leader) await ask('flushall');
-    });
+    await withConnection(node, access, answerMsMax, (ask) => ask('client', 'unpause')).catch(
+      async (error) => {
+        if (error instanceof ConnectionClosed || thrownMessage(error).startsWith('BUSY'))
+          await cluster.dispatchFault({ type: 'kill', target: node.id });
+        throw error;
+      },
+    );
+    if (node === leader) await withConnection(node, access, timeoutMs, (ask) => ask('flushall'));
   };
   const results = await Promise.allSettled(view.nodes.map(clear));
   const failure = results.find((result) => result.status === 'rejected');
@@ -81,18 +79,32 @@ async function clearNodes(
 
 type Ask = (...words: string[]) => ReturnType<ClientConnection['ask']>;
 
-async function unpause(ask: Ask): Promise<void> {
-  await ask('client', 'unpause').catch((error) => {
-    // A test may have forbidden the command.
-    if (!thrownMessage(error).startsWith('NOPERM')) throw error;
-  });
-}
-
-async function restoreDefaultUser(ask: Ask): Promise<void> {
-  const users = itemsIn(await ask('acl', 'list')).map(stringIn);
-  const rules = users.find((line) => line?.startsWith('user default '));
-  if (!rules?.endsWith(allPermissions.join(' ')))
-    await ask('acl', 'setuser', 'default', 'resetkeys', 'resetchannels', ...allPermissions);
+/**
+ * A cluster that still runs release 0.4.0 cannot restore the default user as its owner, so that user has to do it.
+ * @throws {LetoError} `refusal`, which asks to restart the cluster, if that user may not
+ */
+async function restoreAsClient(
+  cluster: TestCluster,
+  access: ClientAccess,
+  refusal: unknown,
+): Promise<boolean> {
+  if (!(refusal instanceof LetoError) || refusal.code !== 'LETO_DATA_FOREIGN') throw refusal;
+  const { view } = cluster.board;
+  const restore = async (ask: Ask) => {
+    const users = itemsIn(await ask('acl', 'list')).map(stringIn);
+    if (!users.some((line) => /^user default .* ~\* &\* \+@all$/.test(line)))
+      await ask('acl', 'setuser', 'default', 'allkeys', 'allchannels', 'allcommands');
+  };
+  const nodes = isSupported(view, 'raft')
+    ? view.nodes.filter((node) => node === leaderOf(view))
+    : view.nodes;
+  try {
+    for (const node of nodes) await withConnection(node, access, answerMsMax, restore);
+  } catch (error) {
+    if (/^(NOPERM|NOAUTH|WRONGPASS)/.test(thrownMessage(error))) throw refusal;
+    return false;
+  }
+  return nodes.length > 0;
 }
 
 /** The `ask` that `use` gets rejects for an error reply. */
@@ -100,7 +112,7 @@ async function withConnection(
   { host, respPort }: NodeView,
   { password, tls }: ClientAccess,
   timeoutMs: number,
-  use: (ask: Ask) => Promise<void>,
+  use: (ask: Ask) => Promise<unknown>,
 ): Promise<void> {
   const secure = tls ? { ...tls, checkServerIdentity: () => undefined } : null;
   const endpoint = { host, port: respPort ?? 0, tls: secure };

@@ -1,6 +1,10 @@
 /** Starts a cluster for a user of the library. */
 
-import { isReadyBesideFailed, planCluster } from '../../core/control/index.js';
+import {
+  findPasswordOverride,
+  isReadyBesideFailed,
+  planCluster,
+} from '../../core/control/index.js';
 import { LocalCluster } from '../../engines/cluster/index.js';
 import { Cluster } from './cluster.js';
 import { toLibraryError } from './library-words.js';
@@ -30,6 +34,8 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
       const cluster = await LocalCluster.start({ port: 0, ...given }, { letProcessEnd: true });
       addOpenCluster(cluster, place);
       await untilReady(cluster, given, signal);
+      const override = findPasswordOverride(cluster.view().events);
+      if (override !== null) process.emitWarning(override, 'LetoWarning');
       const faults = await replyFaultsOf(cluster);
       const stop = () => void closeCluster(cluster, {}).catch(() => {});
       if (given.name !== undefined) await shareCluster(cluster, stop);

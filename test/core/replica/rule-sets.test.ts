@@ -83,6 +83,17 @@ test("a cluster postpones a state machine upgrade while a voter is disconnected 
   assert.equal(cluster.member(n4).value('k'), 'v');
 });
 
+test('a change to the ACL users upgrades a cluster whose disconnected voter supported the new version', () => {
+  const cluster = threeUpgraded();
+  announce(cluster, 2, n2);
+  write(cluster, 'user_set secret nopass ann on');
+  assert.equal(ruleSetOf(cluster.leader), 1);
+  announce(cluster, 2, n3);
+  announce(cluster, null, n3);
+  write(cluster, 'user_set secret nopass ann off');
+  assert.equal(ruleSetOf(cluster.leader), 2);
+});
+
 test('a cluster upgrades only to state machine version 2 if the followers support 3 but the leader does not', () => {
   const cluster = threeUpgraded();
   announce(cluster, 3, n2, n3);

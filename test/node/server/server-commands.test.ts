@@ -347,8 +347,8 @@ test('INFO shows the state of the node', async (t) => {
     raft_synced_writes: '7',
     raft_messages_sent: '8',
     raft_messages_received: '9',
-    raft_rule_set: '4',
-    raft_rule_set_max: '4',
+    raft_rule_set: '5',
+    raft_rule_set_max: '5',
     db0: 'keys=1,expires=0,avg_ttl=0',
   };
   for (const [name, value] of Object.entries(expected)) assert.equal(fields.get(name), value, name);

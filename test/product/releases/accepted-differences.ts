@@ -51,6 +51,15 @@ const corrections: readonly Difference[] = [
     reason: 'The same test must then resume its node.',
     edit: ["'data'),\n    cluster.restart('n1')", "'data'),\n    cluster.resume('n1')"],
   },
+  {
+    release: '1bd065a7',
+    reason:
+      '`reset()` promised to restore all permissions of the default user, but failed without that for ACL.',
+    edit: [
+      'await assert.rejects(cluster.reset(), /NOPERM .* let the default user run ACL again/);',
+      'await cluster.reset();',
+    ],
+  },
 ];
 
 /**

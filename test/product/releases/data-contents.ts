@@ -165,6 +165,24 @@ const features = {
       [`login ${p}`]: [`auth ${p}-reader ${p}-password`, `get ${p}:text`],
     }),
   },
+  /** A session of a named user, and an ACL rule that removes the default user's password. Both need rule set 5. */
+  owners: {
+    writes: (p) => [
+      `acl setuser ${p}-owner on >pw ~* +@all`,
+      'acl setuser default nopass',
+      `auth ${p}-owner pw`,
+      `raft session ${p}-client 7`,
+      `incrby ${p}:owned 3`,
+      'auth default any',
+    ],
+    probes: (p) => ({
+      [`retry of ${p}-owner`]: [
+        `auth ${p}-owner pw`,
+        `raft session ${p}-client 7`,
+        `incrby ${p}:owned 3`,
+      ],
+    }),
+  },
   /** Unusual ACL rules, which release eeee35a accepted but could not read back from its own snapshots. */
   awkward: {
     writes: (p) => [

@@ -82,7 +82,7 @@ const recipes: Record<string, Record<string, Recipe>> = {
   },
   '833874d': {
     'entry-6': { features: basics, snapshot: 'never' },
-    'snapshot-10': { features: allFeatures, hasBackup: true },
+    'snapshot-10': { features: allFeatures.filter((name) => name !== 'owners'), hasBackup: true },
   },
 };
 

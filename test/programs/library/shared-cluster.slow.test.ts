@@ -24,6 +24,7 @@ import { until } from '../../helpers/leto.js';
 import { Program } from '../../helpers/program.js';
 import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
+import { TestClient } from '../../node/server/test-client.js';
 
 const program = Program.create(fileScope());
 const home = String(program.env.LETO_CLUSTER_HOME);
@@ -161,10 +162,47 @@ test("loseNextReply() drops the reply to another process's command even while th
   assert.deepEqual(await program.run('ps', '--json'), before);
 });
 
-test('reset() fails with NOPERM and suggests a fix if the default user lacks permission for the ACL command', async (t) => {
-  const cluster = await start(t, { nodes: 1 });
-  await cluster.client().acl('SETUSER', 'default', '-acl');
-  await assert.rejects(cluster.reset(), /NOPERM .* let the default user run ACL again/);
+const lockouts = ['-@dangerous', '-@all', 'off', '>changed', 'reset'];
+
+for (const [engine, options] of [
+  ['raft', { password: 'sesame' }],
+  ['sentinel', { engine: 'sentinel' }],
+] as const)
+  test(`reset() restores the default user after rules that lock it out, on the engine ${engine}`, {
+    skip: engine === 'sentinel' && skip,
+  }, async (t) => {
+    const owner = await start(t, options);
+    const connected = await connect(t);
+    const describeUsers = () =>
+      Promise.all(
+        owner.view().nodes.map(async ({ respPort }) => {
+          const client = new Redis(Number(respPort), '127.0.0.1', { password: options.password });
+          return client.acl('LIST').finally(() => client.disconnect());
+        }),
+      );
+    const before = await describeUsers();
+    for (const [at, rule] of lockouts.entries()) {
+      const client = owner.client();
+      await client.set('a', 'b');
+      await client.acl('SETUSER', 'default', rule);
+      client.disconnect();
+      await (at % 2 === 0 ? connected : owner).reset();
+      assert.deepEqual(await describeUsers(), before, rule);
+      assert.equal(await owner.client().get('a'), null, rule);
+    }
+  });
+
+test('reset() restores a default user that Redis has saved in its config file', {
+  skip,
+}, async (t) => {
+  const cluster = await start(t, { engine: 'sentinel' });
+  const client = new Redis(cluster.node('n2').port, '127.0.0.1', { retryStrategy: () => null });
+  await client.config('SET', 'requirepass', 'changed');
+  await client.config('REWRITE');
+  client.disconnect();
+  await cluster.kill('n2');
+  await cluster.reset();
+  assert.equal(await (await TestClient.connect(t, cluster.node('n2').port)).ask('ping'), '+PONG');
 });
 
 test('reset() brings a Redis Sentinel cluster back to a healthy, empty state', {

@@ -40,6 +40,8 @@ export type ToNode<Port> =
   | { readonly type: 'pause'; readonly number: number }
   /** Submits an admin command; `adminAnswered` with the same number is the answer. */
   | { readonly type: 'admin'; readonly number: number; readonly command: AdminCommand }
+  /** Asks the leader to undo every ACL rule of the default user. `defaultUserRestored` is the answer. */
+  | { readonly type: 'restoreDefaultUser'; readonly number: number }
   /** The cluster's clock changed speed. The node reschedules timers, and handles queued messages if time now runs. */
   | { readonly type: 'clockChanged' }
   /**
@@ -88,6 +90,9 @@ export type FromNode =
   /** Acknowledges `linkFaults`: the faults apply to every message that the node sends from now on. */
   | { readonly type: 'linkFaultsObeyed'; readonly number: number }
   | { readonly type: 'adminAnswered'; readonly number: number; readonly outcome: AdminOutcome }
+  | { readonly type: 'defaultUserRestored'; readonly number: number; readonly isDone: boolean }
+  /** The node has caught up, and knows of ACL users. Sent once. */
+  | { readonly type: 'hasUsers' }
   | { readonly type: 'stepReport'; readonly number: number; readonly report: StepReport }
   /** While the cluster's clock is stopped, reports that a new Raft message is waiting or the next timeout moved. */
   | { readonly type: 'heldChanged' }

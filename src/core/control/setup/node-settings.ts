@@ -68,6 +68,8 @@ export interface NodeSettings {
    * The node accepts both forms, and tries this one when a peer rejects `password`.
    */
   readonly passwordAlias?: string | null;
+  /** @internal True for a new member of a cluster that has ACL users. It admits no client until it knows them. */
+  readonly joinsClusterWithUsers?: boolean;
   /** Hides the values of Redis keys wherever log entries or keys are displayed. */
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */

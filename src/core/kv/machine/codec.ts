@@ -52,8 +52,14 @@ const ruleSetVersion = '\u0006';
  */
 const memoryVersion = '\u0007';
 
+/**
+ * The version byte of a command whose session belongs to a user other than the default one. It is followed by that user's
+ * creation number, and then by the encoded command with its own version byte. Written from rule set 5 on.
+ */
+const sessionOwnerVersion = '\u0008';
+
 /** Only a newer version of this program writes entries with a higher version byte. */
-const latestVersion = memoryVersion.charCodeAt(0);
+const latestVersion = sessionOwnerVersion.charCodeAt(0);
 
 const noSession = encodeNumber(0);
 const nameCharsMax = 64;
@@ -113,7 +119,8 @@ function encodeHeader(
   const start = encodeVersion(database, dateMs) + encodeNumber(logTimeMs) + encodeSession(session);
   const bytes = start + encodeNumber(argCount) + encodeBytes(spec.name);
   if (isPlain) latestHeader = { spec, argCount, database, logTimeMs, session, bytes };
-  return prefixOf(memoryVersion, usedBytesMax) + prefixOf(ruleSetVersion, ruleSet) + bytes;
+  const owner = prefixOf(sessionOwnerVersion, session?.owner || undefined);
+  return owner + prefixOf(memoryVersion, usedBytesMax) + prefixOf(ruleSetVersion, ruleSet) + bytes;
 }
 
 function prefixOf(version: string, number: number | undefined): ByteString {
@@ -243,6 +250,14 @@ function specOf(name: ByteString): CommandSpec {
 }
 
 function readHeader(version: number, reader: CommandReader): Header {
+  if (version !== sessionOwnerVersion.charCodeAt(0)) return readMemoryHeader(version, reader);
+  const owner = reader.takeNumber();
+  const header = readMemoryHeader(reader.takeNumber(), reader);
+  header.session &&= { ...header.session, owner };
+  return header;
+}
+
+function readMemoryHeader(version: number, reader: CommandReader): Draft<Header> {
   if (version !== memoryVersion.charCodeAt(0)) return readRuleSetHeader(version, reader);
   const usedBytesMax = reader.takeNumber();
   const header = readRuleSetHeader(reader.takeNumber(), reader);

@@ -17,22 +17,25 @@ import { encodeDigits, listItems, type SnapshotItem, textItem } from './store-sn
 /**
  * Encodes the ACL users: how many were ever created, the nodes' secret for forwarding commands, and the count. Per
  * user: name, creation number, `on` and `nopass` (1 or 0), passwords, the number of extra selectors, the root selector,
- * and the extra ones. A selector is three count-prefixed lists: commands, keys and channels.
+ * and the extra ones. A selector is three count-prefixed lists: commands, keys and channels. With `hasOpenByRule`, the flag
+ * `isOpenByRule` follows `nopass`.
  */
-export function userItems(users: Users): Iterable<SnapshotItem> {
+export function userItems(users: Users, hasOpenByRule: boolean): Iterable<SnapshotItem> {
   // User objects are immutable, so they can be serialized lazily while later entries are applied.
-  return itemsOf(users.births, users.secret, users.all());
+  return itemsOf(users.births, users.secret, users.all(), hasOpenByRule);
 }
 
 function* itemsOf(
   births: number,
   secret: ByteString,
   all: readonly User[],
+  hasOpenByRule: boolean,
 ): Generator<SnapshotItem> {
   yield [encodeDigits(births), ...textItem(secret), encodeDigits(all.length)];
   for (const user of all) {
     yield textItem(user.name);
     yield [user.birth, Number(user.isOn), Number(user.isOpen)].map(encodeDigits);
+    if (hasOpenByRule) yield [encodeDigits(user.isOpenByRule ? 1 : 0)];
     yield* listItems(user.passwords);
     yield [encodeDigits(user.selectors.length)];
     for (const { commands, keys, channels } of [user, ...user.selectors])
@@ -40,25 +43,28 @@ function* itemsOf(
   }
 }
 
-export function* restoreUsers(): Restoration<Users> {
+export function* restoreUsers(hasOpenByRule: boolean): Restoration<Users> {
   const births = parseDigits(yield);
   const secret = yield;
   const all: User[] = [];
-  for (let left = parseDigits(yield); left > 0; left -= 1) all.push(yield* restoreUser());
+  for (let left = parseDigits(yield); left > 0; left -= 1)
+    all.push(yield* restoreUser(hasOpenByRule));
   return new Users(births, secret, all);
 }
 
-function* restoreUser(): Restoration<User> {
+function* restoreUser(hasOpenByRule: boolean): Restoration<User> {
   const name = yield;
   const birth = parseDigits(yield);
   const isOn = parseFlag(yield);
   const isOpen = parseFlag(yield);
+  const isOpenByRule = hasOpenByRule && parseFlag(yield);
   const passwords = yield* restoreTexts();
   const count = parseDigits(yield);
   const own = yield* restoreSelector();
   const selectors: Selector[] = [];
   while (selectors.length < count) selectors.push(yield* restoreSelector());
-  return { ...own, name, birth, isOn, isOpen, passwords, selectors };
+  const user = { ...own, name, birth, isOn, isOpen, passwords, selectors };
+  return isOpenByRule ? { ...user, isOpenByRule } : user;
 }
 
 function* restoreSelector(): Restoration<Selector> {

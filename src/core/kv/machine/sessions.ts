@@ -26,9 +26,11 @@ export interface SessionSerial {
   readonly id: ByteString;
   /** A whole number that rises with each command; gaps are allowed. */
   readonly serial: number;
+  /** The creation number of the ACL user that sent the write. Absent or 0 for the default user. */
+  readonly owner?: number;
 }
 
-/** The latest command of a session and its reply. */
+/** The latest command of a session and its reply. It has no `owner` if it was last used before rule set 5. */
 export interface Session extends SessionSerial {
   readonly reply: Reply;
   /** When the session was last used, in ms on the replicated clock. */
@@ -44,7 +46,7 @@ export interface Session extends SessionSerial {
  * and run the command again. A client must therefore stop retrying before its session is forgotten.
  */
 export class Sessions {
-  /** Sessions by ID, least recently used first. The clock never goes back, so this is also `lastUsedMs` order. */
+  /** Sessions by `keyOf`, least recently used first. The clock never goes back, so this is also `lastUsedMs` order. */
   readonly #sessions = new Map<ByteString, Session>();
   /** The maximum number of sessions. It affects replies, so it must be the same on all nodes. */
   readonly countMax: number;
@@ -57,8 +59,8 @@ export class Sessions {
     return this.#sessions.size;
   }
 
-  has(id: ByteString): boolean {
-    return this.#sessions.has(id);
+  has(id: ByteString, owner = 0): boolean {
+    return this.#sessions.has(keyOf(id, owner));
   }
 
   /** Returns the sessions, the least recently used first. */
@@ -74,7 +76,7 @@ export class Sessions {
   #expireOldest(logTimeMs: number, forgotten?: Session[]): void {
     for (const session of this.#sessions.values()) {
       if (logTimeMs - session.lastUsedMs < sessionTtlMs) return;
-      this.#sessions.delete(session.id);
+      this.#sessions.delete(keyOf(session.id, session.owner));
       forgotten?.push(session);
     }
   }
@@ -87,25 +89,42 @@ export class Sessions {
 
   /**
    * Deduplicates a client's command: calls `run` only if the serial number is higher than the session's latest. The
-   * same number gets the cached reply, and a lower one gets an error.
+   * same number gets the cached reply, and a lower one gets an error. With `hasOwners`, each user has separate sessions.
    */
-  runOnce({ id, serial }: SessionSerial, logTimeMs: number, run: () => Reply): Reply {
-    const known = this.#sessions.get(id);
-    if (known === undefined || serial > known.serial) {
-      const reply = run();
-      // A blocked command such as BLPOP has changed nothing. Do not record it, so that its retry runs.
-      if (reply.type === 'null' && reply.wait) return reply;
-      this.recordUse({ id, serial, reply: replyToKeep(reply), lastUsedMs: logTimeMs });
-      return reply;
-    }
-    this.recordUse({ ...known, lastUsedMs: logTimeMs });
-    return serial === known.serial ? known.reply : staleSerialReply;
+  runOnce(
+    { id, serial, owner = 0 }: SessionSerial,
+    logTimeMs: number,
+    run: () => Reply,
+    hasOwners = false,
+  ): Reply {
+    const known = hasOwners ? this.#findFor(owner, id) : this.#sessions.get(id);
+    const isNew = known === undefined || serial > known.serial;
+    const reply = isNew ? run() : known.reply;
+    // A blocked command such as BLPOP has changed nothing. Do not record it, so that its retry runs.
+    if (isNew && reply.type === 'null' && reply.wait) return reply;
+    const latest = isNew ? serial : known.serial;
+    const kept = isNew ? replyToKeep(reply) : reply;
+    this.recordUse(
+      hasOwners
+        ? { id, serial: latest, reply: kept, lastUsedMs: logTimeMs, owner }
+        : { id, serial: latest, reply: kept, lastUsedMs: logTimeMs },
+    );
+    return serial === latest ? reply : staleSerialReply;
+  }
+
+  /** A session without an owner may be anyone's, and a retry must not run twice because of an upgrade. */
+  #findFor(owner: number, id: ByteString): Session | undefined {
+    const own = this.#sessions.get(keyOf(id, owner));
+    if (own || owner === 0) return own;
+    const older = this.#sessions.get(id);
+    return older?.owner === undefined ? older : undefined;
   }
 
   /** Stores a session as the most recently used one, and forgets the oldest beyond `countMax`. */
   recordUse(session: Session): void {
-    this.#sessions.delete(session.id);
-    this.#sessions.set(session.id, session);
+    const key = keyOf(session.id, session.owner);
+    this.#sessions.delete(key);
+    this.#sessions.set(key, session);
     if (this.#sessions.size > this.countMax) this.#evictOldest();
   }
 
@@ -114,6 +133,11 @@ export class Sessions {
     assert(value !== undefined, 'there is no session to forget');
     this.#sessions.delete(value);
   }
+}
+
+/** No id can imitate another user's key, because ids consist of bytes and the separator is not a byte. */
+function keyOf(id: ByteString, owner = 0): string {
+  return owner === 0 ? id : `${owner}\u0100${id}`;
 }
 
 /** Returns the reply to cache in a session. Truncates a long status or error, and replaces other oversized replies. */

@@ -38,6 +38,7 @@ import {
   snapshotFormatVersionWithDatabases,
   snapshotFormatVersionWithFunctions,
   snapshotFormatVersionWithGroups,
+  snapshotFormatVersionWithOwners,
   snapshotFormatVersionWithRuleSet,
   snapshotFormatVersionWithScripts,
   snapshotFormatVersionWithShards,
@@ -88,7 +89,7 @@ function* restoreMachine(
 ): Restoration<StateMachine> {
   const version = parseDigits(yield);
   checkSnapshot(version >= snapshotFormatVersion, 'it has no format version');
-  if (version > snapshotFormatVersionWithRuleSet)
+  if (version > snapshotFormatVersionWithOwners)
     throw newerVersion(`the snapshot of the keys has format version ${version}`);
   const rules = yield* restoreRuleSet(version, ruleSets);
   const logTimeMs = parseDigits(yield);
@@ -101,7 +102,7 @@ function* restoreMachine(
   const users = yield* restoreAnyUsers(version);
   const hasParts = version !== snapshotFormatVersion;
   const parts = new CommandParts(hasParts ? yield* restoreTexts() : []);
-  const sessions = yield* restoreSessions(logTimeMs, sessionCountMax);
+  const sessions = yield* restoreSessions(version, logTimeMs, sessionCountMax);
   const keyspace = new Keyspace(keysInOneMapMax, scripts, users);
   const store = keyspace.database(0);
   yield* hasShards ? restoreShards(store, version) : restoreKeys(store, hasTypes);
@@ -120,7 +121,8 @@ function* restoreRuleSet(version: number, ruleSets: readonly RuleSet[]): Restora
 }
 
 function* restoreAnyUsers(version: number): Restoration<Users> {
-  if (version >= snapshotFormatVersionWithRuleSet) return yield* restoreUsers();
+  if (version >= snapshotFormatVersionWithRuleSet)
+    return yield* restoreUsers(version >= snapshotFormatVersionWithOwners);
   return version >= snapshotFormatVersionWithUsers
     ? usersOfLines(yield* restoreTexts())
     : new Users();
@@ -164,7 +166,11 @@ function* restoreScripts(): Restoration<ScriptCache> {
   return scripts;
 }
 
-function* restoreSessions(logTimeMs: number, countMax: number): Restoration<Sessions> {
+function* restoreSessions(
+  version: number,
+  logTimeMs: number,
+  countMax: number,
+): Restoration<Sessions> {
   const sessions = new Sessions(countMax);
   const count = parseDigits(yield);
   checkSnapshot(count <= countMax, 'it has too many sessions');
@@ -172,7 +178,7 @@ function* restoreSessions(logTimeMs: number, countMax: number): Restoration<Sess
   while (sessions.size < count) {
     const id = yield;
     const isId = id.length > 0 && id.length <= sessionIdBytesMax;
-    checkSnapshot(isId && !sessions.has(id), 'a session id is invalid or repeated');
+    checkSnapshot(isId, 'a session id is invalid');
     const serial = parseDigits(yield);
     const lastUsedMs = parseDigits(yield);
     const isInOrder = lastUsedMs >= lastUsedMsMin && lastUsedMs <= logTimeMs;
@@ -180,7 +186,10 @@ function* restoreSessions(logTimeMs: number, countMax: number): Restoration<Sess
     lastUsedMsMin = lastUsedMs;
     const reply = decodeSessionReply(yield);
     checkSnapshot(reply !== null, 'the reply of a session is invalid');
-    sessions.recordUse({ id, serial, reply: replyToKeep(reply), lastUsedMs });
+    const ownerText = version >= snapshotFormatVersionWithOwners ? yield : '';
+    const owned = ownerText === '' ? {} : { owner: parseDigits(ownerText) };
+    checkSnapshot(!sessions.has(id, owned.owner), 'a session id is repeated');
+    sessions.recordUse({ id, serial, reply: replyToKeep(reply), lastUsedMs, ...owned });
   }
   return sessions;
 }

@@ -80,6 +80,12 @@ export const snapshotFormatVersionWithGroups = 9;
  */
 export const snapshotFormatVersionWithRuleSet = 10;
 
+/**
+ * The snapshot format from rule set 5 on. Each user has one more flag (`userItems`), and each session ends with its
+ * owner, which is empty if it has none.
+ */
+export const snapshotFormatVersionWithOwners = 11;
+
 /** The most strings joined into one slice of a snapshot. A byte limit alone would let tiny strings take too long. */
 const slicePiecesMax = 32_768;
 
@@ -164,6 +170,7 @@ function versionFor(
   hasShards: boolean,
   hasDatabases: boolean,
 ): number {
+  if (rules.hasSessionOwners) return snapshotFormatVersionWithOwners;
   if (rules.number > firstRuleSet.number || !users.all().every(fitsLine))
     return snapshotFormatVersionWithRuleSet;
   if (hasShards) return snapshotFormatVersionWithGroups;
@@ -207,7 +214,7 @@ function headerOf(
   ];
   const savedUsers =
     version >= snapshotFormatVersionWithRuleSet
-      ? userItems(users)
+      ? userItems(users, version >= snapshotFormatVersionWithOwners)
       : since(snapshotFormatVersionWithUsers, () => listItems(users.toTexts()));
   const savedParts = since(snapshotFormatVersionWithParts, () => listItems(parts));
   return { version, sections: [items, savedUsers, savedParts] };
@@ -234,9 +241,10 @@ function* snapshotItems(
 ): Generator<SnapshotItem, undefined> {
   for (const section of sections) yield* section;
   yield [encodeDigits(sessions.length)];
-  for (const { id, serial, lastUsedMs, reply } of sessions) {
+  for (const { id, serial, lastUsedMs, reply, owner } of sessions) {
     yield [encodeBytes(id), encodeDigits(serial), encodeDigits(lastUsedMs)];
     yield [encodeBytes(encodeSessionReply(reply))];
+    if (version >= snapshotFormatVersionWithOwners) yield [encodeBytes(`${owner ?? ''}`)];
   }
   const form = {
     hasTypes: version >= snapshotFormatVersionWithTypes,

@@ -11,11 +11,11 @@ import { transactionWords } from '../commands/transaction.js';
 import { estimatedVisits, estimateTransaction } from '../costs/estimated-visits.js';
 import { isOutOfMemory, outOfMemoryReply } from '../costs/growth.js';
 import { runCounted, stepsPerSlowVisit } from '../costs/visits.js';
-import { combine, digestOfAll, digestOfNumber } from '../hashing/digest.js';
+import { combine, digestOfNumber } from '../hashing/digest.js';
 import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.js';
 import { Keyspace } from '../store/keyspace.js';
 import type { Store } from '../store/store.js';
-import { describeUser, type User } from '../store/user.js';
+import { digestOfUser } from '../store/users.js';
 import { longCopyUs } from '../values/ropes.js';
 import {
   type CommandMetadata,
@@ -180,8 +180,12 @@ export class StateMachine {
     this.#applyTime(logTimeMs);
     if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;
     if (session === null) return this.runWithin(usedBytesMax, command);
-    return this.sessions.runOnce(session, this.logTimeMs, () =>
-      this.runWithin(usedBytesMax, command),
+    const run = () => this.runWithin(usedBytesMax, command);
+    return this.sessions.runOnce(
+      session,
+      this.logTimeMs,
+      run,
+      this.keyspace.rules.hasSessionOwners,
     );
   }
 
@@ -386,9 +390,6 @@ function drawSeed(timeMs: number, count: number): number {
   return (timeMs % 2 ** 32) * 2 ** 20 + (count % 2 ** 14) * 2 ** 6;
 }
 
-/** Caches each user's digest, which is safe because User objects are immutable. */
-const userDigests = new WeakMap<User, number>();
-
 /** Returns an unsigned 32-bit digest of the whole state. It reads no keys: each database keeps its digest current. */
 function digestOfState(keyspace: Keyspace, sessions: Sessions): number {
   const { logTimeMs, rules, ownership, scripts, users, usedBytes } = keyspace;
@@ -399,10 +400,4 @@ function digestOfState(keyspace: Keyspace, sessions: Sessions): number {
     ...users.all().map(digestOfUser),
   ];
   return numbers.reduce((digest, number) => combine(digest, digestOfNumber(number)), 0) >>> 0;
-}
-
-function digestOfUser(user: User): number {
-  const digest = userDigests.get(user) ?? digestOfAll(describeUser(user));
-  userDigests.set(user, digest);
-  return digest;
 }

@@ -18,8 +18,10 @@ export interface Selector {
 export interface User extends Selector {
   readonly name: ByteString;
   readonly isOn: boolean;
-  /** True for `nopass`: any password is accepted. */
+  /** True for `nopass`: any password is accepted. For the default user, see `usesConfiguredPassword`. */
   readonly isOpen: boolean;
+  /** Set if an ACL rule has given the default user `nopass`, which then overrides the configured password. */
+  readonly isOpenByRule?: true;
   /** The SHA-256 hashes of the user's passwords, in hexadecimal. */
   readonly passwords: readonly string[];
   /** Additional selectors. A command is allowed if any one selector permits it with all its keys and channels. */

@@ -4,18 +4,15 @@
  */
 
 import type { ByteString } from '../../base/index.js';
+import { digestOfAll } from '../hashing/digest.js';
 import { refuseCommand } from '../replies/refusal.js';
+import { firstRuleSet } from '../rule-sets.js';
+import { defaultUserName, defaultUserWith } from './default-user.js';
 import { describeUser, newUser, type User, withRule } from './user.js';
 
 /** The maximum number of users, and the maximum size of one user's ACL LIST line. */
 export const usersMax = 1000;
 export const userBytesMax = 64 * 1024;
-
-/** The user for clients that do not authenticate with a user name. */
-export const defaultUserName = 'default';
-
-/** The initial ACL rules of the `default` user. Its password rule is added separately. */
-const defaultRules = 'on ~* &* +@all';
 
 export class Users {
   readonly #users = new Map<ByteString, User>();
@@ -51,15 +48,29 @@ export class Users {
   }
 
   /**
-   * Returns the user that would result from applying `rules`, without storing it. `password` is the default user's
-   * initial password rule, used only if that user is not stored yet.
+   * Returns the user that would result from applying `rules`, without storing it. `password` describes the configured
+   * password in ACL rules, and matters only for the default user.
    */
-  preview(name: ByteString, rules: readonly ByteString[], password: ByteString): User {
-    const first = name === defaultUserName ? `${defaultRules} ${password}` : '';
-    const user =
-      this.#users.get(name) ??
-      (first.match(/\([^)]*\)|\S+/g) ?? []).reduce(withRule, newUser(name, this.#births + 1));
-    return rules.reduce(withRule, user);
+  preview(
+    name: ByteString,
+    rules: readonly ByteString[],
+    password: ByteString,
+    ruleSet = firstRuleSet,
+  ): User {
+    const stored = this.#users.get(name);
+    const birth = this.#births + 1;
+    if (name === defaultUserName) return defaultUserWith(stored, birth, rules, password, ruleSet);
+    return rules.reduce(withRule, stored ?? newUser(name, birth));
+  }
+
+  /** @internal */
+  copy(): Users {
+    return new Users(this.#births, this.secret, [...this.#users.values()]);
+  }
+
+  /** @internal A checksum of the users, which is equal on nodes that have applied the same changes to them. */
+  get digest(): number {
+    return digestOfAll([this.#births, ...this.all().map(digestOfUser)].join(' '));
   }
 
   /** Adds or replaces an ACL user. Aborts the command if its rules are too long, or there are too many users. */
@@ -85,4 +96,14 @@ export class Users {
     const lines = this.all().map((user) => `${user.birth} ${describeUser(user)}`);
     return [`${this.#births}`, this.secret, ...lines];
   }
+}
+
+/** Caches each user's digest, which is safe because User objects are immutable. */
+const userDigests = new WeakMap<User, number>();
+
+export function digestOfUser(user: User): number {
+  const digest =
+    userDigests.get(user) ?? digestOfAll(describeUser(user) + (user.isOpenByRule ? ' nopass' : ''));
+  userDigests.set(user, digest);
+  return digest;
 }

@@ -152,6 +152,14 @@ class SentinelEngine implements ClusterEngine {
     );
   }
 
+  /** Redis does not replicate its users, so each server is restored. */
+  async restoreDefaultUser(): Promise<boolean> {
+    const restore = ({ id }: { readonly id: NodeId }) =>
+      this.#keeper.order({ type: 'restoreDefaultUser', id });
+    await allDone(this.board.view.nodes.map(restore));
+    return true;
+  }
+
   refresh(id: NodeId): Promise<unknown> {
     // This fails only if the keeper has ended, and then the view shows every node as dead.
     return this.#keeper.order({ type: 'refresh', id }).catch(() => {});

@@ -102,6 +102,11 @@ export class ConnectedCluster implements TestCluster {
     await this.#client.call(methods().endFaults, null);
   }
 
+  /** @throws {LetoError} LETO_DATA_FOREIGN if release 0.4.0 runs the cluster */
+  restoreDefaultUser(): Promise<boolean> {
+    return this.#client.call(methods().restoreDefaultUser, null);
+  }
+
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
     return this.#client.ask(question);
   }

@@ -63,6 +63,8 @@ function defineLibraryMethods() {
     dispatchFault: new RequestType<Intent, Dispatched, ErrorData>('dispatchFault'),
     undoFault: new RequestType<number, void, ErrorData>('undoFault'),
     endFaults: new RequestType<null, void, ErrorData>('endFaults'),
+    /** A cluster of 0.4.0 lacks this method. */
+    restoreDefaultUser: new RequestType<null, boolean, ErrorData>('restoreDefaultUser'),
     untilReady: new RequestType<{ readonly timeoutMs?: number }, void, ErrorData>('untilReady'),
     nodeLines: new NotificationType<{ node: string; lines: readonly string[] }>('nodeLines'),
   };

@@ -39,6 +39,7 @@ export function answerLibraryRequests(
   answer(methods().refresh, (cluster) => cluster.board.refreshRows());
   answer(methods().untilReady, (cluster, { timeoutMs }) => cluster.waitForReady(timeoutMs));
   answer(methods().endFaults, (cluster) => cluster.endFaults());
+  answer(methods().restoreDefaultUser, (cluster) => cluster.restoreDefaultUser());
   answer(methods().undoFault, (_, fault) => undos.get(fault)?.());
   answer(methods().dispatchFault, async (cluster, intent) => {
     const { nodes, undo } = await cluster.dispatchFault(intent);

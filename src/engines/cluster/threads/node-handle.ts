@@ -54,6 +54,8 @@ export class NodeHandle {
   #repairing: Promise<void> | null = null;
   #isClosed = false;
   #livesBegun = 0;
+  /** True once the node has reported that the cluster has ACL users. */
+  hasUsers = false;
   #running: Promise<void> = Promise.resolve();
 
   constructor(settings: NodeSettings, resources: NodeResources, handlers: NodeLifecycleHandlers) {
@@ -134,12 +136,14 @@ export class NodeHandle {
     const settings = {
       ...this.#settings,
       prngSeed: this.#settings.prngSeed + this.#livesBegun,
+      ...(this.hasUsers && { joinsClusterWithUsers: false }),
     };
     this.#livesBegun += 1;
     this.#running = new Promise((resolve, reject) => {
       const awaited = new Set<FromNode['type']>(['running', 'report']);
       const life = new NodeLife(this.#resources, settings, port2, (message) => {
         if (message.type === 'running') this.#keepPorts(message);
+        if (message.type === 'hasUsers') this.hasUsers = true;
         if (awaited.delete(message.type) && awaited.size === 0) resolve();
         this.#handlers.onMessage(this, message);
       });
@@ -170,6 +174,11 @@ export class NodeHandle {
     this.checkAnswers();
     const answer = await this.#life?.ask(question);
     return answer ?? this.#failToAnswer();
+  }
+
+  /** Resolves with false unless the node leads and has undone every ACL rule of the default user. */
+  async restoreDefaultUser(): Promise<boolean> {
+    return !this.isPaused && ((await this.#life?.restoreDefaultUser()) ?? false);
   }
 
   /** Throws the error for a request that went unanswered because the node was paused or died, even briefly. */

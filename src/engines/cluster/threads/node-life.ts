@@ -73,6 +73,7 @@ export class NodeLife {
   readonly #pauseCell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #adminRequests = new PendingRequests<AdminOutcome>();
   readonly #questions = new PendingRequests<NodeAnswer>();
+  readonly #restorations = new PendingRequests<boolean>();
   /** Link fault updates that the thread has not acknowledged yet. */
   readonly #linkFaults = new PendingRequests<true>();
   #lastPause = 0;
@@ -147,6 +148,12 @@ export class NodeLife {
   /** Resolves with the outcome of an admin command, or null if the node dies or is paused first. */
   admin(command: AdminCommand): Promise<AdminOutcome | null> {
     return this.#adminRequests.send((number) => this.post({ type: 'admin', number, command }));
+  }
+
+  /** Resolves with false if the node does not lead, or dies or is paused first. */
+  async restoreDefaultUser(): Promise<boolean> {
+    const post = (number: number) => this.post({ type: 'restoreDefaultUser', number });
+    return (await this.#restorations.send(post)) ?? false;
   }
 
   /**
@@ -244,12 +251,16 @@ export class NodeLife {
       case 'questionAnswered':
         this.#questions.settle(message.number, message.answer);
         break;
+      case 'defaultUserRestored':
+        this.#restorations.settle(message.number, message.isDone);
+        break;
       case 'linkFaultsObeyed':
         this.#linkFaults.settle(message.number, true);
         break;
       case 'paused':
         // Cancel pending requests: the pause may last indefinitely, and another node may be able to answer.
-        for (const requests of [this.#adminRequests, this.#questions]) requests.end();
+        for (const requests of [this.#adminRequests, this.#questions, this.#restorations])
+          requests.end();
         this.#pauseEvents.emit(`paused ${message.number}`);
         break;
       case 'resumed':
@@ -265,6 +276,7 @@ export class NodeLife {
       case 'clientSide':
       case 'lines':
       case 'heldChanged':
+      case 'hasUsers':
         // These message types are only forwarded, by the `#onMessage` call below.
         break;
       default:
@@ -304,7 +316,13 @@ export class NodeLife {
     }
     this.#forgetThread();
     this.#control.close();
-    for (const requests of [this.#adminRequests, this.#questions, this.#linkFaults]) requests.end();
+    for (const requests of [
+      this.#adminRequests,
+      this.#questions,
+      this.#restorations,
+      this.#linkFaults,
+    ])
+      requests.end();
     if (this.#killedOrder !== null) return { type: 'killed', order: this.#killedOrder };
     if (failure === null) return { type: 'stopped' };
     return { type: 'crashed', error: this.#endError ?? toErrorData(failure) };

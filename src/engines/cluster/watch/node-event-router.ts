@@ -99,8 +99,10 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
       case 'linkFaultsObeyed':
       case 'adminAnswered':
       case 'questionAnswered':
+      case 'defaultUserRestored':
+      case 'hasUsers':
       case 'ended':
-        // These message types were already handled in threads/node-life.ts.
+        // These message types were already handled in threads/.
         break;
       default:
         unreachable(message);

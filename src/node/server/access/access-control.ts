@@ -3,15 +3,14 @@
  * configured password applies. The ACL command, which changes users, is in commands/acl-commands.ts.
  */
 
-import { createHash, timingSafeEqual } from 'node:crypto';
+import { timingSafeEqual } from 'node:crypto';
 import {
   assertPresent,
   type ByteString,
   errorReply,
   type Reply,
-  toUtf8,
 } from '../../../core/base/index.js';
-import type { NodeSettings } from '../../../core/control/index.js';
+import type { ClusterClock, NodeSettings } from '../../../core/control/index.js';
 import {
   type Command,
   type Denial,
@@ -20,61 +19,108 @@ import {
   findCommand,
   type JudgedCommand,
   mayDoAll,
-  mayUseChannel,
   onBehalfOf,
   type User,
   type Users,
 } from '../../../core/kv/index.js';
 import { beforeLog } from '../../../core/raft/index.js';
+import type { Replica } from '../../../core/replica/index.js';
+import type { RawRequest } from '../../resp/index.js';
 import { describeClient } from '../client/client-list.js';
-import { nodeUserName } from '../client/client-state.js';
+import { type ClientState, type Login, nodeUserName } from '../client/client-state.js';
 import type { Connection } from '../client/connection.js';
+import type { WaitingRequest } from '../client/pending-command.js';
+import { otherUsersReply } from '../forward/redirection.js';
 import type { NodeRequest, RequestOrigin } from '../node-request.js';
 import { AccessLog } from './access-log.js';
+import { ConfirmationWait } from './confirmation-wait.js';
+import { overrideOf, type Passwords, sha256, withPassword } from './default-password.js';
+import { KnownUsers } from './known-users.js';
+import { OpenConnections } from './open-connections.js';
 import { PasswordGuesses } from './password-guesses.js';
+import { type LoginWords, PeerLogin } from './peer-login.js';
+import type { UserVersion } from './unconfirmed-users.js';
 
 const deniedTexts = {
   key: 'NOPERM this user has no permissions to access one of the keys used as arguments',
   channel: 'NOPERM this user has no permissions to access one of the channels used as arguments',
 };
 
-/** The reply to a client whose user was deleted. Its connection is about to be closed. */
-const userIsGone = errorReply('NOAUTH Authentication required.');
+export const notAuthenticated = errorReply('NOAUTH Authentication required.');
 
-const changedSinceMulti = errorReply(
+export const unconfirmedText =
+  'this node has not caught up with a leader, and cannot confirm the ACL rules yet';
+export const unconfirmedReply = errorReply(`LOADING ${unconfirmedText}`);
+
+export const changedSinceMulti = errorReply(
   'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. This ' +
     'command is no longer allowed for the following reason: no permission to execute the command or subcommand',
 );
 
-export function sha256(bytes: ByteString): string {
-  return createHash('sha256').update(bytes, 'latin1').digest('hex');
-}
+const changedSinceSent = errorReply('NOPERM the ACL rules changed while this command was waiting');
 
-/** The cached AUTH command that this node sends to other nodes, and the credentials it was built from. */
-interface Login {
-  readonly secret: ByteString;
-  readonly password: string | null;
-  readonly words: readonly ByteString[] | null;
+interface AccessOptions {
+  /** The password in these settings may change at run time. */
+  readonly settings: NodeSettings;
+  readonly replica: Replica;
+  readonly clock: ClusterClock;
+  readonly connections: ReadonlySet<Connection>;
+  isMonitor(connection: Connection): boolean;
+  /** Looks up a command of the state machine or of the server. */
+  findCommand(name: ByteString): JudgedCommand | undefined;
+  /** Sends a request to this node's Raft replica. */
+  submit(request: NodeRequest): void;
 }
-
-type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
 
 export class AccessControl {
   readonly guesses = new PasswordGuesses(() => performance.now());
   readonly log = new AccessLog();
-  readonly #users: () => Users;
-  readonly #settings: Passwords;
-  readonly #submit: (request: NodeRequest) => void;
-  #seenVersion = 0;
-  #login: Login = { secret: '', password: null, words: null };
-  /** True if the next AUTH to the leader should send `passwordAlias`, because `password` was rejected. */
-  #offersAlias = false;
+  /** Called whenever confirmed users have changed, and when users become confirmed. */
+  onChange: () => void = () => {};
+  readonly #options: AccessOptions;
+  readonly #known: KnownUsers;
+  readonly #connections: OpenConnections;
+  readonly #peerLogin: PeerLogin;
+  readonly #wait: ConfirmationWait;
+  /** True until a new member of a cluster with users has caught up. Its own log does not show them yet. */
+  #lacksUsers: boolean;
+  #isCatchingUp = false;
 
-  /** The password in `settings` may change at run time. `submit` sends a request to this node's Raft replica. */
-  constructor(settings: Passwords, users: () => Users, submit: (request: NodeRequest) => void) {
-    this.#settings = settings;
-    this.#users = users;
-    this.#submit = submit;
+  constructor(options: AccessOptions) {
+    const { settings, replica, connections, isMonitor } = options;
+    this.#options = options;
+    this.#lacksUsers = settings.joinsClusterWithUsers ?? false;
+    this.#peerLogin = new PeerLogin(settings);
+    this.#wait = new ConfirmationWait(() => this.#known.isConfirmed);
+    this.#connections = new OpenConnections(connections, {
+      userOf: (client) => this.#restrictedUserOf(client),
+      wouldAdmit: (connection) =>
+        this.allows(connection.client.login, isMonitor(connection) ? ['monitor'] : null),
+      usersDigest: () => this.usersDigest,
+    });
+    this.#known = new KnownUsers(replica, {
+      onChanged: (sinceMs) => {
+        this.#connections.usersChanged(sinceMs);
+        if (this.#known.isConfirmed) this.onChange();
+      },
+      onConfirmed: () => {
+        this.#lacksUsers = false;
+        this.#connections.usersConfirmed(this.#logTimeMs);
+        this.onChange();
+      },
+    });
+  }
+
+  /** Checks the open connections again if the users have changed. Call before running a connection's next request. */
+  update(): void {
+    this.#known.update();
+  }
+
+  /** Call after each turn in which the replica may have applied entries. */
+  turnEnded(): void {
+    this.#known.update();
+    this.#connections.closeForbidden();
+    this.#wait.turnEnded();
   }
 
   /** Calls `then` once this node has applied every ACL change committed before the call, or has failed to sync. */
@@ -82,113 +128,177 @@ export class AccessControl {
     // Use a linearizable read as a barrier: it is answered only after all committed entries have been applied.
     const client = { port: 0, lastWriteIndex: beforeLog, readMode: 'linearizable' } as const;
     const command = { spec: assertPresent(findCommand('dbsize'), 'no command reads'), args: [] };
-    this.#submit({ command, client, session: null, origin, handleOutcome: then });
+    this.#options.submit({ command, client, session: null, origin, handleOutcome: then });
   }
 
-  /** The ACL rules that give the default user its initial password. */
-  get firstPassword(): string {
-    return this.#readings.map((reading) => `#${sha256(reading)}`).join(' ') || 'nopass';
-  }
-
-  /**
-   * The accepted passwords. There are two if the password file has a BOM or is in UTF-16: its bytes read as plain UTF-8
-   * (`password`), and its properly decoded text (`passwordAlias`).
-   */
-  get #readings(): ByteString[] {
-    const { password, passwordAlias } = this.#settings;
-    if (password === null) return [];
-    return (passwordAlias ? [password, passwordAlias] : [password]).map(toUtf8);
-  }
-
-  /**
-   * Extends ACL SETUSER `rules` that remove the default user's configured password. A password file with a BOM or in
-   * UTF-16 gives two passwords, raw and decoded, so removing one must remove both. Rules that name both are kept as is.
-   */
-  withBothReadings(name: ByteString, rules: readonly ByteString[]): readonly ByteString[] {
-    const readings = this.#readings;
-    const isNamed = (reading: ByteString) =>
-      rules.some(
-        (rule) => /^[<>#!]/.test(rule) && [reading, sha256(reading)].includes(rule.slice(1)),
-      );
-    const other = readings.find((reading) => !isNamed(reading));
-    if (name !== defaultUserName || other === undefined) return rules;
-    const isRemoval = (rule: ByteString) => readings.some((reading) => rule === `<${reading}`);
-    // Removing a password that the user lacks is an error, so add `other` (`>`) before removing it (`<`).
-    return rules.flatMap((rule) => (isRemoval(rule) ? [rule, `>${other}`, `<${other}`] : [rule]));
+  /** Asks the leader for its latest ACL changes, which would otherwise arrive with the next heartbeat. */
+  catchUp(): void {
+    if (this.#isCatchingUp) return;
+    this.#isCatchingUp = true;
+    this.whenUpToDate({ proceed: () => {} }, () => {
+      this.#isCatchingUp = false;
+    });
   }
 
   get users(): Users {
-    return this.#users();
+    this.#known.update();
+    return this.#known.users;
+  }
+
+  /** False while this node cannot tell which ACL changes in its log are committed. */
+  get isConfirmed(): boolean {
+    return this.#known.isConfirmed;
+  }
+
+  /** True once any ACL user has been set. Until then, every authenticated client may run every command. */
+  get isUsed(): boolean {
+    return this.users.births > 0 || this.#lacksUsers;
+  }
+
+  /** Equal on two nodes if they authorize commands alike, and agree on whether sessions belong to users. */
+  get usersDigest(): string {
+    if (this.users.births === 0) return 'none';
+    return `${this.#known.digest}${this.hasSessionOwners ? '+owners' : ''}`;
+  }
+
+  get hasSessionOwners(): boolean {
+    return this.#options.replica.machine.keyspace.rules.hasSessionOwners;
   }
 
   /** Looks up a user. The default user always exists, even if it has never been stored. */
   userOf(name: ByteString): User | undefined {
-    const user = this.users.get(name);
-    if (user || name !== defaultUserName) return user;
-    return { ...this.users.preview(name, [], this.firstPassword), birth: 0 };
+    return this.#asMet(name, this.users.get(name));
+  }
+
+  #asMet(name: ByteString, stored: UserVersion): UserVersion {
+    return name === defaultUserName ? withPassword(stored, this.#options.settings) : stored;
   }
 
   /** Returns all users in the order of their names. */
   all(): User[] {
-    const all = this.users.all();
-    const initial = this.users.get(defaultUserName) ? undefined : this.userOf(defaultUserName);
-    return initial ? [...all, initial].sort((a, b) => (a.name < b.name ? -1 : 1)) : all;
+    const names = new Set([defaultUserName, ...this.users.all().map(({ name }) => name)]);
+    return [...names].sort().flatMap((name) => this.userOf(name) ?? []);
   }
 
   /** True when new clients need no password. */
   get isOpen(): boolean {
-    const user = this.users.get(defaultUserName);
-    return user ? user.isOn && user.isOpen : this.#settings.password === null;
+    return this.isOpenWith(this.#options.settings);
   }
 
-  /** Returns the user whose name and password these are. Null when they are wrong. */
-  userWith(name: ByteString, password: ByteString): User | null {
-    const user = this.userOf(name);
-    const hash = sha256(password);
-    const isRight = user?.isOpen || (user?.passwords.some((own) => isSame(own, hash)) ?? false);
-    return user?.isOn && isRight ? user : null;
+  /** True if new clients would need no password, were this the node's configured password. */
+  isOpenWith(configured: Passwords): boolean {
+    const { isOn, isOpen } = withPassword(this.users.get(defaultUserName), configured);
+    return isOn && isOpen;
   }
 
-  /** True when these are the credentials of another node, which authorizes commands before forwarding them. */
-  isNode(name: ByteString, password: ByteString): boolean {
+  get passwordOverride(): ReturnType<typeof overrideOf> {
+    return overrideOf(this.users.get(defaultUserName), this.#options.settings);
+  }
+
+  /** Returns the login of a client that gives no password. It is valid only if `isOpen`. */
+  get anonymous(): Login {
+    return { name: defaultUserName, birth: 0, passwordHash: null, atMs: this.#loginTimeMs };
+  }
+
+  /** Checks a user's name and password. Returns null if they are wrong. */
+  logIn(name: ByteString, password: ByteString): Login | null {
+    const birth = name === defaultUserName ? 0 : (this.users.get(name)?.birth ?? 0);
+    const login = { name, birth, passwordHash: sha256(password), atMs: this.#loginTimeMs };
+    return this.allows(login, null) ? login : null;
+  }
+
+  /** Checks the credentials of another node, which authorizes commands before it forwards them. */
+  logInNode(name: ByteString, password: ByteString): Login | null {
     const { secret } = this.users;
-    return name === nodeUserName && secret !== '' && isSame(sha256(secret), sha256(password));
+    const isNode =
+      name === nodeUserName && secret !== '' && isSame(sha256(secret), sha256(password));
+    return isNode ? { name, birth: 0, passwordHash: null, atMs: -Infinity } : null;
   }
 
-  /**
-   * Returns the AUTH command for logging in to another node, or null if none is needed. The same array is returned
-   * until the credentials change.
-   */
-  login(): Login['words'] {
-    const { secret } = this.users;
-    const password = (this.#offersAlias && this.#settings.passwordAlias) || this.#settings.password;
-    if (secret !== this.#login.secret || password !== this.#login.password)
-      this.#login = { secret, password, words: loginWords(secret, password) };
-    return this.#login.words;
+  get #loginTimeMs(): number {
+    return this.#known.isConfirmed ? this.#logTimeMs : Infinity;
   }
 
-  /** Call when a peer rejects our AUTH. Returns true to retry with the password file's alternative decoding. */
-  handleRefusedLogin(words: Login['words']): boolean {
-    const { passwordAlias } = this.#settings;
-    if (!passwordAlias || this.users.secret !== '') return false;
-    this.#offersAlias = words?.at(-1) !== toUtf8(passwordAlias);
-    return this.#offersAlias;
+  /** The replica's own reading dates from its latest turn, which may be long ago on a node that is cut off. */
+  get #logTimeMs(): number {
+    const { replica, clock } = this.#options;
+    return replica.logTimeMs + Math.floor(clock.nowMs - replica.raftState.nowMs);
+  }
+
+  /** True if a new client could log in like this now, and then run `request`, if that is given. */
+  allows(login: Login, request: RawRequest | null): boolean {
+    return this.#versionAllows(this.users.get(login.name), login, request);
+  }
+
+  #versionAllows(stored: UserVersion, login: Login, request: RawRequest | null): boolean {
+    const user = this.#asMet(login.name, stored);
+    return user !== undefined && accepts(user, login) && !this.#denialOf(user, request);
+  }
+
+  #denialOf(user: User, request: RawRequest | null): Denial | null {
+    const command = request && !mayDoAll(user) && this.#options.findCommand(request[0] ?? '');
+    return command ? denialOf(user, command, request.slice(1)) : null;
+  }
+
+  /** True if the users at the end of the log allow a login and a request, but the confirmed ones may turn out not to. */
+  isUnconfirmed(login: Login, request: RawRequest | null): boolean {
+    if (this.#known.isConfirmed || login.name === nodeUserName) return false;
+    if (this.#lacksUsers) return true;
+    const others = this.#known.otherVersionsOf(login.name);
+    if (others.length === 0 || !this.allows(login, request)) return false;
+    // The commands of a script are checked only while it runs, against whichever version is applied.
+    const isScript = request && findCommand(request[0] ?? '')?.runsScript?.(request.slice(1));
+    if (isScript && others.some((user) => user && !mayDoAll(user))) return true;
+    return others.some((user) => !this.#versionAllows(user, login, request));
+  }
+
+  /** True if a request should wait a moment, because its answer depends on ACL changes that are not confirmed yet. */
+  holds(connection: Connection, request: RawRequest): boolean {
+    if (this.#known.isConfirmed) return false;
+    const { isAuthenticated, login } = connection.client;
+    const name = loginNameIn(request);
+    // A login waits whether its password is right or wrong. Otherwise the wait would reveal the right one.
+    const isOpenQuestion =
+      name === null
+        ? isAuthenticated && this.isUnconfirmed(login, request)
+        : this.#hasUnconfirmedLogin(name);
+    return isOpenQuestion && this.#wait.add(connection);
+  }
+
+  #hasUnconfirmedLogin(name: ByteString): boolean {
+    const textOf = (stored: UserVersion) => {
+      const user = this.#asMet(name, stored);
+      return user?.isOn ? `${user.isOpen} ${user.passwords}` : '';
+    };
+    const text = textOf(this.users.get(name));
+    const others = this.#known.otherVersionsOf(name);
+    return this.#lacksUsers || others.some((user) => textOf(user) !== text);
+  }
+
+  /** Resolves when the users are confirmed, or the node has waited for that long enough. */
+  untilConfirmed(): Promise<void> {
+    return new Promise((resolve) => this.#wait.add({ proceed: resolve }) || resolve());
+  }
+
+  /** Returns the AUTH command for logging in to another node. The same array is returned until the credentials change. */
+  login(): LoginWords {
+    return this.#peerLogin.words(this.users.secret);
+  }
+
+  /** Call when a peer rejects our AUTH. Returns true if there is another password to try. */
+  handleRefusedLogin(words: LoginWords): boolean {
+    return this.#peerLogin.handleRefusal(words);
   }
 
   /**
    * Returns a client's user, or undefined if that user was deleted. Returns null for an unrestricted client: another
    * node, or the default user while it is unmodified.
    */
-  userOfConnection({ client }: Connection): User | null | undefined {
-    if (client.userName === nodeUserName) return null;
-    const user = this.users.get(client.userName);
-    if (client.userName === defaultUserName) return user ?? null;
-    return user?.birth === client.userBirth ? user : undefined;
-  }
-
-  /** True once any ACL user has been set. Until then, every authenticated client may run every command. */
-  get isUsed(): boolean {
-    return this.users.births > 0;
+  #restrictedUserOf({ login: { name, birth } }: ClientState): User | null | undefined {
+    if (name === nodeUserName) return null;
+    const user = this.users.get(name);
+    if (name === defaultUserName) return user ?? null;
+    return user?.birth === birth ? user : undefined;
   }
 
   /**
@@ -198,7 +308,7 @@ export class AccessControl {
   prepare(connection: Connection, command: Command): Command | Reply {
     const refusal = this.refuse(connection, command.spec, command.args);
     if (refusal) return refusal;
-    const user = this.userOfConnection(connection);
+    const user = this.#restrictedUserOf(connection.client);
     if (!user || mayDoAll(user) || !command.spec.runsScript?.(command.args)) return command;
     return onBehalfOf(user, command, findCommand);
   }
@@ -215,18 +325,40 @@ export class AccessControl {
     command: JudgedCommand,
     args: readonly ByteString[],
   ): Reply | null {
-    const user = this.userOfConnection(connection);
-    if (user === undefined) return userIsGone;
+    const { client } = connection;
+    const user = this.#restrictedUserOf(client);
+    if (user === undefined) return notAuthenticated;
     const denial = user && denialOf(user, command, args);
-    if (!denial) return null;
-    const context = connection.client.transaction ? 'multi' : 'toplevel';
-    this.log.add({
-      ...denial,
-      context,
-      username: user.name,
-      clientInfo: describeClient(connection),
-    });
-    return errorReply(deniedText(denial));
+    if (denial) {
+      const context = client.transaction ? 'multi' : 'toplevel';
+      this.log.add({
+        ...denial,
+        context,
+        username: user.name,
+        clientInfo: describeClient(connection),
+      });
+      return errorReply(deniedText(denial));
+    }
+    const isUnconfirmed =
+      !this.isConfirmed && this.isUnconfirmed(client.login, [command.name, ...args]);
+    return isUnconfirmed ? unconfirmedReply : null;
+  }
+
+  /**
+   * Authorizes a request again that has waited: for its node to catch up, for data or for the leader. Returns the error
+   * reply, or null.
+   */
+  refuseAfterWait({ client, request, command, parts = [] }: WaitingRequest): Reply | null {
+    if (!this.isUsed) return null;
+    if (client.hasOtherUsers) return otherUsersReply;
+    const user = this.#restrictedUserOf(client);
+    if (user === undefined || !client.isAuthenticated) return notAuthenticated;
+    if (user === null || mayDoAll(user)) return null;
+    const denial = [request, ...parts.map(wordsSentFor)]
+      .map((words) => this.#denialOf(user, words))
+      .find(Boolean);
+    if (denial) return errorReply(deniedText(denial));
+    return [command, ...parts].some(isUncheckedScript) ? changedSinceSent : null;
   }
 
   /** Must be called for each AUTH that was refused. */
@@ -235,39 +367,38 @@ export class AccessControl {
     const object = connection.client.lastCommand;
     this.log.add({ reason: 'auth', context: 'toplevel', object, username, clientInfo });
   }
-
-  /** Call after applying entries. Disconnects deleted users, and subscribers that have lost access to a channel. */
-  closeForbidden(connections: Iterable<Connection>): void {
-    const { version } = this.users;
-    if (version === this.#seenVersion) return;
-    this.#seenVersion = version;
-    for (const connection of connections) {
-      const user = this.userOfConnection(connection);
-      if (user === null || (user && mayHearAll(user, connection))) continue;
-      if (connection.isWaiting) connection.closeNow();
-      connection.closeSoon();
-      connection.proceed();
-    }
-  }
 }
 
-function loginWords(secret: ByteString, password: string | null): Login['words'] {
-  if (secret !== '') return ['auth', nodeUserName, secret];
-  return password === null ? null : ['auth', toUtf8(password)];
+function accepts(user: User, { name, birth, passwordHash }: Login): boolean {
+  if (!user.isOn || (name !== defaultUserName && user.birth !== birth)) return false;
+  return (
+    user.isOpen ||
+    (passwordHash !== null && user.passwords.some((own) => isSame(own, passwordHash)))
+  );
+}
+
+/** Undoes `onBehalfOf`, which puts the user's name before the words of a script. */
+function wordsSentFor({ spec, args }: Command): RawRequest {
+  return spec.internalTo && spec.runsScript?.(args) ? args.slice(1) : [spec.name, ...args];
+}
+
+/** True for a script that was not wrapped, because its user had all permissions when it was sent. */
+function isUncheckedScript(command: Command | undefined): boolean {
+  return (
+    command?.spec.internalTo === undefined && (command?.spec.runsScript?.(command.args) ?? false)
+  );
+}
+
+/** Returns the user as whom AUTH or HELLO logs in. Null for any other request. */
+export function loginNameIn([word = '', ...args]: RawRequest): ByteString | null {
+  const name = word.toLowerCase();
+  if (name === 'auth') return args.length > 1 ? (args[0] ?? '') : defaultUserName;
+  const at = name === 'hello' ? args.findIndex((arg) => arg.toLowerCase() === 'auth') : -1;
+  return at < 0 ? null : (args[at + 1] ?? '');
 }
 
 function isSame(a: string, b: string): boolean {
   return timingSafeEqual(Buffer.from(a), Buffer.from(b));
-}
-
-function mayHearAll(user: User, { client: { subscribed } }: Connection): boolean {
-  const mayHear = (name: ByteString, isPattern: boolean) =>
-    [user, ...user.selectors].some((selector) => mayUseChannel(selector, name, isPattern));
-  const { channel, pattern, shard } = subscribed;
-  return (
-    [...channel, ...shard].every((name) => mayHear(name, false)) &&
-    [...pattern].every((name) => mayHear(name, true))
-  );
 }
 
 function deniedText({ reason, object }: Denial): string {

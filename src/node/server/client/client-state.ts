@@ -5,8 +5,9 @@
 
 import { type ByteString, errorReply } from '../../../core/base/index.js';
 import type { FollowerMode, NodeSettings } from '../../../core/control/index.js';
-import { databaseCount, defaultUserName, type SessionSerial } from '../../../core/kv/index.js';
+import { databaseCount, type SessionSerial } from '../../../core/kv/index.js';
 import { beforeLog, type LogIndex, type ReadMode } from '../../../core/raft/index.js';
+import type { RawRequest } from '../../resp/index.js';
 import type { NodeClient } from '../node-request.js';
 import { SubscribedNames } from '../pubsub/subscriptions.js';
 import { type TransactionQueue, Watch } from './transaction-queue.js';
@@ -20,6 +21,23 @@ export const noDatabaseReply = errorReply(
 export const nodeUserName = ' node';
 
 export type Protocol = 2 | 3;
+
+/** How a client has logged in. */
+export interface Login {
+  readonly name: ByteString;
+  /** Tells the client's ACL user apart from one later recreated under the same name; 0 for the default user. */
+  readonly birth: number;
+  /** Null if the client gave no password. */
+  readonly passwordHash: string | null;
+  /** The log time of the login. Infinity while the node has not confirmed the users under which it was accepted. */
+  readonly atMs: number;
+}
+
+/** What decides how a new connection is logged in. */
+interface InitialAccess {
+  readonly isOpen: boolean;
+  readonly anonymous: Login;
+}
 
 /** The settings that determine a new connection's initial state. */
 type ClientSettings = Pick<NodeSettings, 'reads' | 'follower'>;
@@ -38,9 +56,13 @@ export class ClientState implements NodeClient {
   followerMode: FollowerMode;
   writeOrder: 'kept' | 'broken' | null;
   isAuthenticated: boolean;
-  userName: ByteString = defaultUserName;
-  /** Tells the client's ACL user apart from one later recreated under the same name; 0 for the default user. */
-  userBirth = 0;
+  login: Login;
+  /** The request that is being dispatched. A command that has to wait keeps it, to be authorized again. */
+  request: RawRequest | null = null;
+  /** For a node that forwards commands, the digest of the ACL users under which it authorizes them. Otherwise null. */
+  usersDigest: string | null = null;
+  /** True once `usersDigest` has differed from this node's. The connection is then refused for good, to keep its order. */
+  hasOtherUsers = false;
   protocol: Protocol = 2;
   name = '';
   libName = '';
@@ -71,23 +93,23 @@ export class ClientState implements NodeClient {
     readonly openedAtMs: number,
     readonly port: number,
     settings: ClientSettings,
-    isAuthenticated: boolean,
+    access: InitialAccess,
   ) {
     this.readMode = settings.reads;
     this.followerMode = settings.follower;
     this.writeOrder = writeOrderIn(settings.follower);
-    this.isAuthenticated = isAuthenticated;
+    this.isAuthenticated = access.isOpen;
+    this.login = access.anonymous;
     this.lastActiveMs = openedAtMs;
   }
 
   /** Returns to the state of a new connection, as RESET does. The caller ends the subscriptions. */
-  reset(settings: ClientSettings, isAuthenticated: boolean): void {
+  reset(settings: ClientSettings, access: InitialAccess): void {
     this.readMode = settings.reads;
     this.followerMode = settings.follower;
     this.writeOrder = writeOrderIn(settings.follower);
-    this.isAuthenticated = isAuthenticated;
-    this.userName = defaultUserName;
-    this.userBirth = 0;
+    this.isAuthenticated = access.isOpen;
+    this.login = access.anonymous;
     this.protocol = 2;
     this.replies = 'on';
     this.name = '';
@@ -99,7 +121,7 @@ export class ClientState implements NodeClient {
 
   /** The user name to show in replies. A peer node appears as `(superuser)`, Redis's name for unrestricted clients. */
   get shownUserName(): ByteString {
-    return this.userName === nodeUserName ? '(superuser)' : this.userName;
+    return this.login.name === nodeUserName ? '(superuser)' : this.login.name;
   }
 
   /** True when this client is really another node, which is forwarding the commands of one of its own clients. */

@@ -5,7 +5,7 @@
 
 import type { Socket } from 'node:net';
 import { errorReply, Fifo, type Reply } from '../../../core/base/index.js';
-import { findCommand, type User } from '../../../core/kv/index.js';
+import { findCommand } from '../../../core/kv/index.js';
 import { outOfMemoryText } from '../../../core/replica/index.js';
 import {
   type RawRequest,
@@ -18,7 +18,7 @@ import type { LeaderRoutes } from '../forward/leader-routes.js';
 import type { Subscriber } from '../pubsub/subscriptions.js';
 import { AnswerQueue, type AnswerSlot } from './answer-queue.js';
 import type { ClientMemory } from './client-memory.js';
-import type { ClientState } from './client-state.js';
+import type { ClientState, Login } from './client-state.js';
 import type { ConnectionTurns, TurnTaker } from './connection-turns.js';
 import { endThenDestroy } from './end-then-destroy.js';
 import { LongCopies, type RunLong } from './long-copies.js';
@@ -44,6 +44,8 @@ export interface ConnectionHandlers {
   onRequest(connection: Connection, request: RawRequest): void;
   /** Decides whether CLIENT PAUSE currently postpones a request. */
   readonly clientPause: { holds(client: ClientState, request: RawRequest): boolean };
+  /** Decides whether a request must wait until the node has confirmed its ACL rules. */
+  readonly access: { holds(connection: Connection, request: RawRequest): boolean };
   /** Returns whether a request reports or saves what earlier commands have changed, and so must wait for them. */
   readsState(request: RawRequest): boolean;
   /** Called for a request that a web page made a browser send (`POST`, `Host:`); it is not run. */
@@ -120,9 +122,8 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   }
 
   /** Logs the client in, lifts the pre-AUTH request size limits, and retries a request that exceeded them. */
-  authenticate({ name, birth }: Pick<User, 'name' | 'birth'>): void {
-    this.client.userName = name;
-    this.client.userBirth = birth;
+  authenticate(login: Login): void {
+    this.client.login = login;
     this.client.isAuthenticated = true;
     this.#decoder.limits = requestLimits;
     this.#decode(Buffer.alloc(0));
@@ -321,6 +322,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     if (this.submittedCount > 0 && this.routes.isBusy) return false;
     if (!this.#answers.isEmpty && this.#handlers.readsState(next)) return false;
     if (this.#handlers.clientPause.holds(this.client, next)) return false;
+    if (this.#handlers.access.holds(this, next)) return false;
     return this.#mayAnswerMore;
   }
 

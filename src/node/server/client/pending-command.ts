@@ -8,7 +8,7 @@ import {
   type SessionSerial,
 } from '../../../core/kv/index.js';
 import { defaultReplicaOptions, type Outcome } from '../../../core/replica/index.js';
-import { sizeOfReply } from '../../resp/index.js';
+import { type RawRequest, sizeOfReply } from '../../resp/index.js';
 import type { ProxiedCommand } from '../forward/leader-proxy.js';
 import type { LeaderRoutes } from '../forward/leader-routes.js';
 import type { NodeRequest, RequestOrigin } from '../node-request.js';
@@ -18,11 +18,21 @@ import type { ClientState, Protocol } from './client-state.js';
 /** Estimated memory per command argument beyond its bytes: the string object, plus a short value in the reply. */
 const wordOverheadBytes = 192;
 
+/** A request that was authorized some time ago. `PendingCommand` documents the fields. */
+export interface WaitingRequest {
+  readonly client: ClientState;
+  readonly request: RawRequest | null;
+  readonly command?: Command;
+  readonly parts?: readonly Command[];
+}
+
 /** The part of CommandRouter that a connection and its commands use. */
 export interface Router {
   /** Handles this node's result for a command: replies, blocks the client (BLPOP), or forwards to the leader. */
   handleOutcome(command: PendingCommand, outcome: Outcome, nowMs: number): void;
   newRoutes(): LeaderRoutes;
+  /** Authorizes a request again after it has waited. Returns the error reply, or null. */
+  refuseAfterWait(waiting: WaitingRequest): Reply | null;
 }
 
 /** The part of a connection that its pending commands use. */
@@ -45,6 +55,8 @@ export interface CommandOrigin extends RequestOrigin {
 /** A client's command that awaits its reply, from this node's state machine or, if forwarded, from the leader. */
 export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   readonly client: ClientState;
+  /** The words that the client sent. */
+  readonly request: RawRequest | null;
   readonly protocol: Protocol;
   readonly requestBytes: number;
   /** When the command arrived, from `performance.now()`. */
@@ -64,6 +76,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   ) {
     this.#command = command;
     this.client = origin.client;
+    this.request = origin.client.request;
     this.protocol = origin.client.protocol;
     this.arrivedMs = origin.client.lastActiveMs;
     this.requestBytes = command.args.reduce((sum, arg) => sum + arg.length + wordOverheadBytes, 0);
@@ -82,6 +95,11 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
   get command(): Command {
     return this.#command;
+  }
+
+  /** Returns the error reply if the ACL rules no longer allow the command; otherwise null. */
+  refusal(): Reply | null {
+    return this.origin.router.refuseAfterWait(this);
   }
 
   /** Replaces the arguments for the next attempt of a blocked command. */
@@ -172,6 +190,7 @@ export class PendingReply implements AnswerSlot {
   readonly requestBytes = 0;
   readonly replyBytes = 0;
   readonly #origin: CommandOrigin;
+  readonly #request: RawRequest | null;
   #reply: Reply | null = null;
 
   /** @param mayWait True for a blocking command, such as WAIT. */
@@ -180,12 +199,19 @@ export class PendingReply implements AnswerSlot {
     readonly mayWait = false,
   ) {
     this.#origin = origin;
+    this.#request = origin.client.request;
     this.protocol = origin.client.protocol;
     origin.awaitReply(this);
   }
 
   get reply(): Reply | null {
     return this.#reply;
+  }
+
+  /** Returns the error reply if the ACL rules no longer allow the command; otherwise null. */
+  refusal(): Reply | null {
+    const { router, client } = this.#origin;
+    return router.refuseAfterWait({ client, request: this.#request });
   }
 
   settle(reply: Reply): void {

@@ -160,6 +160,11 @@ export class WaitingClients {
   }
 
   #try(client: WaitingClient): void {
+    const refusal = client.command.refusal();
+    if (refusal) {
+      this.#finish(client, refusal);
+      return;
+    }
     client.isTrying = true;
     this.#handlers.submit(client.command);
   }

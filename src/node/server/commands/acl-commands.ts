@@ -6,7 +6,6 @@
 import { randomBytes } from 'node:crypto';
 import {
   arrayReply,
-  assertPresent,
   type ByteString,
   bulkReply,
   errorReply,
@@ -19,27 +18,27 @@ import {
   type Command,
   categories,
   categoriesOf,
+  configuredPasswordRule,
   countWords,
   type Denial,
   defaultUserName,
   denialOf,
   describeUser,
   fieldsReply,
-  findCommand,
   hasRightArity,
   isCategory,
   refusalIn,
   type Selector,
   wrongArity,
 } from '../../../core/kv/index.js';
-import { type AccessControl, sha256 } from '../access/access-control.js';
+import type { AccessControl } from '../access/access-control.js';
+import { passwordRules, sha256, withBothReadings } from '../access/default-password.js';
+import { deleteUsersCommand, setUserCommand } from '../access/user-changes.js';
 import { PendingCommand } from '../client/pending-command.js';
 import { namesMax } from '../server-limits.js';
 import type { Args, CommandContext, CommandTable, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
 
-/** The size of the secret with which nodes authenticate to each other. */
-const secretBytes = 32;
 const passwordBitsMax = 4096;
 const shownLogEntries = 10;
 /** Caps ACL SETUSER's arguments, because comparing rules takes quadratic time. No user could store more rules. */
@@ -51,6 +50,9 @@ const badBits = errorReply(
 const badName = errorReply("ERR Usernames can't contain spaces or null characters");
 const tooManyRules = errorReply(`ERR the rules may have at most ${ruleWordsMax} words`);
 const defaultStays = errorReply("ERR The 'default' user cannot be removed");
+const ruleNeedsUpgrade = errorReply(
+  `ERR the rule '${configuredPasswordRule}' needs rule set 5; upgrade and start all members, and try again`,
+);
 const noFile = errorReply(
   'ERR there is no ACL file to load: users are kept in the log of the cluster; change them with ACL SETUSER',
 );
@@ -64,16 +66,21 @@ class UserChange extends PendingCommand {
     this.#access = node.access;
   }
 
+  override resolve(reply: Reply): void {
+    const isUnknownRule =
+      reply.type === 'error' && reply.text.toLowerCase().includes(`'${configuredPasswordRule}'`);
+    super.resolve(isUnknownRule ? ruleNeedsUpgrade : reply);
+  }
+
   override settle(reply: Reply): void {
     this.#access.whenUpToDate(this.origin, () => super.settle(reply));
   }
 }
 
 /** Submits an internal command that changes users, and passes its reply to the client. */
-function change(context: CommandContext, name: string, args: Args): null {
+function change(context: CommandContext, command: Command): null {
   const { connection, submit } = context;
-  const spec = assertPresent(findCommand(name), 'no command changes users');
-  const pending = new UserChange(context, { spec, args });
+  const pending = new UserChange(context, command);
   connection.awaitOutcome(pending);
   // Hold this connection's later commands until the ACL change is done: the next may be an AUTH as the new user.
   connection.waitFor(pending);
@@ -107,7 +114,7 @@ function setUser(
   context: CommandContext,
   [name = '', ...words]: Args,
 ): Reply | null {
-  const { access } = context.node;
+  const { access, settings, replica } = context.node;
   if (name === '' || /[\s\0]/.test(name)) return badName;
   const joined = joinSelectors(words);
   if ('open' in joined) {
@@ -120,12 +127,15 @@ function setUser(
       `ERR Error in ACL SETUSER modifier '${unknown}': Unknown command or category name in ACL`,
     );
   }
-  const plain = access.withBothReadings(name, joined);
+  const plain = name === defaultUserName ? withBothReadings(joined, settings) : joined;
   const rules = plain.map(hashed);
-  const refusal = refusalIn(() => access.users.preview(name, rules, access.firstPassword));
+  // The entry may switch the cluster to the latest rule set. Under an older one, applying it may still refuse it.
+  const latest = replica.machine.ruleSets.at(-1);
+  const refusal = refusalIn(() =>
+    access.users.preview(name, rules, passwordRules(settings), latest),
+  );
   if (refusal) return withPlainRule(refusal, plain, rules);
-  const secret = randomBytes(secretBytes).toString('hex');
-  return change(context, 'user_set', [secret, access.firstPassword, name, ...rules]);
+  return change(context, setUserCommand(name, rules, settings));
 }
 
 /** Rewrites an ACL SETUSER error to quote the rule as the client sent it, not with its password already hashed. */
@@ -150,7 +160,7 @@ function namesUnknownCommand(commands: CommandTable, rule: ByteString): boolean 
 
 function deleteUsers(context: CommandContext, names: Args): Reply | null {
   if (names.includes(defaultUserName)) return defaultStays;
-  return change(context, 'user_delete', names);
+  return change(context, deleteUsersCommand(names));
 }
 
 function describeSelector({ commands, keys, channels }: Selector): Record<string, string> {
@@ -321,6 +331,7 @@ export function aclCommand(commands: CommandTable): ServerCommand {
     group: 'server',
     since: '6.0.0',
     summary: 'Manages users and their permissions, which are replicated to all nodes.',
+    readsState: ([word = '']) => ['setuser', 'deluser'].includes(word.toLowerCase()),
     ...withSubcommands('acl', { ...subcommandsFor(commands), ...otherSubcommands }),
   };
 }

@@ -74,7 +74,7 @@ function filterOf(word: string, value: ByteString, { access }: NodeContext): Fil
       return ({ socket }) => value === `${socket.localAddress}:${socket.localPort}`;
     case 'user':
       if (!access.userOf(value)) return errorReply(`ERR No such user '${value}'`);
-      return ({ client }) => client.isAuthenticated && client.userName === value;
+      return ({ client }) => client.isAuthenticated && client.login.name === value;
     case 'type':
       return typeFilter(value);
     default:

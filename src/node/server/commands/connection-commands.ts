@@ -13,8 +13,8 @@ import {
   syntaxErrorReply,
 } from '../../../core/base/index.js';
 import { defaultUserName, fieldsReply, findDatabase, wrongArity } from '../../../core/kv/index.js';
+import { loginNameIn, unconfirmedReply } from '../access/access-control.js';
 import type { ClientState } from '../client/client-state.js';
-import { nodeUserName } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
 import { clientCommand, refuseName } from './client-commands.js';
 import { modeOf, redisVersion } from './info.js';
@@ -36,13 +36,10 @@ function authenticate(
   password: ByteString,
 ): Reply | null {
   const { access } = node;
-  if (access.isNode(user, password)) {
-    connection.authenticate({ name: nodeUserName, birth: 0 });
-    return null;
-  }
-  const found = access.userWith(user, password);
-  if (found) {
-    connection.authenticate(found);
+  const login = access.logInNode(user, password) ?? access.logIn(user, password);
+  if (login && access.isUnconfirmed(login, null)) return unconfirmedReply;
+  if (login) {
+    connection.authenticate(login);
     return null;
   }
   access.guesses.wrongFrom(connection.socket.remoteAddress ?? '');
@@ -82,7 +79,7 @@ function runAuth(context: CommandContext, args: Args): Reply | null {
   const { node, connection } = context;
   if (args.length > 2) return refuseLogin(context, syntaxErrorReply);
   if (second === undefined && node.access.userOf(defaultUserName)?.isOpen) {
-    const isDefault = connection.client.userName === defaultUserName;
+    const isDefault = connection.client.login.name === defaultUserName;
     return isDefault ? noPassword : refuseLogin(context, noPassword);
   }
   const [user, password] = second === undefined ? [defaultUserName, first] : [first, second];
@@ -90,8 +87,13 @@ function runAuth(context: CommandContext, args: Args): Reply | null {
 }
 
 function runHello(context: CommandContext, args: Args): Reply | null {
-  const hasPassword = args.some((word) => word.toLowerCase() === 'auth');
-  return hasPassword ? whenMayGuess(context, () => greet(context, args)) : greet(context, args);
+  return hasPassword(args)
+    ? whenMayGuess(context, () => greet(context, args))
+    : greet(context, args);
+}
+
+function hasPassword(helloArgs: Args): boolean {
+  return loginNameIn(['hello', ...helloArgs]) !== null;
 }
 
 /** Runs HELLO [version [AUTH user password] [SETNAME name]]. */
@@ -190,7 +192,7 @@ function runPing({ connection }: CommandContext, args: Args): Reply {
 function runReset({ connection, node }: CommandContext): Reply {
   node.subscriptions.forget(connection);
   node.monitors.delete(connection);
-  connection.client.reset(node.settings, node.access.isOpen);
+  connection.client.reset(node.settings, node.access);
   return { type: 'simple', text: 'RESET' };
 }
 
@@ -240,6 +242,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     summary:
       'Returns this connection to its initial state, ending its login, transaction and subscriptions.',
     isAllowedWhileSubscribed: true,
+    readsState: () => true,
     run: runReset,
   },
   {
@@ -257,6 +260,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     since: '1.0.0',
     arity: -2,
     summary: 'Logs this connection in, as the default user unless another is named.',
+    readsState: () => true,
     run: runAuth,
   },
   {
@@ -266,6 +270,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     arity: -1,
     summary:
       'Chooses RESP2 or RESP3, and describes the node. It can also log in and name the connection.',
+    readsState: hasPassword,
     run: runHello,
   },
   clientCommand,

@@ -22,7 +22,7 @@ import {
 } from '../../../core/raft/index.js';
 import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
-import { writeOrderIn } from '../client/client-state.js';
+import { nodeUserName, writeOrderIn } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
 import { hostAndPort } from '../forward/redirection.js';
 import { knownLeader } from '../node-context.js';
@@ -116,7 +116,8 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
         reply: '`OK`. If it is refused, so is the next command.',
         details:
           `Choose an \`id\` of at most ${sessionIdBytesMax} bytes for each client, and increase \`serial\` with each ` +
-          'write. To retry after a lost connection or `UNCERTAIN`, send the same id, serial and write again.',
+          'write. To retry after a lost connection or `UNCERTAIN`, send the same id, serial and write again. ' +
+          'Each ACL user has separate sessions.',
       },
       isAdmin: false,
       run: setSession,
@@ -243,34 +244,48 @@ function setReads({ connection }: CommandContext, [word = '']: Args): Reply {
 }
 
 /**
- * RAFT FOLLOWER mode [forwarder]: sets how a follower answers this connection's writes. A node that forwards writes
+ * RAFT FOLLOWER mode [forwarder digest]: sets how a follower answers this connection's writes. A node that forwards writes
  * adds `forwarder` to keep them in order: once one is rejected, so are all later ones, until it repeats this command.
- * Older releases ignore that word.
+ * It also adds the digest of the ACL users under which it authorizes commands. Older releases ignore these words.
  */
 function setFollower(
-  { connection: { client } }: CommandContext,
-  [word = '', role = '']: Args,
+  { connection: { client }, node }: CommandContext,
+  [word = '', role = '', usersDigest]: Args,
 ): Reply {
   const mode = followerModes.find((known) => known === word.toLowerCase());
   if (!mode) return errorReply(`ERR RAFT FOLLOWER takes one of ${followerModes.join(', ')}`);
   client.followerMode = mode;
   client.writeOrder = role === 'forwarder' ? 'kept' : writeOrderIn(mode);
+  if (role === 'forwarder' && usersDigest !== undefined) {
+    client.usersDigest = usersDigest;
+    client.hasOtherUsers ||= usersDigest !== node.access.usersDigest;
+  }
   return okReply;
 }
 
 const serialPattern = /^[0-9]{1,15}$/;
 
-/** RAFT SESSION id serial: makes the next command of this connection, if a write, exactly-once. */
+/**
+ * RAFT SESSION id serial: makes the next command of this connection, if a write, exactly-once. A node that forwards the
+ * write adds the creation number of its client's user.
+ */
 function setSession({ connection }: CommandContext, args: Args): Reply {
-  const [id = '', serial = ''] = args;
-  const isValid = args.length === 2 && id !== '' && serialPattern.test(serial);
+  const { name, birth } = connection.client.login;
+  const [id = '', serial = '', owner = `${birth}`] = args;
+  const argsMax = name === nodeUserName ? 3 : 2;
+  const areNumbers = serialPattern.test(serial) && serialPattern.test(owner);
+  const isValid = args.length <= argsMax && id !== '' && areNumbers;
   if (!isValid || id.length > sessionIdBytesMax) {
     connection.client.session = 'refused';
     return errorReply(
       'ERR RAFT SESSION takes an id and a serial number that increases with each command',
     );
   }
-  connection.client.session = { id, serial: Number(serial) };
+  connection.client.session = {
+    id,
+    serial: Number(serial),
+    ...(owner !== '0' && { owner: Number(owner) }),
+  };
   return okReply;
 }
 

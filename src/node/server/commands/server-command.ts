@@ -41,7 +41,10 @@ export interface ServerCommand extends AccessFacts {
   readonly isAllowedWhileSubscribed?: boolean;
   /** After a rejected MULTI, only commands with this flag run: those that end the transaction or authenticate. */
   readonly isAllowedAfterRefusedMulti?: boolean;
-  /** Whether this call reports or saves the node's state, and so must wait for the client's earlier commands. */
+  /**
+   * Whether this call must wait for the client's earlier commands: because it reports or saves the node's state, or
+   * because it changes who may run them.
+   */
   readonly readsState?: (args: Args) => boolean;
   readonly keys?: KeyPositions;
   /**

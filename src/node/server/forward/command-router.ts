@@ -7,7 +7,7 @@ import type { Reply } from '../../../core/base/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 import type { Outcome } from '../../../core/replica/index.js';
 import type { ConnectionTurns } from '../client/connection-turns.js';
-import type { PendingCommand, Router } from '../client/pending-command.js';
+import type { PendingCommand, Router, WaitingRequest } from '../client/pending-command.js';
 import { leaderWithAddress, type NodeContext } from '../node-context.js';
 import { ForwardingSessions } from './forwarding-sessions.js';
 import { LeaderRoutes } from './leader-routes.js';
@@ -27,7 +27,11 @@ export class CommandRouter implements Router {
   }
 
   /** Acts on the local replica's outcome: replies, blocks the client (as in BLPOP), or forwards to the leader. */
-  handleOutcome(command: PendingCommand, outcome: Outcome, nowMs: number): void {
+  handleOutcome(command: PendingCommand, given: Outcome, nowMs: number): void {
+    // A read may have waited for this node to catch up, and must not reveal what was written after its user lost access.
+    const isChecked =
+      command.isRepeatable && given.type !== 'notLeader' && this.#node.access.isUsed;
+    const outcome = (isChecked && command.refusal()) || given;
     const { isClosed, routes } = command.origin;
     if (outcome.type === 'null' && outcome.wait && !isClosed) {
       this.#node.waitingClients.foundNothing(command, outcome.wait);
@@ -44,6 +48,10 @@ export class CommandRouter implements Router {
     command.mayHaveHappened = outcome.type === 'uncertain';
     if (!routes.isBusy) command.origin.closeIfReset();
     routes.addRefused(command);
+  }
+
+  refuseAfterWait(waiting: WaitingRequest): Reply | null {
+    return this.#node.access.refuseAfterWait(waiting);
   }
 
   /** Records statistics. Blocking commands count as 0 ms, because waiting for data is not server latency. */
@@ -113,6 +121,7 @@ export class CommandRouter implements Router {
       // Read lazily, because the credentials and TLS settings may change before the leader is dialled.
       login: () => this.#node.access.login(),
       onLoginRefused: (login) => this.#node.access.handleRefusedLogin(login),
+      access: this.#node.access,
       get tls() {
         return settings.tls;
       },

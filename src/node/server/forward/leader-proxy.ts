@@ -9,7 +9,7 @@ import type { SessionSerial } from '../../../core/kv/index.js';
 import { failureText, outOfMemoryText } from '../../../core/replica/index.js';
 import { tooManyClients } from '../server-limits.js';
 import type { ForwardingSessions } from './forwarding-sessions.js';
-import { noLeaderReply } from './redirection.js';
+import { noLeaderReply, otherUsersText } from './redirection.js';
 import {
   isFullReply,
   type Login,
@@ -54,6 +54,8 @@ export interface ProxiedCommand extends UpstreamCommand {
   readonly session: SessionSerial | null;
   /** True when an earlier attempt may have taken effect. */
   readonly mayHaveHappened: boolean;
+  /** Returns the error reply if the ACL rules no longer allow the command; otherwise null. */
+  refusal?(): Reply | null;
   settle(reply: Reply): void;
 }
 
@@ -61,6 +63,8 @@ interface QueuedCommand {
   readonly proxied: ProxiedCommand;
   /** The time at which the command fails if no leader has accepted it. */
   deadlineMs: number;
+  /** When a blocking command was last sent. */
+  sentAtMs: number;
   /** Lets the leader deduplicate retries. Not needed for idempotent commands. */
   session: SessionSerial | null;
   /** True when the command was sent before and its outcome is unknown. */
@@ -110,7 +114,7 @@ export class LeaderProxy {
   forward(proxied: ProxiedCommand): void {
     const deadlineMs = performance.now() + leaderWaitMsMax;
     const { session, mayHaveHappened } = proxied;
-    this.#queue.push({ proxied, deadlineMs, session, mayHaveHappened });
+    this.#queue.push({ proxied, deadlineMs, sentAtMs: 0, session, mayHaveHappened });
     this.#proceed();
   }
 
@@ -124,22 +128,33 @@ export class LeaderProxy {
   #proceed(): void {
     if (!this.isBusy) return;
     const login = this.#context.login();
-    if (this.#upstream && this.#upstream.login !== login && this.#sentCount === 0) {
+    const usersDigest = this.#context.access?.usersDigest;
+    const isCurrent = (upstream: Upstream) =>
+      upstream.login === login && upstream.usersDigest === usersDigest;
+    if (this.#upstream && !isCurrent(this.#upstream) && this.#sentCount === 0) {
       this.#upstream.close();
       this.#upstream = null;
     }
     this.#upstream ??= this.#connect(login);
-    if (this.#upstream?.isOpen && this.#upstream.login === login) {
+    if (this.#upstream?.isOpen && isCurrent(this.#upstream)) {
       const openMax = this.#singleCount > 0 ? 1 : sentMax;
       while (this.#sentCount < Math.min(this.#queue.length, openMax) && this.#sendNext());
     }
     this.#timer ??= this.#pollAfter(this.#sentCount > 0 ? leaderCheckIntervalMs : pollIntervalMs);
   }
 
-  /** Sends the next queued command. Returns false if it is a write and no session is free. */
+  /** Sends the next queued command, or refuses it. Returns false if it has to wait, for example for a free session. */
   #sendNext(): boolean {
     const queued = this.#queue[this.#sentCount] as QueuedCommand;
     const { proxied } = queued;
+    const refusal = proxied.refusal?.();
+    if (refusal) {
+      // Replies keep their order.
+      if (this.#sentCount > 0) return false;
+      this.#settle(this.#mayFirstHappen ? uncertain : refusal);
+      return true;
+    }
+    if (proxied.mayWait) queued.sentAtMs = performance.now();
     if (!proxied.isRepeatable) {
       queued.session ??= this.#context.sessions.take(proxied.mayWait);
       if (queued.session === null) return false;
@@ -192,6 +207,7 @@ export class LeaderProxy {
   #receive(reply: Reply): void {
     const failure = reply.type === 'error' ? reply.text : '';
     const isUncertain = failure.startsWith('UNCERTAIN') && !this.#isOverdue;
+    if (failure === otherUsersText) this.#context.access?.catchUp();
     if (isUncertain || failure.startsWith('not leader')) {
       this.#startOver(isUncertain ? this.#sentCount : this.#countBehindRefusal());
       return;
@@ -222,6 +238,9 @@ export class LeaderProxy {
    * were sent may have taken effect.
    */
   #startOver(openCount: number): void {
+    // The time that a blocking command has spent at the leader was not spent waiting for one.
+    for (const queued of this.#queue.slice(0, this.#sentCount - openCount))
+      if (queued.proxied.mayWait) queued.deadlineMs += performance.now() - queued.sentAtMs;
     const open = this.#queue.slice(this.#sentCount - openCount, this.#sentCount);
     for (const queued of open) {
       queued.mayHaveHappened = true;

@@ -54,10 +54,20 @@ export class LeaderRoutes {
   }
 
   /** Forwards an admin command to the leader, and passes the reply to `slot`. */
-  forwardAdmin(words: readonly ByteString[], slot: Pick<ProxiedCommand, 'protocol' | 'settle'>) {
+  forwardAdmin(
+    words: readonly ByteString[],
+    slot: Pick<ProxiedCommand, 'protocol' | 'settle' | 'refusal'>,
+  ) {
     const settle = slot.settle.bind(slot);
+    const refusal = () => slot.refusal?.() ?? null;
     this.#adminCommands ??= new LeaderProxy(this.#context);
-    this.#adminCommands.forward({ ...adminCommand, words, protocol: slot.protocol, settle });
+    this.#adminCommands.forward({
+      ...adminCommand,
+      words,
+      protocol: slot.protocol,
+      settle,
+      refusal,
+    });
   }
 
   /** The CLIENT ID under which this client's forwarded command is blocked on the leader; null if none is. */

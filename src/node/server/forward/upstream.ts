@@ -31,7 +31,16 @@ const forwarderGreeting = ['raft', 'follower', 'error', 'forwarder'];
 
 export type Login = readonly ByteString[] | null;
 
+/** What forwarding needs to know about this node's ACL users. */
+interface ForwardingAccess {
+  /** The leader runs forwarded commands only while its own digest is the same. */
+  readonly usersDigest: string;
+  readonly hasSessionOwners: boolean;
+  catchUp(): void;
+}
+
 export interface UpstreamContext {
+  readonly access?: ForwardingAccess;
   /** Called when the leader rejects a login. Returns true when there is another password to try. */
   onLoginRefused?(login: Login): boolean;
   readonly tls: TlsSettings | null;
@@ -74,6 +83,10 @@ export class Upstream implements TurnTaker {
   #incomingBytes = 0;
   #database = 0;
   #isClosed = false;
+  readonly #greeting: readonly ByteString[];
+  readonly #hasSessionOwners: boolean;
+  /** The digest of the ACL users when this connection was opened. Changed users need a new connection. */
+  readonly usersDigest: string | undefined;
   isOpen = false;
   /** This connection's CLIENT ID on the leader. Null until it is fetched for the first blocking command. */
   clientId: string | null = null;
@@ -90,7 +103,12 @@ export class Upstream implements TurnTaker {
     this.#turns = context.turns;
     this.#runLong = context.runLong;
     this.#onLoginRefused = context.onLoginRefused;
-    const greetings = login ? [login, forwarderGreeting] : [forwarderGreeting];
+    this.usersDigest = context.access?.usersDigest;
+    this.#hasSessionOwners = context.access?.hasSessionOwners ?? false;
+    this.#greeting = this.usersDigest
+      ? [...forwarderGreeting, this.usersDigest]
+      : forwarderGreeting;
+    const greetings = login ? [login, this.#greeting] : [this.#greeting];
     this.#expected = greetings.map(() => false);
     this.#handlers = handlers;
     this.#socket = dial(address, tls);
@@ -125,13 +143,19 @@ export class Upstream implements TurnTaker {
     this.#protocol = protocol;
     if (database !== this.#database) this.#write(['select', `${database}`], false);
     this.#database = database;
-    if (session) this.#write(['raft', 'session', session.id, `${session.serial}`], false);
+    if (session) this.#writeSession(session);
     this.#write(words, true);
+  }
+
+  #writeSession({ id, serial, owner }: SessionSerial): void {
+    // Before rule set 5, the leader may run a release that refuses the third argument.
+    const ownerWords = owner !== undefined && this.#hasSessionOwners ? [`${owner}`] : [];
+    this.#write(['raft', 'session', id, `${serial}`, ...ownerWords], false);
   }
 
   /** Makes the leader accept writes on this connection again after rejecting one. Call with no command in flight. */
   resume(): void {
-    this.#write(forwarderGreeting, false);
+    this.#write(this.#greeting, false);
   }
 
   /** `isExpected` is false for setup commands such as SELECT, whose replies are not passed to the client. */

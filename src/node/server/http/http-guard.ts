@@ -3,8 +3,9 @@
 import type { IncomingMessage } from 'node:http';
 import { isIPv4 } from 'node:net';
 import { isLoopback } from '../../../core/control/index.js';
-import { defaultUserName, denialOf, findCommand, type User } from '../../../core/kv/index.js';
-import type { AccessControl } from '../access/access-control.js';
+import { defaultUserName } from '../../../core/kv/index.js';
+import { type AccessControl, unconfirmedText } from '../access/access-control.js';
+import type { Login } from '../client/client-state.js';
 import { type HttpAnswer, textAnswer } from './http-answer.js';
 import type { HttpRoute } from './http-routes.js';
 
@@ -24,6 +25,7 @@ const noPassword = textAnswer(401, 'password required; send it as Authorization:
   'www-authenticate': 'Basic realm="leto-cluster", charset="UTF-8"',
 });
 const denied = textAnswer(403, 'this user has no permission for that key');
+const unconfirmed = textAnswer(503, unconfirmedText);
 const tooManyGuesses = textAnswer(
   429,
   'too many wrong passwords from your address; try again later',
@@ -72,24 +74,23 @@ function isOwnHost(host: string, localAddress: string | undefined, rules: HostRu
 }
 
 /**
- * Authenticates a request, and returns its user or an error response. An unknown user name is treated as the default
+ * Authenticates a request, and returns its login or an error response. An unknown user name is treated as the default
  * user. The check is delayed for an address that has sent many wrong passwords.
  */
-export function userOf(
+export function loginOf(
   { headers: { authorization = '' }, socket }: IncomingMessage,
   access: AccessControl,
-): User | HttpAnswer | Promise<User | HttpAnswer> {
+): Login | HttpAnswer | Promise<Login | HttpAnswer> {
   const { guesses } = access;
   const [scheme = '', ...credentials] = authorization.split(' ');
   const given = givenPassword(scheme.toLowerCase(), credentials.join(' '));
-  const defaultUser = access.isOpen ? access.userOf(defaultUserName) : undefined;
-  if (given === null) return defaultUser ?? noPassword;
+  if (given === null) return access.isOpen ? access.anonymous : noPassword;
   const [name, password] = given.map((text) => Buffer.from(text).toString('latin1'));
   const named = access.userOf(name ?? '') ? name : defaultUserName;
   const address = socket.remoteAddress ?? '';
   const check = () => {
-    const user = access.userWith(named ?? '', password ?? '');
-    if (user) return user;
+    const login = access.logIn(named ?? '', password ?? '');
+    if (login) return login;
     guesses.wrongFrom(address);
     return noPassword;
   };
@@ -101,11 +102,33 @@ export function userOf(
   );
 }
 
-/** Returns the refusal of a request whose command the user may not run, otherwise null. */
-export function refuseDenied(user: User, route: HttpRoute): HttpAnswer | null {
+/** Returns the refusal of a request that the ACL rules do not allow at this moment, otherwise null. */
+export function refuseDenied(
+  access: AccessControl,
+  login: Login,
+  route: HttpRoute,
+): HttpAnswer | null {
+  if (!access.isUsed) return null;
+  const request = requestOf(route);
+  if (!access.allows(login, null)) return noPassword;
+  if (!access.allows(login, request)) return denied;
+  return access.isUnconfirmed(login, request) ? unconfirmed : null;
+}
+
+/** Like `refuseDenied`, but first waits a moment if the node has yet to confirm the rules that allow the request. */
+export async function refuseOnceConfirmed(
+  access: AccessControl,
+  login: Login,
+  route: HttpRoute,
+): Promise<HttpAnswer | null> {
+  if (access.isUnconfirmed(login, requestOf(route))) await access.untilConfirmed();
+  return refuseDenied(access, login, route);
+}
+
+/** Returns the Redis command whose permission a route needs, or null. */
+function requestOf(route: HttpRoute): readonly string[] | null {
   if (route.type !== 'get' && route.type !== 'set' && route.type !== 'delete') return null;
-  const spec = findCommand(route.type === 'delete' ? 'del' : route.type);
-  return spec && denialOf(user, spec, [route.key]) ? denied : null;
+  return [route.type === 'delete' ? 'del' : route.type, route.key];
 }
 
 /** Parses Basic or Bearer credentials into a user name (empty for Bearer) and a password. Null for other schemes. */

@@ -45,7 +45,13 @@ import {
   toHttpAnswer,
 } from './http-answer.js';
 import { withBody } from './http-bodies.js';
-import { type HttpScheme, refuseDenied, refuseForeign, userOf } from './http-guard.js';
+import {
+  type HttpScheme,
+  loginOf,
+  refuseDenied,
+  refuseForeign,
+  refuseOnceConfirmed,
+} from './http-guard.js';
 import { findRoute, type HttpRoute } from './http-routes.js';
 import type { HttpModules } from './load-http.js';
 
@@ -181,17 +187,26 @@ export class HttpServer extends ClientPort<Server> {
     const route = findRoute(method, url);
     const foreign = this.#refuseForeign(incoming, route);
     if (foreign) return foreign;
-    if (!isProbe(route)) {
-      const user = await userOf(incoming, this.#node.access);
-      const refusal = 'status' in user ? user : refuseDenied(user, route);
-      if (refusal) return refusal;
+    if (isProbe(route)) return this.#runRoute(route, incoming);
+    const { access } = this.#node;
+    const login = await loginOf(incoming, access);
+    if ('status' in login) return login;
+    const refusal = await refuseOnceConfirmed(access, login, route);
+    if (refusal) return refusal;
+    // The rules may change while a read waits for this node to catch up, or while a body arrives.
+    const refuseNow = () => refuseDenied(access, login, route);
+    if (route.type === 'get') {
+      const answer = await this.#runRoute(route, incoming);
+      return refuseNow() ?? answer;
     }
     if (route.type !== 'set' || route.value !== null) return this.#runRoute(route, incoming);
     if (!this.#raft.leadership) return this.#notLeader(url);
     if (headers.expect !== undefined) response.writeContinue();
     try {
-      return await withBody(this.#node.clientMemory, incoming, (value) =>
-        this.#runRoute({ ...route, value }, incoming),
+      return await withBody(
+        this.#node.clientMemory,
+        incoming,
+        async (value) => refuseNow() ?? this.#runRoute({ ...route, value }, incoming),
       );
     } catch (error) {
       if (incoming.socket.destroyed) return null;

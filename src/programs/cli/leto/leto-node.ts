@@ -46,7 +46,7 @@ import type { LetoLog } from './log.js';
 import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.js';
 import { OwnMembership } from './own-membership.js';
 import { initialMembers, type LetoPlan, toLetoNodeSettings } from './plan.js';
-import type { LetoProtection } from './protection.js';
+import { exposureWarnings, type LetoProtection, openEndpoints } from './protection.js';
 import { rehearseStart } from './rehearse-start.js';
 import { isClusterOf, type StaticCluster } from './static-members.js';
 
@@ -120,6 +120,11 @@ export class LetoNode implements Closable {
     };
     this.#plan = { ...this.#plan, protection: next };
     this.#node?.protect(next);
+  }
+
+  /** True if new clients would need no password under these settings. Until the data is read, only the settings count. */
+  isOpenWith(protection: LetoProtection): boolean {
+    return this.#node?.isOpenWith(protection) ?? protection.password === null;
   }
 
   /** Handles a fatal error: rejects the `failed` promise with it, and closes the node by force. */
@@ -272,7 +277,10 @@ export class LetoNode implements Closable {
     await disk.opened;
     setV8Flags();
     try {
+      const { protection } = this.#plan;
       this.#node = await this.#startNode(disk, clusterId);
+      // A reload during the start found no node to pass its settings to.
+      if (protection !== this.#plan.protection) this.#node.protect(this.#plan.protection);
     } catch (error) {
       await disk.close();
       // Startup failed, so delete the data that it created. The exception is a static cluster (--cluster), whose other
@@ -292,9 +300,23 @@ export class LetoNode implements Closable {
       post: (message) => this.#handleNodeMessage(message),
       onDiskFailed: (error) => this.crash(error),
       observer: this.#log,
+      onOpen: (when) => this.#checkOpenPorts(when),
       clock: ClusterClock.create(1, realNowMs),
       http: await loadHttp(settings),
     });
+  }
+
+  /**
+   * Refuses to start a node that other machines could use without a password. If an ACL rule opens a running node, it only
+   * warns, because someone with the right to do so has just asked for that.
+   */
+  #checkOpenPorts(when: 'atStart' | 'later'): void {
+    const { isInsecure = false, warnings: logged } = this.#plan;
+    const warnings = openEndpoints(this.#plan).flatMap((each) =>
+      exposureWarnings(each, isInsecure || when === 'later'),
+    );
+    for (const warning of warnings)
+      if (when === 'later' || !logged.includes(warning)) this.#log.warn(`WARNING: ${warning}`);
   }
 
   #addressesText(): string {

@@ -25,15 +25,17 @@ import {
   type ValueKind,
 } from '../../../core/control/index.js';
 import { userPath } from '../../../node/platform/index.js';
-import { nodeIdIn } from '../../../node/runtime/index.js';
+import { holdsNodeData, nodeIdIn } from '../../../node/runtime/index.js';
 import { printError } from '../shell/output.js';
 import { defaultValueOf, type FlagName, type FlagValues } from './flags.js';
 import type { MemberEndpoint } from './join.js';
 import { type LogLevel, logLevels } from './log.js';
 import {
+  type ClientPorts,
   exposureWarnings,
   type LetoProtection,
   type ListenEndpoint,
+  openEndpoints,
   readProtection,
 } from './protection.js';
 import { isRaftdStyle, withRaftdFlags } from './raftd-flags.js';
@@ -59,6 +61,8 @@ export interface LetoPlan {
   /** The Redis or HTTP address of a member of the cluster to join; null when there is none. */
   readonly join: Address | null;
   readonly protection: LetoProtection;
+  /** From -insecure: other machines may reach a port that nothing protects. */
+  readonly isInsecure?: true;
   readonly follower: FollowerMode;
   /** From -master-name: an additional name under which Sentinel clients can look up the leader. */
   readonly masterName?: string;
@@ -97,16 +101,13 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
   const http = flags.has('http') ? addressOf(flags, 'http') : null;
   const knownHost = (address: Address) => (isWildcard(address) ? raft.host : address.host);
   const { protection, warnings } = readProtection(flags);
-  const endpoints = [
-    clientEndpoint('listen', listen, protection),
-    ...(http ? [clientEndpoint('http', http, protection)] : []),
-    peerEndpoint(raftBind, protection),
-  ];
   const isInsecure = Boolean(flags.get('insecure'));
-  const notes = [...warnings, ...endpoints.flatMap((each) => exposureWarnings(each, isInsecure))];
+  const notes = [...warnings];
+  const folder = folderOf(flags, id, (text) => notes.push(text));
+  notes.push(...checkPorts({ listen, http, protection, raftBind, folder }, isInsecure));
   return {
     id,
-    folder: folderOf(flags, id, (text) => notes.push(text)),
+    folder,
     listen,
     http,
     raftBind,
@@ -116,6 +117,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     ...clusterIdOf(flags),
     join: flags.has('join') ? joinAddressOf(flags, protection) : null,
     protection,
+    ...(isInsecure && { isInsecure }),
     follower: readFlag(flags, 'follower', oneOf(followerModes)),
     ...masterNameOf(flags),
     ...keyspaceEventsOf(flags),
@@ -301,19 +303,19 @@ function readFlag<T>(flags: FlagValues, name: FlagName, { read, mustBe }: ValueK
   throw badFlag(name, `is "${text}"; it must be ${mustBe}`);
 }
 
-function clientEndpoint(
-  flag: FlagName,
-  address: Address,
-  protection: LetoProtection,
-): ListenEndpoint {
-  return {
-    flag,
-    address,
-    risk: 'anyone there can read and write all keys',
-    isProtected: protection.password !== null || protection.tls !== null,
-    missingProtection: 'no password and no encryption',
-    remedy: '-password-file or -tls-cert',
-  };
+/**
+ * Returns warnings for the ports that other machines can use without protection. The ACL rules in a node's data may set or
+ * remove the password, so the client ports of a node with data are checked once it has read them (leto-node.ts).
+ * @throws {LetoError} LETO_BAD_OPTION for such a port without -insecure
+ */
+function checkPorts(
+  plan: ClientPorts & Pick<LetoPlan, 'raftBind' | 'folder'>,
+  isInsecure: boolean,
+): string[] {
+  const { protection, raftBind, folder } = plan;
+  const isOpen = protection.password === null && !holdsNodeData(folder);
+  const endpoints = [...(isOpen ? openEndpoints(plan) : []), peerEndpoint(raftBind, protection)];
+  return endpoints.flatMap((each) => exposureWarnings(each, isInsecure));
 }
 
 function peerEndpoint(address: Address, { secret, tls }: LetoProtection): ListenEndpoint {
@@ -323,7 +325,7 @@ function peerEndpoint(address: Address, { secret, tls }: LetoProtection): Listen
     risk: 'anyone there can take over the cluster',
     isProtected: secret !== null || tls !== null,
     missingProtection: 'no secret and no encryption',
-    remedy: '-secret-file or -tls-cert',
+    remedy: 'choose a loopback address, give -secret-file or -tls-cert',
   };
 }
 

@@ -6,6 +6,7 @@
 import { badOption } from '../../../core/base/index.js';
 import {
   type Address,
+  endOverrideCommand,
   formatAddress,
   isLoopback,
   type TlsSettings,
@@ -65,6 +66,29 @@ export interface ListenEndpoint {
   readonly remedy: string;
 }
 
+/** The ports on which a node serves clients, and what protects them. */
+export interface ClientPorts {
+  readonly listen: Address;
+  readonly http: Address | null;
+  readonly protection: LetoProtection;
+}
+
+/** Describes the client ports of a node that admits clients without a password. */
+export function openEndpoints({ listen, http, protection }: ClientPorts): ListenEndpoint[] {
+  const common = {
+    risk: 'anyone there can read and write all keys',
+    isProtected: protection.tls !== null,
+    missingProtection: 'no password and no encryption',
+    remedy: 'choose a loopback address, give -password-file or -tls-cert',
+    ...(protection.password !== null && {
+      risk: 'the ACL rule nopass lets anyone there in without the configured password',
+      remedy: `start on a loopback address and send ${endOverrideCommand}`,
+    }),
+  };
+  const resp: ListenEndpoint = { ...common, flag: 'listen', address: listen };
+  return http ? [resp, { ...common, flag: 'http', address: http }] : [resp];
+}
+
 /**
  * Returns warnings for a port that is reachable and unprotected on purpose (-insecure).
  * @throws {LetoError} LETO_BAD_OPTION when it is reachable and unprotected without -insecure
@@ -74,5 +98,5 @@ export function exposureWarnings(endpoint: ListenEndpoint, isInsecure: boolean):
   if (isLoopback(address) || isProtected) return [];
   const text = `-${flag} ${formatAddress(address)} can be reached from other machines, and ${risk}`;
   if (isInsecure) return [`${text}: there is ${missingProtection}`];
-  throw badOption(`${text}; choose a loopback address, give ${remedy}, or add -insecure`);
+  throw badOption(`${text}; ${remedy}, or add -insecure`);
 }

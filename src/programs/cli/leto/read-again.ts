@@ -9,6 +9,7 @@ import type { FlagValues } from './flags.js';
 import type { LetoNode } from './leto-node.js';
 import type { LetoLog } from './log.js';
 import { type LetoPlan, planLeto } from './plan.js';
+import { exposureWarnings, openEndpoints } from './protection.js';
 
 /** The settings with which the node was started. */
 export interface StartSettings {
@@ -25,7 +26,7 @@ export interface StartSettings {
  */
 export function readAgain(
   started: StartSettings,
-  node: Pick<LetoNode, 'protection' | 'protect'>,
+  node: Pick<LetoNode, 'protection' | 'protect' | 'isOpenWith'>,
   log: LetoLog,
 ): void {
   const { id } = started.plan;
@@ -33,10 +34,9 @@ export function readAgain(
     const warn = (warning: string) => log.warn(`WARNING: ${warning}`);
     const flags = currentFlags(started, warn);
     const plan = planLeto(flags, id);
-    if (plan.protection.password === null && !flags.get('insecure'))
-      checkPasswordRemoval({ ...started.plan, protection: node.protection });
-    const { protection, level, warnings } = plan;
-    for (const warning of warnings) warn(warning);
+    const { protection, level } = plan;
+    const exposed = node.isOpenWith(protection) ? checkOpenPorts(started.plan, plan, node) : [];
+    for (const warning of new Set([...plan.warnings, ...exposed])) warn(warning);
     log.setLevel(level);
     node.protect(protection);
     log.notice(`${id} has read its certificates, password and log level again`);
@@ -56,18 +56,30 @@ function currentFlags(started: StartSettings, warn: (warning: string) => void): 
 }
 
 /**
- * Checks the ports that are in use. The new settings may be safe without a password because they turn TLS on or name
- * loopback addresses, but those changes need a restart.
- * @throws {LetoError} LETO_BAD_OPTION if only the password protects a port that other machines can reach
+ * Returns the warnings for a reload after which clients need no password. It checks the ports that are in use: the new
+ * settings may turn TLS on or name loopback addresses, but those changes need a restart.
+ * @throws {LetoError} LETO_BAD_OPTION if the reload would open a port that other machines can reach
  */
-function checkPasswordRemoval({ listen, http, protection }: LetoPlan): void {
-  if (protection.password === null || protection.tls !== null) return;
+function checkOpenPorts(
+  started: LetoPlan,
+  plan: LetoPlan,
+  node: Pick<LetoNode, 'protection' | 'isOpenWith'>,
+): string[] {
+  const { listen, http } = started;
+  const { tls } = node.protection;
   const exposed = [listen, http].find((address) => address && !isLoopback(address));
-  if (!exposed) return;
-  throw badOption(
-    `the new settings have no password, but other machines can still reach ${formatAddress(exposed)}; ` +
-      'put password-file back, or restart the node',
-  );
+  const opensNow = !node.isOpenWith(node.protection);
+  if (opensNow && exposed && tls === null && !plan.isInsecure)
+    throw badOption(
+      `the new settings have no password, but other machines can still reach ${formatAddress(exposed)}; ` +
+        'put password-file back, or restart the node',
+    );
+  // Settings with which the node could not start again are invalid.
+  if (plan.protection.password === null)
+    for (const endpoint of openEndpoints(plan))
+      exposureWarnings(endpoint, plan.isInsecure ?? false);
+  const inUse = openEndpoints({ listen, http, protection: { ...plan.protection, tls } });
+  return inUse.flatMap((endpoint) => exposureWarnings(endpoint, true));
 }
 
 /** Returns the names of the changed settings that only take effect after a restart. */

@@ -28,13 +28,13 @@ const malformed = errorReply('ERR a command of a user is its name and the words 
 
 /**
  * Applies ACL SETUSER. `secret` becomes the secret by which nodes authenticate each other, unless one is already set.
- * `password` is the password rule that the default user starts with, if this call creates it.
+ * `password` describes the configured password of the node that received the command, in ACL rules.
  */
 function runSet(
-  { owner: { users } }: Store,
+  { owner: { users, rules: ruleSet } }: Store,
   [secret = '', password = '', name = '', ...rules]: Args,
 ): Reply {
-  users.set(users.preview(name, rules, password));
+  users.set(users.preview(name, rules, password, ruleSet));
   // Never replace the inter-node secret, so that nodes that authenticated with it stay connected.
   if (users.secret === '') users.secret = secret;
   return okReply;
@@ -78,6 +78,16 @@ export const userCommands: readonly CommandSpec[] = [
     run: runDelete,
   },
 ];
+
+export function changesUsers(command: Pick<Command, 'spec'> | null): boolean {
+  return command?.spec.name === 'user_set' || command?.spec.name === 'user_delete';
+}
+
+/** Returns the names of the users that a command sets or deletes. Empty for any other command. */
+export function changedUserNames({ spec, args }: Command): readonly ByteString[] {
+  if (spec.name === 'user_set') return args.slice(2, 3);
+  return spec.name === 'user_delete' ? args : [];
+}
 
 /** Strips the inter-node secret and the password from the arguments of `user_set`, the logged form of ACL SETUSER. */
 export function withoutSecret(name: string, args: Args): readonly ByteString[] {

@@ -62,6 +62,7 @@ export async function upDetached(
   child.unref();
   show(outcome.status, json);
   for (const line of outcome.pageLines) showPageLine(line, { json });
+  if (outcome.warning !== null) printError(outcome.warning);
   if (outcome.failure === null) return exitCodes.done;
   printError(outcome.failure);
   return exitCodes.timedOut;

@@ -5,6 +5,7 @@ import {
   type ClusterOptions,
   commandLineFor,
   failedNodes,
+  findPasswordOverride,
   isReadyBesideFailed,
   leaderOf,
   planCluster,
@@ -27,6 +28,7 @@ export type BackgroundMessage =
       readonly type: 'ready';
       readonly status: Status;
       readonly failure: string | null;
+      readonly warning: string | null;
       readonly pageLines: readonly string[];
     }
   | { readonly type: 'failed'; readonly message: string; readonly exitCode: number };
@@ -49,7 +51,8 @@ export async function up(
     const outcome = await untilReady(cluster, flags, !showsTui(flags, globals));
     if (!outcome) return;
     await ready.file?.write(outcome.status);
-    notifyParent({ type: 'ready', ...outcome, pageLines });
+    const warning = findPasswordOverride(cluster.view().events);
+    notifyParent({ type: 'ready', ...outcome, warning, pageLines });
   };
   try {
     await hostCluster({ start, announce, access: options }, flags, globals);

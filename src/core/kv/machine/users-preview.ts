@@ -1,0 +1,76 @@
+/** Works out what the ACL users will be once some log entries are applied, without applying the other commands. */
+
+import { type ByteString, LetoError } from '../../base/index.js';
+import { changedUserNames, changesUsers } from '../commands/users/user-commands.js';
+import { firstRuleSet } from '../rule-sets.js';
+import { Keyspace } from '../store/keyspace.js';
+import type { Users } from '../store/users.js';
+import { type CommandStart, decodePieces, decodeStart, decodeTime } from './codec.js';
+import { CommandParts, decodePart } from './command-parts.js';
+import { Sessions } from './sessions.js';
+import { StateMachine } from './state-machine.js';
+
+export class UsersPreview {
+  readonly #source: StateMachine;
+  /** Holds the users, and what decides whether a change to them takes effect. Most logs have no change, and need none. */
+  #machine: StateMachine | null = null;
+  #ruleSet = firstRuleSet.number;
+
+  /** Begins at the current state of `source`, which it never changes. */
+  constructor(source: StateMachine) {
+    this.#source = source;
+    const { unfinished } = source.parts;
+    if (changesUsers(startOf(unfinished[0]))) this.#machine = copyForUsers(source, unfinished);
+  }
+
+  /** The users after the entries taken so far. */
+  get users(): Users {
+    return (this.#machine ?? this.#source).keyspace.users;
+  }
+
+  /**
+   * Takes the next entry of the kind `command`, which `source` must not have applied yet. Returns the names of the users
+   * that it may have changed.
+   */
+  take(data: ByteString): readonly ByteString[] {
+    const part = decodePart(data);
+    const isLaterPart = part !== null && part.number > 0;
+    const start = isLaterPart ? null : startOf(part?.bytes ?? data);
+    this.#ruleSet = Math.max(this.#ruleSet, start?.ruleSet ?? 0);
+    if (part?.number === 0) this.#machine?.parts.clear();
+    const earlierParts = (isLaterPart && this.#machine?.parts.unfinished) || [];
+    if (!changesUsers(start) && earlierParts.length === 0) return [];
+    const pieces = [...earlierParts, part?.bytes ?? data];
+    this.#machine ??= copyForUsers(this.#source, []);
+    const { keyspace, ruleSets } = this.#machine;
+    const rules = ruleSets[Math.max(this.#ruleSet, keyspace.rules.number) - 1];
+    if (!rules) return [];
+    keyspace.rules = rules;
+    this.#machine.apply(data);
+    return part && part.number < part.count - 1 ? [] : changedUserNames(decodePieces(pieces));
+  }
+}
+
+function copyForUsers(source: StateMachine, unfinished: readonly ByteString[]): StateMachine {
+  const keyspace = new Keyspace(undefined, undefined, source.keyspace.users.copy());
+  keyspace.rules = source.keyspace.rules;
+  const sessions = new Sessions(source.sessions.countMax);
+  for (const session of source.sessions.values()) sessions.recordUse(session);
+  return new StateMachine(keyspace, sessions, new CommandParts(unfinished), source.ruleSets);
+}
+
+/** Returns the timestamp of an entry that changes users. Null for any other, and for a part of a large command. */
+export function userChangeTimeMs(data: ByteString): number | null {
+  const start = decodePart(data) ? null : startOf(data);
+  return start && changesUsers(start) ? start.logTimeMs : null;
+}
+
+/** An unreadable entry is skipped here. It stops the node when it is applied, with a message that says what to do. */
+function startOf(data: ByteString | undefined): CommandStart | null {
+  try {
+    return data === undefined || decodeTime(data) !== null ? null : decodeStart(data, 0);
+  } catch (error) {
+    if (error instanceof LetoError) return null;
+    throw error;
+  }
+}

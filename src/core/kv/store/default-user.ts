@@ -1,0 +1,66 @@
+/**
+ * The default user, whose password is the one that each node is configured with until an ACL rule sets or removes one.
+ * The replicated state records only which of the two holds. node/server/access/default-password.ts fills in the password.
+ */
+
+import type { ByteString } from '../../base/index.js';
+import type { RuleSet } from '../rule-sets.js';
+import { newUser, type User, withRule } from './user.js';
+
+/** The user for clients that do not authenticate with a user name. */
+export const defaultUserName = 'default';
+
+/** The ACL rule that gives the default user the configured password again. */
+export const configuredPasswordRule = 'configpass';
+
+/** The ACL rules that describe the default user of a new cluster, apart from its password. */
+const initialRules = ['on', '~*', '&*', '+@all'];
+
+/** The ACL rules that undo every change to the default user. */
+export const restoringRules = ['reset', ...initialRules, configuredPasswordRule];
+
+/**
+ * True unless an ACL rule has overridden the configured password. Before rule set 5, `nopass` may have been copied from a
+ * node without a password, so it does not count as an override.
+ */
+export function usesConfiguredPassword({ isOpen, isOpenByRule }: User): boolean {
+  return isOpen && !isOpenByRule;
+}
+
+/** The default user before any ACL rule has changed it. */
+export const initialDefaultUser: User = [...initialRules, 'nopass'].reduce(
+  withRule,
+  newUser(defaultUserName, 0),
+);
+
+/**
+ * Applies ACL rules to the default user, which is `stored`, or else new with the creation number `birth`. `password` holds
+ * the rules, such as `#<hash>`, that describe the configured password of the node that received the command.
+ */
+export function defaultUserWith(
+  stored: User | undefined,
+  birth: number,
+  rules: readonly ByteString[],
+  password: ByteString,
+  { keepsConfiguredPassword }: RuleSet,
+): User {
+  const passwordRules = password.match(/\([^)]*\)|\S+/g) ?? [];
+  if (keepsConfiguredPassword) {
+    const first = stored ?? { ...initialDefaultUser, birth };
+    return rules.reduce((user, rule) => withDefaultRule(user, rule, passwordRules), first);
+  }
+  const copied = () =>
+    [...initialRules, ...passwordRules].reduce(withRule, newUser(defaultUserName, birth));
+  return rules.reduce(withRule, stored ?? copied());
+}
+
+function withDefaultRule(user: User, rule: ByteString, passwordRules: readonly ByteString[]): User {
+  const word = rule.toLowerCase();
+  const { isOpenByRule, ...unmarked } = user;
+  if (word === configuredPasswordRule) return withRule(unmarked, 'nopass');
+  if (word === 'nopass') return { ...withRule(user, rule), isOpenByRule: true };
+  // As in Redis, adding or removing one password starts from the passwords that work now.
+  const startsFromConfigured = /^[#!]/.test(rule) && usesConfiguredPassword(user);
+  const changed = [...(startsFromConfigured ? passwordRules : []), rule].reduce(withRule, unmarked);
+  return isOpenByRule && changed.isOpen ? { ...changed, isOpenByRule } : changed;
+}

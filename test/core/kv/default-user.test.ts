@@ -1,0 +1,116 @@
+/** Tests which ACL rules override the default user's configured password, and to whom a session belongs. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  CommandSplitter,
+  encodeCommand,
+  encodePart,
+  findCommand,
+  StateMachine,
+  UsersPreview,
+  usesConfiguredPassword,
+} from '../../../src/core/kv/index.js';
+import { restore, slicesOf } from './machine-state.js';
+
+const [configured, other] = ['a', 'b'].map((digit) => digit.repeat(64));
+
+function entry(line: string, metadata = {}): string {
+  const [name, ...args] = line.split(' ');
+  return encodeCommand(
+    { spec: findCommand(name), args },
+    { logTimeMs: 0, session: null, ...metadata },
+  );
+}
+
+const setDefault = (rules: string, ruleSet: number, password = `#${configured}`) =>
+  entry(`user_set secret ${password} default ${rules}`, { ruleSet });
+
+const restored = (machine: StateMachine) => restore(slicesOf(machine.beginSnapshot(), 100));
+
+function passwordIn(machine: StateMachine) {
+  const user = machine.keyspace.users.get('default');
+  if (usesConfiguredPassword(user)) return 'configured';
+  return user.isOpen ? 'none needed' : user.passwords;
+}
+
+for (const [what, rules, expected] of [
+  [
+    'rules about commands, keys and channels',
+    '-hgetall resetkeys resetchannels off (+get)',
+    'configured',
+  ],
+  ['an added password', `#${other}`, [configured, other]],
+  ['a replaced password', `resetpass #${other} -get`, [other]],
+  ['a removed password', `!${configured}`, []],
+  ['reset', 'nopass reset', []],
+  ['nopass', 'nopass -get', 'none needed'],
+  ['a password after nopass', `nopass #${other}`, [other]],
+  ['configpass after nopass', 'nopass CONFIGPASS', 'configured'],
+  ['configpass after a password', `#${other} configpass`, 'configured'],
+] as const)
+  test(`the default user has the expected password after ${what}, also in a snapshot`, () => {
+    const machine = new StateMachine();
+    for (const rule of rules.split(' '))
+      assert.equal(machine.apply(setDefault(rule, 5)).type, 'simple');
+    assert.deepEqual(passwordIn(machine), expected);
+    assert.deepEqual(passwordIn(restored(machine)), expected);
+    assert.equal(restored(machine).digest(), machine.digest());
+  });
+
+test('a log from before rule set 5 keeps a password that it copied, but its nopass is no override', () => {
+  const after = (data: string) => {
+    const machine = new StateMachine();
+    machine.apply(data);
+    return passwordIn(restored(machine));
+  };
+  assert.deepEqual(after(setDefault('-get', 4)), [configured]);
+  assert.equal(after(setDefault('-get', 4, 'nopass')), 'configured');
+  assert.equal(after(setDefault('nopass', 4)), 'configured');
+  assert.equal(new StateMachine().apply(setDefault('configpass', 4)).type, 'error');
+});
+
+const increment = (ruleSet: number, owner?: number) =>
+  entry('incr n', { ruleSet, session: { id: 'c', serial: 1, owner } });
+
+test('users that choose the same session id have separate sessions, also after a snapshot', () => {
+  const replies = (machine: StateMachine) =>
+    [undefined, 1, 2].map((owner) => machine.apply(increment(5, owner)).value);
+  const machine = new StateMachine();
+  assert.deepEqual(replies(machine), [1n, 2n, 3n]);
+  assert.deepEqual(replies(restored(machine)), [1n, 2n, 3n]);
+});
+
+test('a write from before rule set 5 does not run twice if its user retries it afterwards', () => {
+  const machine = new StateMachine();
+  machine.apply(increment(4));
+  machine.apply(entry('set a b', { ruleSet: 5 }));
+  assert.equal(restored(machine).apply(increment(5, 1)).value, 1n);
+});
+
+test('a preview of a log has the users that applying it gives, wherever the preview begins', () => {
+  const splitter = new CommandSplitter([entry(`user_delete ann ${'x'.repeat(100)}`)], 50);
+  const parts = Array.from({ length: splitter.count }, () => encodePart(splitter.take(0)));
+  const retried = entry('user_set secret nopass bob on', { session: { id: 'c', serial: 1 } });
+  const log = [
+    ...[entry('user_set secret nopass ann on'), entry('set a b', { ruleSet: 5 }), retried],
+    ...[
+      entry('user_set secret nopass default nopass'),
+      entry('user_set secret nopass bob off'),
+      retried,
+    ],
+    ...[parts[0], entry('set a c'), ...parts.slice(1)],
+  ];
+  const whole = new StateMachine();
+  for (const data of log) whole.apply(data);
+  for (let applied = 0; applied < log.length; applied += 1) {
+    const machine = new StateMachine();
+    for (const data of log.slice(0, applied)) machine.apply(data);
+    const digest = machine.digest();
+    const preview = new UsersPreview(machine);
+    const names = log.slice(applied).flatMap((data) => preview.take(data));
+    assert.deepEqual(preview.users.all(), whole.keyspace.users.all());
+    assert.ok(names.includes('ann'));
+    assert.equal(machine.digest(), digest);
+  }
+});

@@ -1,0 +1,154 @@
+/** Tests a node that has missed a change to the ACL users, and commands that wait while the users change. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { allRuleSets } from '../../../src/core/kv/index.js';
+import { until } from '../../helpers/leto.js';
+import { HttpNode } from './http-node.js';
+import { startElected } from './test-cluster.js';
+import type { TestNode } from './test-node.js';
+
+/** Three nodes that forward writes, and the user ann. */
+async function setUp(t: TestContext) {
+  const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+  const [leader, , follower] = cluster.nodes;
+  for (const { id: peer } of cluster.nodes.slice(1))
+    leader.replica.handle({ type: 'peerRuleSet', peer, ruleSetMax: allRuleSets.length });
+  const admin = await (await follower.connect(t)).ask('acl setuser ann on >old ~* &* +@all');
+  assert.equal(admin, '+OK');
+  const logIn = async (node: TestNode) => {
+    const client = await node.connect(t);
+    assert.equal(await client.ask('auth ann old'), '+OK');
+    return client;
+  };
+  /** Lets time pass until the follower has applied what the leader has. */
+  const catchUp = async () => {
+    cluster.shouldDrop = () => false;
+    await until(() => {
+      for (const node of cluster.nodes) node.clock.advance(25);
+      return follower.replica.raftState.lastApplied === leader.replica.raftState.lastApplied;
+    });
+  };
+  return { cluster, leader, follower, admin: await leader.connect(t), logIn, catchUp };
+}
+
+test('a login with a password that the cluster had already replaced ends when the node catches up', async (t) => {
+  const { cluster, follower, admin, logIn, catchUp } = await setUp(t);
+  cluster.isolate(follower.id);
+  await admin.ask('acl setuser ann resetpass >new');
+  follower.clock.advance(5);
+  const late = await logIn(follower);
+  await catchUp();
+  assert.equal(await late.closed(), '');
+});
+
+test('a client of a follower stays logged in when its password is replaced after its login', async (t) => {
+  const { follower, admin, logIn, catchUp } = await setUp(t);
+  const ann = await logIn(follower);
+  await admin.ask('acl setuser ann resetpass >new');
+  await catchUp();
+  assert.equal(await ann.ask('set a 1'), '+OK');
+});
+
+for (const [change, refusal] of [
+  ['acl deluser ann', /^-NOAUTH/],
+  ['acl setuser ann -set', /^-NOPERM/],
+] as const)
+  test(`the leader does not run a write that a cut-off follower forwards after "${change}"`, async (t) => {
+    const { cluster, leader, follower, admin, logIn, catchUp } = await setUp(t);
+    const ann = await logIn(follower);
+    assert.equal(await ann.ask('set a before'), '+OK');
+    cluster.isolate(follower.id);
+    await admin.ask(change);
+    const { counters } = leader.service;
+    const { connectionsReceived } = counters;
+    ann.send('set a after');
+    await leader.until(() => counters.connectionsReceived > connectionsReceived + 1);
+    await catchUp();
+    assert.match(String(await ann.value()), refusal);
+    assert.equal(await admin.ask('get a'), 'before');
+  });
+
+test('a follower forwards writes again without waiting for a heartbeat after a harmless ACL change', async (t) => {
+  const { follower, admin, logIn } = await setUp(t);
+  const ann = await logIn(follower);
+  assert.equal(await ann.ask('incr n'), 1);
+  await admin.ask('acl setuser ann -keys');
+  ann.send('incr n', 'incr n', 'get n');
+  assert.deepEqual(await ann.values(3), [2, 3, '3']);
+});
+
+test('a read that waits for its node to catch up is refused if its user has lost the key meanwhile', async (t) => {
+  const { cluster, follower, admin, logIn, catchUp } = await setUp(t);
+  const ann = await logIn(follower);
+  const http = await HttpNode.start(t, follower);
+  cluster.shouldDrop = ({ to, type }) => to === follower.id && type === 'AppendEntries';
+  await admin.ask('acl setuser ann resetkeys');
+  await admin.ask('set a private');
+  const submit = t.mock.method(follower.driver, 'request');
+  ann.send('get a');
+  const overHttp = http.ask('GET /db/a', undefined, { authorization: `Basic ${btoa('ann:old')}` });
+  await follower.until(() => submit.mock.callCount() === 2);
+  await catchUp();
+  assert.match(String(await ann.value()), /^-NOPERM/);
+  assert.equal((await overHttp).status, 403);
+});
+
+for (const role of ['leader', 'follower'] as const) {
+  test(`a BLPOP that waits at the ${role} takes no element after its user has lost the key`, async (t) => {
+    const nodes = await setUp(t);
+    const { leader, admin } = nodes;
+    const ann = await nodes.logIn(nodes[role]);
+    ann.send('blpop jobs 0');
+    await leader.until(() => leader.service.waitingClients.size === 1);
+    await admin.ask('acl setuser ann resetkeys');
+    await admin.ask('rpush jobs private');
+    assert.match(String(await ann.value()), /^-NOPERM/);
+    assert.equal(await admin.ask('llen jobs'), 1);
+  });
+
+  test(`a BLPOP that waits at the ${role} gets its element after a harmless ACL change`, async (t) => {
+    const nodes = await setUp(t);
+    const { leader, admin } = nodes;
+    const ann = await nodes.logIn(nodes[role]);
+    ann.send('blpop jobs 0');
+    await leader.until(() => leader.service.waitingClients.size === 1);
+    // The command has waited for longer than a command may wait for a leader.
+    const now = performance.now.bind(performance);
+    t.mock.method(performance, 'now', () => now() + 60_000);
+    await admin.ask('acl setuser bob on');
+    await admin.ask('rpush jobs job');
+    assert.deepEqual(await ann.value(), ['jobs', 'job']);
+  });
+
+  test(`at the ${role}, a user that sends another user's session id does not get that user's reply`, async (t) => {
+    const nodes = await setUp(t);
+    const ann = await nodes.logIn(nodes[role]);
+    const once = async (client: typeof ann, command: string) => {
+      await client.ask('raft session shared 1');
+      return client.ask(command);
+    };
+    await nodes.admin.ask('set a private');
+    assert.equal(await once(nodes.admin, 'getdel a'), 'private');
+    assert.equal(await once(ann, 'incr n'), 1);
+    assert.equal(await once(await nodes.logIn(nodes.leader), 'incr n'), 1);
+    assert.equal(await once(nodes.admin, 'getdel a'), 'private');
+    assert.match(String(await ann.ask('raft session shared 1 0')), /^-ERR RAFT SESSION takes/);
+  });
+}
+
+test('EXEC refuses a queued PUBLISH whose permission was revoked', async (t) => {
+  const { leader, admin, logIn } = await setUp(t);
+  const ann = await logIn(leader);
+  ann.send('multi', 'publish news x');
+  await ann.values(2);
+  await admin.ask('acl setuser ann -publish');
+  assert.match(String(await ann.ask('exec')), /^-NOPERM ACLs rules changed/);
+});
+
+test('a read is not refused because of a login or an ACL rule that its client sends after it', async (t) => {
+  const { admin } = await setUp(t);
+  await admin.ask('acl setuser bob on nopass');
+  admin.send('get a', 'acl setuser default -get', 'exists a', 'auth bob x');
+  assert.deepEqual(await admin.values(4), [null, '+OK', 0, '+OK']);
+});

@@ -1,0 +1,107 @@
+/** Tests whom a node admits after it has restarted or joined, and before it has heard from a leader. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { type StartOptions, startCluster } from '../../../src/programs/library/index.js';
+import { until } from '../../helpers/leto.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { ask as askHttp } from '../../node/server/http-node.js';
+import { TestClient } from '../../node/server/test-client.js';
+
+async function setUp(t: TestContext, options: StartOptions = {}) {
+  const cluster = await endWithTest(t, startCluster({ ...steadyTiming, httpPort: 0, ...options }));
+  if ((await cluster.leader()).id !== 'n1') await cluster.transfer('n1');
+  const connect = (id: string) => TestClient.connect(t, cluster.node(id).port);
+  const ask = async (id: string, line: string) => String(await (await connect(id)).ask(line));
+  const restartAlone = async (id: string) => {
+    await cluster.isolate(id);
+    await cluster.kill(id);
+    await cluster.restart(id);
+  };
+  return { cluster, admin: await connect('n1'), connect, ask, restartAlone };
+}
+
+test('a password that was set with ACL is required from the first moment after a restart', async (t) => {
+  const { cluster, admin, ask, restartAlone } = await setUp(t);
+  await admin.ask('acl setuser default >sesame');
+  await cluster.waitForReady();
+  await restartAlone('n3');
+  assert.match(await ask('n3', 'raft log'), /^-NOAUTH/);
+  const { httpPort } = cluster.view().nodes[2];
+  assert.equal((await askHttp(httpPort, 'GET /get?key=a&relaxed=true')).status, 401);
+  const login = ask('n3', 'auth sesame');
+  await cluster.heal();
+  await cluster.waitForReady();
+  assert.match(await login, /^(\+OK|-LOADING)/);
+  assert.equal(await ask('n3', 'auth sesame'), '+OK');
+});
+
+test('a restarted node without a leader refuses what was revoked, and serves what was always allowed', async (t) => {
+  const { cluster, admin, ask, connect, restartAlone } = await setUp(t);
+  await admin.ask('acl setuser ann on >old +@all');
+  await admin.ask('acl setuser bob on >old +@all');
+  await cluster.waitForReady();
+  await cluster.snapshot('all');
+  for (const change of ['setuser ann resetpass >new', 'deluser bob', 'setuser default -echo'])
+    await admin.ask(`acl ${change}`);
+  await cluster.waitForReady();
+  await restartAlone('n3');
+  assert.match(await ask('n3', 'auth ann old'), /^-WRONGPASS/);
+  assert.match(await ask('n3', 'auth bob old'), /^-WRONGPASS/);
+  assert.match(await ask('n3', 'auth ann new'), /^-LOADING/);
+  const client = await connect('n3');
+  assert.match(String(await client.ask('echo x')), /^-NOPERM/);
+  assert.equal(await client.ask('ping'), '+PONG');
+});
+
+test('a restart does not make an uncommitted ACL rule take effect', async (t) => {
+  const { cluster, admin, ask, connect, restartAlone } = await setUp(t, { password: 'sesame' });
+  await admin.ask('auth sesame');
+  await cluster.isolate('n1');
+  admin.send('acl setuser default nopass');
+  assert.match(String(await admin.value()), /^-(UNCERTAIN|CLUSTERDOWN)/);
+  await cluster.waitForLeader({ not: 'n1' });
+  await restartAlone('n1');
+  const anonymous = await connect('n1');
+  assert.match(String(await anonymous.ask('raft log')), /^-LOADING/);
+  assert.equal((await askHttp(cluster.view().nodes[0].httpPort, 'GET /status')).status, 503);
+  await cluster.heal();
+  assert.equal(await anonymous.closed(), '');
+  assert.match(await ask('n1', 'raft log'), /^-NOAUTH/);
+});
+
+for (const way of ['the log', 'a snapshot'])
+  test(`a connection made while its node knew of no password is closed when ${way} brings one`, async (t) => {
+    const { cluster, admin, connect } = await setUp(t);
+    await cluster.kill('n3');
+    await admin.ask('acl setuser default >sesame');
+    if (way === 'a snapshot') {
+      // A leader keeps the end of its log for a follower that is not far behind.
+      for (let count = 0; count < 20; count += 1)
+        await admin.ask(`set a ${'x'.repeat(1024 * 1024)}`);
+      await cluster.snapshot('n1');
+    }
+    await cluster.isolate('n3');
+    await cluster.restart('n3');
+    const anonymous = await connect('n3');
+    assert.equal(await anonymous.ask('ping'), '+PONG');
+    await cluster.heal();
+    assert.equal(await anonymous.closed(), '');
+    const installs = cluster.view().events.filter(({ event }) => event === 'snapshotInstalled');
+    assert.equal(installs.length > 0, way === 'a snapshot');
+  });
+
+test('a node that is added to a cluster with users admits nobody until it knows them', async (t) => {
+  const { cluster, admin, ask } = await setUp(t);
+  await admin.ask('acl setuser default >sesame');
+  await cluster.waitForReady();
+  await cluster.speed(0);
+  const added = cluster.add({ learner: true });
+  await until(() => cluster.view().nodes[3]?.state === 'running');
+  assert.match(await ask('n4', 'raft log'), /^-LOADING/);
+  await cluster.speed(1);
+  await added;
+  await cluster.waitForReady();
+  assert.match(await ask('n4', 'raft log'), /^-NOAUTH/);
+});
