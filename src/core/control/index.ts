@@ -26,6 +26,7 @@ export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './even
 export {
   endOverrideCommand,
   findPasswordOverride,
+  type PasswordOverride,
   passwordOverrideWarning,
 } from './events/password-override.js';
 export { predictEvent } from './events/predict-event.js';

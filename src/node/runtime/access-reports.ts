@@ -1,4 +1,4 @@
-/** Tells a node's operator when the password that clients meet is not the configured one. */
+/** Tells a node's operator when an ACL rule overrides the configured password, and when a running node stops asking for one. */
 
 import { passwordOverrideWarning } from '../../core/control/index.js';
 import type { AccessControl } from '../server/index.js';
@@ -29,21 +29,20 @@ export class AccessReports {
   }
 
   /** Call before the node opens its ports. */
-  checkOpen(): void {
-    const wasOpen = this.#isOpen;
+  checkStart(): void {
     this.#isOpen = this.#access.isOpen;
-    if (this.#isOpen && !wasOpen) this.#handlers.onOpen?.(this.#isStarting ? 'atStart' : 'later');
+    if (this.#isOpen) this.#handlers.onOpen?.('atStart');
   }
 
   /** Call when the node has started, and after each reload of its password. */
   passwordRead(): void {
-    this.#isOpen = this.#access.isOpen;
+    this.#warnIfOpened();
     this.#override = null;
     this.#warnOfOverride();
   }
 
   #usersChanged(): void {
-    this.checkOpen();
+    if (this.#warnIfOpened()) this.#handlers.onOpen?.(this.#isStarting ? 'atStart' : 'later');
     this.#isStarting = false;
     this.#warnOfOverride();
     if (this.#hasUsers || !this.#access.isUsed) return;
@@ -51,10 +50,21 @@ export class AccessReports {
     this.#handlers.onUsers();
   }
 
+  /** Returns true if clients needed a password at the last call, and now need none. */
+  #warnIfOpened(): boolean {
+    const hasOpened = !this.#isOpen && this.#access.isOpen;
+    this.#isOpen = this.#access.isOpen;
+    if (hasOpened && this.#access.passwordOverride === null)
+      this.#handlers.warn(
+        'clients now need no password, because this node is configured with none',
+      );
+    return hasOpened;
+  }
+
   #warnOfOverride(): void {
     const override = this.#access.passwordOverride;
     if (override !== null && override !== this.#override)
-      this.#handlers.warn(passwordOverrideWarning(override === 'noPassword'));
+      this.#handlers.warn(passwordOverrideWarning(override));
     this.#override = override;
   }
 }

@@ -249,7 +249,7 @@ export class Node {
    * @throws {LetoError} as `listen` in `transport` does: LETO_PORT_TAKEN, for example
    */
   async start(): Promise<void> {
-    this.#accessReports.checkOpen();
+    this.#accessReports.checkStart();
     const respPort = await this.#server.listen();
     const httpPort = (await this.#http?.listen()) ?? null;
     // Open the peer network last, because it announces the client ports to the peers.

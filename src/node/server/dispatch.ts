@@ -55,7 +55,9 @@ export function dispatch(
   const session = client.takeSession();
   // If RAFT SESSION failed, the next command would run without deduplication, so reject it. RAFT commands are exempt,
   // so that the client can send RAFT SESSION again.
-  const isRefused = session === 'refused' && name.toLowerCase() !== 'raft';
+  // A client that has not logged in gets NOAUTH instead, which names the real cause.
+  const isRefused =
+    session === 'refused' && client.isAuthenticated && name.toLowerCase() !== 'raft';
   const context = { node, connection, session: session === 'refused' ? null : session, submit };
   client.request = request;
   const refusal = isRefused ? sessionRefused : run(context, name, args);

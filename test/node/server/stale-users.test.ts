@@ -137,6 +137,15 @@ for (const role of ['leader', 'follower'] as const) {
   });
 }
 
+test("a follower without a password does not carry its anonymous clients past the leader's password", async (t) => {
+  const { leader, follower, logIn } = await setUp(t);
+  Object.assign(leader.service.settings, { password: 'sesame' });
+  const anonymous = await follower.connect(t);
+  assert.match(String(await anonymous.ask('set a 1')), /^-NOAUTH/);
+  assert.match(String(await anonymous.ask('acl setuser bob on nopass +@all')), /^-NOAUTH/);
+  assert.equal(await (await logIn(follower)).ask('set a 1'), '+OK');
+});
+
 test('EXEC refuses a queued PUBLISH whose permission was revoked', async (t) => {
   const { leader, admin, logIn } = await setUp(t);
   const ann = await logIn(leader);

@@ -59,6 +59,21 @@ test('leto warns of an override when it begins, at each start and at each reload
   assert.equal(await ask(1, 'auth sesame'), '+OK');
 });
 
+test('leto warns when a reload or configpass leaves it without a password, and when nobody can log in', async (t) => {
+  const { nodes, ask } = await setUp(t);
+  const config = join(nodes.folder, 'leto.conf');
+  writeFileSync(config, `password-file ${passwordFile(t)}`);
+  const node = nodes.run(1, '-config', config);
+  await node.waitForLog(/becameLeader/);
+  await ask(1, 'auth sesame', 'acl setuser default resetpass', 'acl setuser default configpass');
+  await node.waitForLog(/nobody can log in as the default user; .* have another user send/);
+  writeFileSync(config, '');
+  node.signal('SIGHUP');
+  await node.waitForLog(/clients now need no password/);
+  await ask(1, 'acl setuser default >other', 'acl setuser default configpass');
+  await node.waitForLog(/clients now need no password.*\n.*clients now need no password/s);
+});
+
 test('leto does not open a public port without -insecure if an ACL rule has removed the password', async (t) => {
   const { nodes, ask, withPassword, onAllAddresses } = await setUp(t);
   const flags = [...withPassword, ...onAllAddresses(1)];

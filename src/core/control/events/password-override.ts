@@ -7,9 +7,19 @@ const start = 'an ACL rule overrides the configured password';
 /** The command that ends the override. */
 export const endOverrideCommand = 'ACL SETUSER default configpass';
 
-export function passwordOverrideWarning(needsNoPassword: boolean): string {
-  const effect = needsNoPassword ? 'clients need no password' : 'only passwords set with ACL work';
-  return `${start}, so ${effect}; to end this, send ${endOverrideCommand}`;
+/** What an ACL rule has put in place of the configured password. */
+export type PasswordOverride = keyof typeof effects;
+
+const effects = {
+  open: 'clients need no password',
+  otherPasswords: 'only the passwords stored with the default user work',
+  locked: 'nobody can log in as the default user',
+};
+
+export function passwordOverrideWarning(override: PasswordOverride): string {
+  const send = override === 'locked' ? 'have another user send' : 'send';
+  const advice = `check that every node has a configured password, and ${send} ${endOverrideCommand}`;
+  return `${start}, so ${effects[override]}; to end this, ${advice}`;
 }
 
 /** Returns the latest such warning among a cluster's events, or null. */

@@ -191,6 +191,11 @@ export class AccessControl {
     return isOn && isOpen;
   }
 
+  /** True for a client of the default user on a node that asks it for no password. */
+  isAnonymous({ login }: ClientState): boolean {
+    return login.name === defaultUserName && this.isOpen;
+  }
+
   get passwordOverride(): ReturnType<typeof overrideOf> {
     return overrideOf(this.users.get(defaultUserName), this.#options.settings);
   }

@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import { type ByteString, toUtf8 } from '../../../core/base/index.js';
-import type { NodeSettings } from '../../../core/control/index.js';
+import type { NodeSettings, PasswordOverride } from '../../../core/control/index.js';
 import { initialDefaultUser, type User, usesConfiguredPassword } from '../../../core/kv/index.js';
 
 export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
@@ -25,9 +25,10 @@ export function withPassword(stored: User | undefined, configured: Passwords): U
 export function overrideOf(
   stored: User | undefined,
   configured: Passwords,
-): 'noPassword' | 'ownPasswords' | null {
+): PasswordOverride | null {
   if (!stored || configured.password === null || usesConfiguredPassword(stored)) return null;
-  return stored.isOpen ? 'noPassword' : 'ownPasswords';
+  if (stored.isOpen) return 'open';
+  return stored.passwords.length > 0 ? 'otherPasswords' : 'locked';
 }
 
 /** Describes the configured password in ACL rules. */

@@ -95,7 +95,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     readonly router: Router,
     handlers: ConnectionHandlers,
   ) {
-    this.routes = router.newRoutes();
+    this.routes = router.newRoutes(client);
     this.#input = new UndecodedBytes(socket);
     this.#handlers = handlers;
     const proceed = () => this.proceed();

@@ -30,7 +30,7 @@ export interface WaitingRequest {
 export interface Router {
   /** Handles this node's result for a command: replies, blocks the client (BLPOP), or forwards to the leader. */
   handleOutcome(command: PendingCommand, outcome: Outcome, nowMs: number): void;
-  newRoutes(): LeaderRoutes;
+  newRoutes(client: ClientState): LeaderRoutes;
   /** Authorizes a request again after it has waited. Returns the error reply, or null. */
   refuseAfterWait(waiting: WaitingRequest): Reply | null;
 }

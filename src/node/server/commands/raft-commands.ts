@@ -244,13 +244,14 @@ function setReads({ connection }: CommandContext, [word = '']: Args): Reply {
 }
 
 /**
- * RAFT FOLLOWER mode [forwarder digest]: sets how a follower answers this connection's writes. A node that forwards writes
+ * RAFT FOLLOWER mode [forwarder digest [anonymous]]: sets how a follower answers this connection's writes. A node that forwards writes
  * adds `forwarder` to keep them in order: once one is rejected, so are all later ones, until it repeats this command.
- * It also adds the digest of the ACL users under which it authorizes commands. Older releases ignore these words.
+ * It also adds the digest of the ACL users under which it authorizes commands, and whether it has let its client in
+ * without a password. Older releases ignore these words.
  */
 function setFollower(
   { connection: { client }, node }: CommandContext,
-  [word = '', role = '', usersDigest]: Args,
+  [word = '', role = '', usersDigest, anonymous]: Args,
 ): Reply {
   const mode = followerModes.find((known) => known === word.toLowerCase());
   if (!mode) return errorReply(`ERR RAFT FOLLOWER takes one of ${followerModes.join(', ')}`);
@@ -259,6 +260,8 @@ function setFollower(
   if (role === 'forwarder' && usersDigest !== undefined) {
     client.usersDigest = usersDigest;
     client.hasOtherUsers ||= usersDigest !== node.access.usersDigest;
+    // The other node may have been started without the password, which must not be a way around ours.
+    if (anonymous === 'anonymous' && !node.access.isOpen) client.isAuthenticated = false;
   }
   return okReply;
 }

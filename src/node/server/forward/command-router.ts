@@ -6,6 +6,7 @@
 import type { Reply } from '../../../core/base/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 import type { Outcome } from '../../../core/replica/index.js';
+import type { ClientState } from '../client/client-state.js';
 import type { ConnectionTurns } from '../client/connection-turns.js';
 import type { PendingCommand, Router, WaitingRequest } from '../client/pending-command.js';
 import { leaderWithAddress, type NodeContext } from '../node-context.js';
@@ -109,8 +110,8 @@ export class CommandRouter implements Router {
     return this.#node.replica.raftState.role === 'leader';
   }
 
-  newRoutes(): LeaderRoutes {
-    const { settings } = this.#node;
+  newRoutes(client: ClientState): LeaderRoutes {
+    const { settings, access } = this.#node;
     return new LeaderRoutes({
       leaderAddress: () => this.#search.address(),
       memory: this.#node.clientMemory,
@@ -121,7 +122,11 @@ export class CommandRouter implements Router {
       // Read lazily, because the credentials and TLS settings may change before the leader is dialled.
       login: () => this.#node.access.login(),
       onLoginRefused: (login) => this.#node.access.handleRefusedLogin(login),
-      access: this.#node.access,
+      access: {
+        claims: () => access.usersDigest + (access.isAnonymous(client) ? ' anonymous' : ''),
+        hasSessionOwners: () => access.hasSessionOwners,
+        catchUp: () => access.catchUp(),
+      },
       get tls() {
         return settings.tls;
       },

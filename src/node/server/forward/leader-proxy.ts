@@ -128,9 +128,9 @@ export class LeaderProxy {
   #proceed(): void {
     if (!this.isBusy) return;
     const login = this.#context.login();
-    const usersDigest = this.#context.access?.usersDigest;
+    const claims = this.#context.access?.claims();
     const isCurrent = (upstream: Upstream) =>
-      upstream.login === login && upstream.usersDigest === usersDigest;
+      upstream.login === login && upstream.claims === claims;
     if (this.#upstream && !isCurrent(this.#upstream) && this.#sentCount === 0) {
       this.#upstream.close();
       this.#upstream = null;

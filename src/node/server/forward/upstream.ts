@@ -31,11 +31,11 @@ const forwarderGreeting = ['raft', 'follower', 'error', 'forwarder'];
 
 export type Login = readonly ByteString[] | null;
 
-/** What forwarding needs to know about this node's ACL users. */
+/** What forwarding needs to know about this node's ACL users, and about the client. */
 interface ForwardingAccess {
-  /** The leader runs forwarded commands only while its own digest is the same. */
-  readonly usersDigest: string;
-  readonly hasSessionOwners: boolean;
+  /** The digest of the users, and then `anonymous` if the client needed no password. The leader checks both. */
+  claims(): string;
+  hasSessionOwners(): boolean;
   catchUp(): void;
 }
 
@@ -85,8 +85,8 @@ export class Upstream implements TurnTaker {
   #isClosed = false;
   readonly #greeting: readonly ByteString[];
   readonly #hasSessionOwners: boolean;
-  /** The digest of the ACL users when this connection was opened. Changed users need a new connection. */
-  readonly usersDigest: string | undefined;
+  /** `ForwardingAccess.claims` when this connection was opened. Changed claims need a new connection. */
+  readonly claims: string | undefined;
   isOpen = false;
   /** This connection's CLIENT ID on the leader. Null until it is fetched for the first blocking command. */
   clientId: string | null = null;
@@ -103,11 +103,9 @@ export class Upstream implements TurnTaker {
     this.#turns = context.turns;
     this.#runLong = context.runLong;
     this.#onLoginRefused = context.onLoginRefused;
-    this.usersDigest = context.access?.usersDigest;
-    this.#hasSessionOwners = context.access?.hasSessionOwners ?? false;
-    this.#greeting = this.usersDigest
-      ? [...forwarderGreeting, this.usersDigest]
-      : forwarderGreeting;
+    this.claims = context.access?.claims();
+    this.#hasSessionOwners = context.access?.hasSessionOwners() ?? false;
+    this.#greeting = [...forwarderGreeting, ...(this.claims?.split(' ') ?? [])];
     const greetings = login ? [login, this.#greeting] : [this.#greeting];
     this.#expected = greetings.map(() => false);
     this.#handlers = handlers;
