@@ -185,6 +185,11 @@ const regressions: readonly Regression[] = [
     reason:
       'a checker recorded the wrong time for entries that a leader appended as it stepped down',
   },
+  {
+    seed: 1231825223,
+    reason:
+      'a fault destroyed an entry whose other copy was in a snapshot that its node had not installed yet',
+  },
 ];
 
 for (const { seed, reason } of regressions) {

@@ -134,8 +134,11 @@ export class Committed {
     if (this.termAt(lastIndex) !== lastTerm) return 0;
     const { index, configuration } = this.membersAt(this.lastIndex);
     const { voters } = configuration;
+    // A node votes by the log in its memory, which lacks a received snapshot until the node learns that it is written.
+    const holds = (node: SimNode) =>
+      node.disk.holds(lastIndex, lastTerm) && holdsNow(node, lastIndex, lastTerm);
     const holders = this.#nodes.filter(
-      (node) => node.id !== id && voters.includes(node.id) && node.disk.holds(lastIndex, lastTerm),
+      (node) => node.id !== id && voters.includes(node.id) && holds(node),
     );
     if (holders.length < majority(voters.length)) return 0;
     return Math.max(0, lastIndex - Math.max(index, disk.snapshot.index));
