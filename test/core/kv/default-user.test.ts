@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { integerReply } from '../../../src/core/base/index.js';
 import {
   CommandSplitter,
   encodeCommand,
@@ -16,11 +17,10 @@ import { restore, slicesOf } from './machine-state.js';
 const [configured, other] = ['a', 'b'].map((digit) => digit.repeat(64));
 
 function entry(line: string, metadata = {}): string {
-  const [name, ...args] = line.split(' ');
-  return encodeCommand(
-    { spec: findCommand(name), args },
-    { logTimeMs: 0, session: null, ...metadata },
-  );
+  const [name = '', ...args] = line.split(' ');
+  const spec = findCommand(name);
+  assert.ok(spec);
+  return encodeCommand({ spec, args }, { logTimeMs: 0, session: null, ...metadata });
 }
 
 const setDefault = (rules: string, ruleSet: number, password = `#${configured}`) =>
@@ -30,6 +30,7 @@ const restored = (machine: StateMachine) => restore(slicesOf(machine.beginSnapsh
 
 function passwordIn(machine: StateMachine) {
   const user = machine.keyspace.users.get('default');
+  assert.ok(user);
   if (usesConfiguredPassword(user)) return 'configured';
   return user.isOpen ? 'none needed' : user.passwords;
 }
@@ -75,17 +76,17 @@ const increment = (ruleSet: number, owner?: number) =>
 
 test('users that choose the same session id have separate sessions, also after a snapshot', () => {
   const replies = (machine: StateMachine) =>
-    [undefined, 1, 2].map((owner) => machine.apply(increment(5, owner)).value);
+    [undefined, 1, 2].map((owner) => machine.apply(increment(5, owner)));
   const machine = new StateMachine();
-  assert.deepEqual(replies(machine), [1n, 2n, 3n]);
-  assert.deepEqual(replies(restored(machine)), [1n, 2n, 3n]);
+  assert.deepEqual(replies(machine), [1n, 2n, 3n].map(integerReply));
+  assert.deepEqual(replies(restored(machine)), [1n, 2n, 3n].map(integerReply));
 });
 
 test('a write from before rule set 5 does not run twice if its user retries it afterwards', () => {
   const machine = new StateMachine();
   machine.apply(increment(4));
   machine.apply(entry('set a b', { ruleSet: 5 }));
-  assert.equal(restored(machine).apply(increment(5, 1)).value, 1n);
+  assert.deepEqual(restored(machine).apply(increment(5, 1)), integerReply(1n));
 });
 
 test('a preview of a log has the users that applying it gives, wherever the preview begins', () => {
@@ -99,7 +100,7 @@ test('a preview of a log has the users that applying it gives, wherever the prev
       entry('user_set secret nopass bob off'),
       retried,
     ],
-    ...[parts[0], entry('set a c'), ...parts.slice(1)],
+    ...[...parts.slice(0, 1), entry('set a c'), ...parts.slice(1)],
   ];
   const whole = new StateMachine();
   for (const data of log) whole.apply(data);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allCommands, encodeCommand, findCommand, keysOf } from '../../../src/core/kv/index.js';
-import type { Entry } from '../../../src/core/raft/index.js';
+import { beforeLog, type Entry } from '../../../src/core/raft/index.js';
 import { ClientRequests } from '../../../src/core/telemetry/client-requests.js';
 import { describeEntry, describeRequest } from '../../../src/core/telemetry/log-lines.js';
 import { toCommandActivity } from '../../../src/node/server/statistics/node-activity.js';
@@ -25,7 +25,11 @@ function inLog(words: readonly string[]): string {
 function shownIn(words: readonly string[]): Record<string, string> {
   const command = commandOf(words);
   const requests = new ClientRequests(() => 0, true);
-  requests.add({ command, session: null, client: { lastWriteIndex: 0, readMode: 'local' } });
+  requests.add({
+    command,
+    session: null,
+    client: { lastWriteIndex: beforeLog, readMode: 'local' },
+  });
   return {
     'the Raft log': inLog(words),
     'a transaction in the Raft log': inLog(inTransaction([words])),
@@ -64,7 +68,7 @@ for (const [command, shown] of [
   ['eval script 3 a secret', 'EVAL (hidden)'],
   ['zunionstore to 1 from weights 7', 'ZUNIONSTORE to (hidden) from (hidden)'],
   ['mset a secret b secret', 'MSET a (hidden) b (hidden)'],
-])
+] as const)
   test(`with hidden values, the log shows "${command}" as "${shown}"`, () => {
     assert.equal(inLog(command.split(' ')), shown);
   });

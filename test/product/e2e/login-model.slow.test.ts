@@ -33,7 +33,7 @@ class Model {
   }
 
   admits(password: Password): boolean {
-    return this.isOn && (this.accepted === 'nopass' || this.accepted.includes(password));
+    return this.isOn && (this.accepted === 'nopass' || this.accepted.includes(password ?? ''));
   }
 
   /** Returns false if the rule must be refused. */
@@ -82,10 +82,10 @@ class Run {
     else if (step === 'restart') await subject.restart(prng.below(subject.ports.length));
     else if (step === 'join') await this.#join();
     else if (step === 'reset') {
-      await subject.reset();
+      await subject.reset?.();
       Object.assign(model, { isOn: true, override: null });
     } else {
-      await subject[step](password);
+      await subject[step as 'start' | 'reload' | 'restore']?.(password);
       model.configured = password;
     }
   }

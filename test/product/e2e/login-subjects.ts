@@ -11,7 +11,16 @@ import { steadyTiming } from '../../helpers/timing.js';
 import { TestClient } from '../../node/server/test-client.js';
 
 export type Password = string | null;
-export type Subject = LetoSubject | LibrarySubject;
+
+export interface Subject {
+  readonly ports: readonly { readonly resp: number; readonly http: number }[];
+  start(password: Password): Promise<void>;
+  restart(at: number): Promise<void>;
+  join(): Promise<void>;
+  reload?(password: Password): Promise<void>;
+  restore?(password: Password): Promise<void>;
+  reset?(): Promise<void>;
+}
 
 /** Sends commands on a new connection, and resolves with the last reply. */
 export async function talk(t: TestContext, port: number, ...lines: string[]): Promise<string> {
@@ -22,7 +31,7 @@ export async function talk(t: TestContext, port: number, ...lines: string[]): Pr
   return String(replies.at(-1));
 }
 
-export class LetoSubject {
+export class LetoSubject implements Subject {
   #processes: LetoProcess[] = [];
   #restores = 0;
 
@@ -52,7 +61,7 @@ export class LetoSubject {
   }
 
   async restart(at: number): Promise<void> {
-    await this.#processes[at].end('SIGKILL');
+    await this.#processes[at]?.end('SIGKILL');
     await this.#run(at);
   }
 
@@ -112,8 +121,8 @@ export class LetoSubject {
   }
 }
 
-export class LibrarySubject {
-  #cluster: Cluster | null = null;
+export class LibrarySubject implements Subject {
+  #started: Cluster | null = null;
 
   private constructor(
     readonly t: TestContext,
@@ -127,14 +136,19 @@ export class LibrarySubject {
   get ports() {
     return this.#cluster
       .view()
-      .nodes.map(({ respPort, httpPort }) => ({ resp: respPort, http: httpPort }));
+      .nodes.map(({ respPort, httpPort }) => ({ resp: Number(respPort), http: Number(httpPort) }));
   }
 
   async start(password: Password): Promise<void> {
-    const own = { dataDir: this.dataDir, httpPort: 0, ...(!this.#cluster && { nodes: 1 }) };
-    await this.#cluster?.close();
-    const options = { ...steadyTiming, follower: 'proxy', ...own, ...(password && { password }) };
-    this.#cluster = await endWithTest(this.t, startCluster(options));
+    const own = { dataDir: this.dataDir, httpPort: 0, ...(!this.#started && { nodes: 1 }) };
+    await this.#started?.close();
+    const options = {
+      ...steadyTiming,
+      follower: 'proxy' as const,
+      ...own,
+      ...(password && { password }),
+    };
+    this.#started = await endWithTest(this.t, startCluster(options));
   }
 
   async restart(at: number): Promise<void> {
@@ -144,6 +158,11 @@ export class LibrarySubject {
 
   async join(): Promise<void> {
     await this.#cluster.add();
+  }
+
+  get #cluster(): Cluster {
+    assert.ok(this.#started);
+    return this.#started;
   }
 
   reset(): Promise<void> {

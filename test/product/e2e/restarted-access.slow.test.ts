@@ -28,7 +28,7 @@ test('a password that was set with ACL is required from the first moment after a
   await cluster.waitForReady();
   await restartAlone('n3');
   assert.match(await ask('n3', 'raft log'), /^-NOAUTH/);
-  const { httpPort } = cluster.view().nodes[2];
+  const httpPort = Number(cluster.view().nodes[2]?.httpPort);
   assert.equal((await askHttp(httpPort, 'GET /get?key=a&relaxed=true')).status, 401);
   const login = ask('n3', 'auth sesame');
   await cluster.heal();
@@ -65,7 +65,10 @@ test('a restart does not make an uncommitted ACL rule take effect', async (t) =>
   await restartAlone('n1');
   const anonymous = await connect('n1');
   assert.match(String(await anonymous.ask('raft log')), /^-LOADING/);
-  assert.equal((await askHttp(cluster.view().nodes[0].httpPort, 'GET /status')).status, 503);
+  assert.equal(
+    (await askHttp(Number(cluster.view().nodes[0]?.httpPort), 'GET /status')).status,
+    503,
+  );
   await cluster.heal();
   assert.equal(await anonymous.closed(), '');
   assert.match(await ask('n1', 'raft log'), /^-NOAUTH/);

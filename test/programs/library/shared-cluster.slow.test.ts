@@ -176,11 +176,13 @@ for (const [engine, options] of [
     const describeUsers = () =>
       Promise.all(
         owner.view().nodes.map(async ({ respPort }) => {
-          const client = new Redis(Number(respPort), '127.0.0.1', { password: options.password });
-          return client.acl('LIST').finally(() => client.disconnect());
+          const client = await TestClient.connect(t, Number(respPort));
+          await client.ask('auth default sesame');
+          return client.ask('acl list');
         }),
       );
     const before = await describeUsers();
+    assert.match(String(before), /^user default on /);
     for (const [at, rule] of lockouts.entries()) {
       const client = owner.client();
       await client.set('a', 'b');
@@ -196,10 +198,9 @@ test('reset() restores a default user that Redis has saved in its config file', 
   skip,
 }, async (t) => {
   const cluster = await start(t, { engine: 'sentinel' });
-  const client = new Redis(cluster.node('n2').port, '127.0.0.1', { retryStrategy: () => null });
-  await client.config('SET', 'requirepass', 'changed');
-  await client.config('REWRITE');
-  client.disconnect();
+  const client = await TestClient.connect(t, cluster.node('n2').port);
+  assert.equal(await client.ask('config set requirepass changed'), '+OK');
+  assert.equal(await client.ask('config rewrite'), '+OK');
   await cluster.kill('n2');
   await cluster.reset();
   assert.equal(await (await TestClient.connect(t, cluster.node('n2').port)).ask('ping'), '+PONG');

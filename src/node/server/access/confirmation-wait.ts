@@ -6,7 +6,7 @@
 import type { RequestOrigin } from '../node-request.js';
 
 /** How long clients are held, counted from the first one. Later clients get their error immediately. */
-export const confirmationWaitMsMax = 3000;
+const confirmationWaitMsMax = 3000;
 
 export class ConfirmationWait {
   readonly #isConfirmed: () => boolean;
