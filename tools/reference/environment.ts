@@ -93,6 +93,10 @@ const internal: readonly Row[] = [
     ['LETO_CLUSTER_IN_BACKGROUND'],
     '`up -d` sets it for the process that it starts. Do not set it yourself.',
   ],
+  [
+    ['LETO_CLUSTER_SOCKETS'],
+    '`startCluster({ name })` sets it, so that the threads and child processes of a test run reach the cluster of that run. Pass it on if you give a child process its own environment.',
+  ],
 ];
 
 export const documentedVariables = [files, display, internal].flat().flatMap(([names]) => names);

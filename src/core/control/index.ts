@@ -101,6 +101,7 @@ export type {
   KeeperReply,
   ToKeeper,
 } from './protocol/keeper-messages.js';
+export { redisSocketName } from './protocol/keeper-messages.js';
 export type { FromNode, NodePorts, ToNode } from './protocol/messages.js';
 export type {
   ForcedEvent,

@@ -13,6 +13,7 @@ export { connectToFaults } from './primary/fault-socket.js';
 export { connectToLeader, delay, findLeader } from './primary/leader-connection.js';
 export {
   type Aim,
+  type FaultEnd,
   type Outcome,
   type ReplyFaults,
   ReplyLoss,
@@ -27,6 +28,7 @@ export {
   clusterHome,
   forgetCluster,
   isClusterRunning,
+  isOwnedByTest,
   knownClusterNames,
   logPath,
   makeClusterHome,
@@ -34,6 +36,7 @@ export {
   readHomeRecord,
   stoppedDataDirOf,
 } from './socket/home.js';
+export { serveWithinRun } from './socket/run-sockets.js';
 export type { ClientSettings, TestCluster } from './test-cluster.js';
 export { DiskHandle } from './threads/disk-handle.js';
 export { processOptions } from './threads/node-options.js';

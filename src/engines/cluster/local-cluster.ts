@@ -35,6 +35,7 @@ import { intentsToEndFaults } from './end-faults.js';
 import type { ClusterEngine } from './engine.js';
 import { PrimaryPort } from './primary/primary-port.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
+import { JoinedThreads, ownThread } from './socket/joined-threads.js';
 import { startSupervisor } from './supervisor.js';
 import type { ClientSettings, DispatchedIntent, TestCluster } from './test-cluster.js';
 import type { Threads } from './threads/threads.js';
@@ -62,6 +63,8 @@ const readyMsMaxDefault = 30_000;
  * Close it at the end, or declare it with `await using`.
  */
 export class LocalCluster extends ClusterVerbs implements HostedCluster, TestCluster {
+  /** @internal */
+  readonly joinedThreads = new JoinedThreads();
   readonly #engine: ClusterEngine;
   readonly #planner: Planner;
   readonly #intentListeners = new Listeners<[intent: Intent, given: Intent]>();
@@ -216,6 +219,11 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   async restoreDefaultUser(): Promise<boolean> {
     this.board.checkOpen();
     return (await this.#engine.restoreDefaultUser?.()) ?? false;
+  }
+
+  /** @internal Counts the other processes and threads that are connected through `connectCluster`. */
+  async countOtherUsers(): Promise<number> {
+    return this.joinedThreads.countBeside(ownThread);
   }
 
   async #execute(plan: IntentPlan): Promise<ReturnType<Planner['complete']>> {

@@ -39,6 +39,7 @@ export interface TestCluster {
   dispatchFault(intent: Intent): Promise<DispatchedIntent>;
   endFaults(): Promise<void>;
   restoreDefaultUser(): Promise<boolean>;
+  countOtherUsers(): Promise<number>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   waitForReady(timeoutMs?: number): Promise<void>;
   waitUntil(

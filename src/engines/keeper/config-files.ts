@@ -1,7 +1,7 @@
 /** Generates the config files of a node's Redis server and Sentinel. Written only once, because Redis rewrites them. */
 
 import { createHash } from 'node:crypto';
-import type { KeeperPlan, NodeId } from '../../core/control/index.js';
+import { type KeeperPlan, type NodeId, redisSocketName } from '../../core/control/index.js';
 
 export const redisHost = '127.0.0.1';
 
@@ -13,7 +13,7 @@ export type Part = 'server' | 'sentinel';
 
 /** Returns a Unix socket's path, relative to the node's folder because such paths are limited to 103 bytes. */
 export function socketNameOf(part: Part): string {
-  return `${part}.sock`;
+  return part === 'server' ? redisSocketName : 'sentinel.sock';
 }
 
 export function sentinelIdOf(id: NodeId): string {
@@ -38,29 +38,32 @@ export function sentinelPeriods({ askPeriodMs }: RedisMember): string[] {
   ];
 }
 
-/** Listen only on a Unix socket, so that all traffic passes our TCP relay (network.ts), which can cut links. */
+/** Listen only on a Unix socket, so that the traffic between nodes passes our TCP relay (network.ts), which can cut links. */
 function common(part: Part): string[] {
   return ['port 0', `unixsocket ${socketNameOf(part)}`, 'unixsocketperm 700', 'logfile ""'];
 }
 
-/** Like our nodes, Redis is set to fsync each write before replying, so any lost write is due to replication. */
+/**
+ * Like our nodes, Redis appends each write to its file before replying. Even without a flush, the write then survives a
+ * kill, so any lost write is due to replication.
+ */
 export function serverConfig(
   own: RedisMember,
   master: RedisMember,
-  keyspaceEvents: string,
+  { notifyKeyspaceEvents, flush }: KeeperPlan,
 ): string[] {
   return [
     ...common('server'),
     `replica-announce-ip ${redisHost}`,
     `replica-announce-port ${own.port}`,
     'appendonly yes',
-    'appendfsync always',
+    `appendfsync ${flush ? 'always' : 'no'}`,
     'save ""',
     'hz 100',
     // After a diskless sync, a replica would report its link to the master as up before it starts to receive writes.
     'repl-diskless-sync no',
     'enable-debug-command local',
-    `notify-keyspace-events "${keyspaceEvents}"`,
+    `notify-keyspace-events "${notifyKeyspaceEvents}"`,
     ...(own === master ? [] : [`replicaof ${redisHost} ${master.port}`]),
   ];
 }

@@ -66,7 +66,8 @@ export class Keeper {
   }
 
   /** Starts the master, replicas and Sentinels in that order. A process that connects too early waits 1 s to retry. */
-  async #start({ program, masterName, notifyKeyspaceEvents, nodes }: KeeperPlan): Promise<void> {
+  async #start(plan: KeeperPlan): Promise<void> {
+    const { program, masterName, nodes } = plan;
     const context = {
       program,
       masterName,
@@ -82,10 +83,7 @@ export class Keeper {
     for (const host of hosts) await host.openPorts();
     const master = assertPresent(hosts[0], 'a cluster has a node');
     for (const host of hosts) {
-      await host.writeConfig(
-        'server',
-        serverConfig(host.member, master.member, notifyKeyspaceEvents),
-      );
+      await host.writeConfig('server', serverConfig(host.member, master.member, plan));
       await host.writeConfig('sentinel', sentinelConfig(host.member, this.#members(), masterName));
     }
     await master.startPart('server');

@@ -35,11 +35,12 @@ import {
 import { ClusterNode, type NodeOwner } from './cluster-node.js';
 import { allowEarlyAwait, DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.js';
 import { eventStream } from './event-stream.js';
+import { FaultWarnings } from './fault-warnings.js';
 import { FollowingClients } from './following-client.js';
 import { toLibraryError } from './library-words.js';
 import { type LoseReplyOptions, loseReply, toAim } from './lost-replies.js';
 import { closeCluster, keepAliveDuring, subscribe } from './open-clusters.js';
-import { resetCluster } from './reset.js';
+import { resetCluster, warnOfOtherUsers } from './reset.js';
 
 const waitMsDefault = 30_000;
 
@@ -61,11 +62,13 @@ export interface LeaderWaitOptions extends WaitOptions {
 export class Cluster extends DeprecatedMethods {
   readonly #cluster: TestCluster;
   readonly #replyFaults: ReplyFaults;
+  readonly #faultWarnings: FaultWarnings;
   readonly #access: ClientAccess;
   readonly #clients: FollowingClients;
   readonly #owner: NodeOwner;
   /** Maps the result of a fault-injecting method to a function that undoes the fault, which `during` calls. */
   readonly #undos = new WeakMap<MetNodes, () => Promise<void>>();
+  #hasWarnedOfOtherUsers = false;
 
   /** @internal */
   constructor(
@@ -77,11 +80,13 @@ export class Cluster extends DeprecatedMethods {
     this.#cluster = cluster;
     this.#access = access;
     this.#replyFaults = replyFaults;
+    this.#faultWarnings = new FaultWarnings(cluster.board, access);
     this.#clients = new FollowingClients(
       cluster.board,
       follower,
       () => this.view().primaryPort || this.#leaderPort(),
       replyFaults instanceof ReplyLoss ? replyFaults : null,
+      this.#faultWarnings,
     );
     this.#owner = {
       verbs: this,
@@ -170,7 +175,8 @@ export class Cluster extends DeprecatedMethods {
    * as HELLO or PING, unless `command` names it.
    *
    * Resolves with the name and the arguments of the command that was hit, so await it only after sending that command.
-   * It rejects if the cluster is reset or closed first, and may be ignored.
+   * It rejects if the cluster is reset or closed first, and may be ignored. Without `options`, an `await` that directly
+   * follows the call resolves with an empty list if nothing is hit within a second, and the fault stays armed.
    * @throws {LetoError} LETO_BAD_OPTION when there is neither a `client()` nor a primary port, or when the fault is
    * aimed and the primary port has TLS
    * @example const lost = cluster.loseNextReply({ command: 'incr', key: 'visits' });
@@ -188,7 +194,7 @@ export class Cluster extends DeprecatedMethods {
       throw badOption(
         'the primary port cannot read commands under TLS; leave out command and key, or tls',
       );
-    const hit = loseReply(this.#replyFaults, this.#cluster.board, aim);
+    const hit = loseReply(this.#replyFaults, this.#cluster.board, aim, this.#faultWarnings);
     return options ? hit : allowEarlyAwait(hit);
   }
 
@@ -292,7 +298,8 @@ export class Cluster extends DeprecatedMethods {
   /**
    * Prepares the cluster for the next test: ends all faults, restarts the dead nodes, deletes all keys, and waits until
    * the cluster is ready. It also ends a CLIENT PAUSE, and undoes every ACL rule of the default user. The members,
-   * scripts, functions, sessions and other users stay.
+   * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node takes a snapshot, so that
+   * a later restart does not replay earlier tests. It warns if another process is connected through `connectCluster`.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example t.after(() => cluster.reset());
    */
@@ -300,9 +307,16 @@ export class Cluster extends DeprecatedMethods {
     const given = toWaitOptions(options);
     checkOptionNames(given, ['timeoutMs']);
     this.#replyFaults.disarmAll();
+    void this.#checkOtherUsers();
     return perform(() =>
       resetCluster(this.#cluster, this.#access, given.timeoutMs ?? waitMsDefault),
     );
+  }
+
+  async #checkOtherUsers(): Promise<void> {
+    if ((await this.#cluster.countOtherUsers()) === 0 || this.#hasWarnedOfOtherUsers) return;
+    this.#hasWarnedOfOtherUsers = true;
+    warnOfOtherUsers(this.name);
   }
 
   /**

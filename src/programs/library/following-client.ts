@@ -9,6 +9,7 @@ import type { Redis, RedisOptions } from 'ioredis';
 import { badOption } from '../../core/base/index.js';
 import { type FollowerMode, isSupported } from '../../core/control/index.js';
 import { type Board, delay, type ReplyLoss } from '../../engines/cluster/index.js';
+import type { FaultWarnings } from './fault-warnings.js';
 import { closedMessage, leaderConnector } from './leader-connector.js';
 import {
   type Command,
@@ -52,6 +53,7 @@ export class FollowingClients {
   readonly #follower: FollowerMode;
   readonly #port: () => number;
   readonly #replyLoss: ReplyLoss | null;
+  readonly #warnings: FaultWarnings;
   hasCreated = false;
   /** The clients that have subscribed at some time. */
   readonly #subscribers = new Set<Redis>();
@@ -65,7 +67,9 @@ export class FollowingClients {
     follower: FollowerMode,
     port: () => number,
     replyLoss: ReplyLoss | null,
+    warnings: FaultWarnings,
   ) {
+    this.#warnings = warnings;
     this.#board = board;
     this.#follower = follower;
     this.#port = port;
@@ -90,6 +94,7 @@ export class FollowingClients {
         await Promise.all([interval, isSubscribed(client) || this.#untilResubscribed()]);
         interval = delay(reconnectIntervalMs);
       },
+      onRelayed: (localPort) => this.#warnings.addOwnPort(localPort),
       onClose: (stream) => {
         // A client that was made from a copy of this one's options shares the connector.
         if (stream !== client.stream) return;

@@ -16,6 +16,8 @@ export const closedMessage = 'Connection is closed.';
 interface ConnectorHooks {
   /** Each attempt to connect waits for this. It is called after the client's constructor has returned. */
   beforeConnect(): Promise<unknown>;
+  /** Called with the local port of each new connection to the primary port. */
+  onRelayed(localPort: number): void;
   /** Called when a connection has closed, before ioredis learns of it. */
   onClose(stream: Socket): void;
 }
@@ -60,7 +62,8 @@ export function leaderConnector(
     #open(leader: NodeView): Socket {
       const port = board.view.primaryPort;
       if (!port) return connectToLeader(board, leader, (socket) => this.#secure(socket));
-      return this.#secure(connect({ host: leader.host, port, noDelay: true }).unref());
+      const tcp = connect({ host: leader.host, port, noDelay: true }).unref();
+      return this.#secure(tcp.once('connect', () => hooks.onRelayed(tcp.localPort ?? 0)));
     }
 
     async #find(): Promise<NodeView | null> {

@@ -7,15 +7,20 @@ import {
   type Board,
   type ClientSettings,
   connectToFaults,
+  type FaultEnd,
   type ReplyFaults,
   ReplyLoss,
 } from '../../engines/cluster/index.js';
+import type { FaultWarnings } from './fault-warnings.js';
 import { awaitBeforeExit } from './open-clusters.js';
 import { optionComplaint } from './option-checks.js';
 
 /** Which command loses its reply. With both options, it must fit both. */
 export interface LoseReplyOptions {
-  /** The command's name in any letter case, or a list of names such as `['eval', 'evalsha']`. */
+  /**
+   * The command's name in any letter case, or a list of names such as `['eval', 'evalsha']`. A blocking command that is
+   * named here is hit even if it is already waiting, but not if it ends without an item.
+   */
   readonly command?: string | readonly string[];
   /** One of the command's keys, in full: with the client's `keyPrefix`, if it has one. */
   readonly key?: string;
@@ -59,15 +64,25 @@ export function toAim(options: LoseReplyOptions): Aim {
 }
 
 /** Arms a fault. The promise may be ignored, even if it rejects. */
-export function loseReply(faults: ReplyFaults, board: Board, aim: Aim): Promise<string[]> {
-  const armed = board.isClosing ? Promise.resolve('closed' as const) : faults.arm(aim);
-  const hit = awaitBeforeExit(armed, hitMsMax).then((end) => {
-    if (Array.isArray(end)) return end;
+export function loseReply(
+  faults: ReplyFaults,
+  board: Board,
+  aim: Aim,
+  warnings: FaultWarnings,
+): Promise<string[]> {
+  const armed = board.isClosing ? Promise.resolve({ hit: 'closed' } as const) : faults.arm(aim);
+  const lost = awaitBeforeExit<FaultEnd>(armed, hitMsMax).then((end) => {
+    const { hit } = end;
+    if (Array.isArray(hit)) {
+      warnings.checkHit(aim, hit, end);
+      return hit;
+    }
     const name = aim.commands?.join(' or ') ?? 'command';
     const key = aim.key === null ? '' : ` on the key ${JSON.stringify(aim.key)}`;
-    const message = `no reply was lost: no ${name}${key} took effect before the cluster was ${end}`;
-    throw new LetoError(end === 'reset' ? 'LETO_NODE_STATE' : 'LETO_CLUSTER_GONE', message);
+    const message = `no reply was lost: no ${name}${key} took effect before the cluster was ${hit}`;
+    throw new LetoError(hit === 'reset' ? 'LETO_NODE_STATE' : 'LETO_CLUSTER_GONE', message);
   });
-  hit.catch(() => {});
-  return hit;
+  lost.catch(() => {});
+  void warnings.checkNames(aim);
+  return lost;
 }

@@ -8,19 +8,13 @@ import {
   isSupported,
   leaderOf,
   type NodeView,
+  whyNotReady,
 } from '../../core/control/index.js';
 import { delay, type TestCluster, timeoutMsMax } from '../../engines/cluster/index.js';
-import {
-  ClientConnection,
-  ConnectionClosed,
-  itemsIn,
-  logIn,
-  stringIn,
-} from '../../node/client/index.js';
+import { ConnectionClosed, itemsIn, stringIn } from '../../node/client/index.js';
+import { type Ask, answerMsMax, withConnection } from './node-connection.js';
 
 const retryMs = 20;
-/** A node that takes longer to answer counts as stuck. */
-const answerMsMax = 2000;
 
 /** @throws {LetoError} LETO_TIMED_OUT, LETO_NODE_STATE, LETO_CLUSTER_GONE, or what keeps a node from starting */
 export async function resetCluster(
@@ -28,56 +22,134 @@ export async function resetCluster(
   access: ClientAccess,
   timeoutMs: number,
 ): Promise<void> {
-  const deadlineMs = performance.now() + timeoutMs;
-  const msLeft = () => Math.max(1, Math.round(deadlineMs - performance.now()));
-  // The faults of the last test may still cost a leader its term, or crash a node whose write was failing.
-  for (;;) {
-    await cluster.endFaults();
+  const reset = new Reset(cluster, access, timeoutMs);
+  let timer: NodeJS.Timeout | undefined;
+  // Some steps, such as the restart of a node, have no time limit of their own.
+  const late = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(reset.giveUp()), Math.min(timeoutMs, timeoutMsMax));
+  });
+  await Promise.race([reset.run(), late]).finally(() => clearTimeout(timer));
+}
+
+export function warnOfOtherUsers(name: string): void {
+  process.emitWarning(
+    `reset() ends the faults and deletes the keys of the cluster ${name}, but another process or thread is connected ` +
+      'to it; run the test files one after another (fileParallelism: false in Vitest, maxWorkers: 1 in Jest), ' +
+      'or give each worker its own cluster',
+    'LetoWarning',
+  );
+}
+
+class Reset {
+  readonly #cluster: TestCluster;
+  readonly #access: ClientAccess;
+  readonly #timeoutMs: number;
+  readonly #deadlineMs: number;
+  /** For each node, what it has not done yet, or why it could not. */
+  readonly #obstacles = new Map<string, string>();
+  /** Set once the time is up. No step begins after that, because it would hit the next test. */
+  #timeout: LetoError | null = null;
+
+  constructor(cluster: TestCluster, access: ClientAccess, timeoutMs: number) {
+    this.#cluster = cluster;
+    this.#access = access;
+    this.#timeoutMs = timeoutMs;
+    this.#deadlineMs = performance.now() + timeoutMs;
+  }
+
+  async run(): Promise<void> {
+    // The faults of the last test may still cost a leader its term, or crash a node whose write was failing.
+    while (!(await this.#attempt())) await delay(retryMs);
+  }
+
+  /** Returns the error for a timeout, which names the nodes that are in the way. */
+  giveUp(): LetoError {
+    const { view } = this.#cluster.board;
+    const stopped = view.nodes.filter(({ state }) => state !== 'running');
+    const reasons = new Set([
+      ...whyNotReady(view, leaderOf(view)?.report?.commitIndex),
+      ...stopped.map(({ id, state, error }) => error ?? `${id} is ${state}`),
+      ...this.#obstacles.values(),
+    ]);
+    const why = [...reasons].join('; ') || 'the cluster needs more time; raise timeoutMs';
+    const message = `the cluster cannot be reset within ${this.#timeoutMs / 1000} s: ${why}`;
+    this.#timeout ??= new LetoError('LETO_TIMED_OUT', message);
+    return this.#timeout;
+  }
+
+  async #attempt(): Promise<boolean> {
+    const cluster = this.#cluster;
+    await this.#step(() => cluster.endFaults());
     // This comes before the wait, because Redis's replicas and Sentinels are clients too, and may have been locked out.
-    const isRestored = await cluster
-      .restoreDefaultUser()
-      .catch((error) => restoreAsClient(cluster, access, error));
-    await cluster.waitUntil(isReadyOrCrashed, msLeft(), 'the cluster to be ready');
-    const failure = isReady(cluster.board.view)
-      ? await clearNodes(cluster, access, msLeft())
-      : 'a node is dead';
-    const obstacle = failure ?? (isRestored ? null : 'no leader has restored the default user');
-    if (obstacle === null) return cluster.waitForReady(msLeft());
-    const message = `the cluster cannot be reset: ${obstacle}`;
-    if (performance.now() > deadlineMs) throw new LetoError('LETO_TIMED_OUT', message);
-    await delay(retryMs);
+    const isRestored = await this.#step(() =>
+      cluster.restoreDefaultUser().catch((error) => restoreAsClient(cluster, this.#access, error)),
+    );
+    await this.#step((ms) => cluster.waitUntil(isReadyOrCrashed, ms, 'the cluster to be ready'));
+    if (!isReady(cluster.board.view)) return false;
+    const isEmpty = await this.#onEachNode('emptied', (node, ms) => this.#clear(node, ms));
+    if (!isEmpty || !isRestored) return false;
+    await this.#step((ms) => cluster.waitForReady(ms));
+    if (!isSupported(cluster.board.view, 'snapshot')) return true;
+    // Without a snapshot, a node that a later test restarts would apply the commands of all earlier tests again.
+    return this.#onEachNode('snapshotted', ({ id }) =>
+      cluster.dispatchFault({ type: 'snapshot', target: id }),
+    );
+  }
+
+  /** Runs `work` with the time that is left. */
+  async #step<T>(work: (msLeft: number) => Promise<T>): Promise<T> {
+    if (this.#timeout) throw this.#timeout;
+    const msLeft = Math.max(1, Math.ceil(this.#deadlineMs - performance.now()));
+    return work(msLeft).catch((error) => {
+      const isLate =
+        error?.code === 'LETO_TIMED_OUT' && performance.now() + retryMs > this.#deadlineMs;
+      throw isLate ? this.giveUp() : error;
+    });
+  }
+
+  /** Resolves with true if `work` succeeded on all nodes. `done` completes the sentence "n1 has not been ...". */
+  async #onEachNode(
+    done: string,
+    work: (node: NodeView, msLeft: number) => Promise<unknown>,
+  ): Promise<boolean> {
+    const attempt = async (node: NodeView, msLeft: number) => {
+      const obstacle = `${node.id} has not been ${done}`;
+      if (!this.#obstacles.has(node.id)) this.#obstacles.set(node.id, obstacle);
+      try {
+        await work(node, msLeft);
+        this.#obstacles.delete(node.id);
+        return true;
+      } catch (error) {
+        this.#obstacles.set(node.id, `${obstacle} (${thrownMessage(error)})`);
+        return false;
+      }
+    };
+    const { nodes } = this.#cluster.board.view;
+    const results = await this.#step((ms) => Promise.all(nodes.map((node) => attempt(node, ms))));
+    return results.every(Boolean);
+  }
+
+  /** Ends the faults that a test injects with commands, and deletes the keys if the node leads. */
+  async #clear(node: NodeView, timeoutMs: number): Promise<void> {
+    const isLeader = node.id === leaderOf(this.#cluster.board.view)?.id;
+    // Only a restart ends CLIENT PAUSE ALL, which holds CLIENT UNPAUSE too, or a script that Redis cannot finish.
+    await withConnection(node, this.#access, answerMsMax, (ask) => ask('client', 'unpause')).catch(
+      async (error) => {
+        if (error instanceof ConnectionClosed || thrownMessage(error).startsWith('BUSY'))
+          await this.#step(() => this.#cluster.dispatchFault({ type: 'kill', target: node.id }));
+        throw error;
+      },
+    );
+    if (isLeader)
+      await this.#step(() =>
+        withConnection(node, this.#access, timeoutMs, (ask) => ask('flushall')),
+      );
   }
 }
 
 function isReadyOrCrashed(view: ClusterView): boolean {
   return isReady(view) || view.nodes.some(({ state }) => state === 'dead');
 }
-
-/** Ends the faults that a test injects with commands, and deletes the keys. Returns what prevented that, or null. */
-async function clearNodes(
-  cluster: TestCluster,
-  access: ClientAccess,
-  timeoutMs: number,
-): Promise<string | null> {
-  const { view } = cluster.board;
-  const leader = leaderOf(view);
-  const clear = async (node: NodeView) => {
-    // Only a restart ends CLIENT PAUSE ALL, which holds CLIENT UNPAUSE too, or a script that Redis cannot finish.
-    await withConnection(node, access, answerMsMax, (ask) => ask('client', 'unpause')).catch(
-      async (error) => {
-        if (error instanceof ConnectionClosed || thrownMessage(error).startsWith('BUSY'))
-          await cluster.dispatchFault({ type: 'kill', target: node.id });
-        throw error;
-      },
-    );
-    if (node === leader) await withConnection(node, access, timeoutMs, (ask) => ask('flushall'));
-  };
-  const results = await Promise.allSettled(view.nodes.map(clear));
-  const failure = results.find((result) => result.status === 'rejected');
-  return failure ? thrownMessage(failure.reason) : null;
-}
-
-type Ask = (...words: string[]) => ReturnType<ClientConnection['ask']>;
 
 /**
  * A cluster that still runs release 0.4.0 cannot restore the default user as its owner, so that user has to do it.
@@ -105,27 +177,4 @@ async function restoreAsClient(
     return false;
   }
   return nodes.length > 0;
-}
-
-/** The `ask` that `use` gets rejects for an error reply. */
-async function withConnection(
-  { host, respPort }: NodeView,
-  { password, tls }: ClientAccess,
-  timeoutMs: number,
-  use: (ask: Ask) => Promise<unknown>,
-): Promise<void> {
-  const secure = tls ? { ...tls, checkServerIdentity: () => undefined } : null;
-  const endpoint = { host, port: respPort ?? 0, tls: secure };
-  const connection = await ClientConnection.open(endpoint, Math.min(timeoutMs, timeoutMsMax));
-  const ask: Ask = async (...words) => {
-    const reply = await connection.ask(words);
-    if (reply.type === 'error') throw new Error(reply.text);
-    return reply;
-  };
-  try {
-    await logIn({ password: password ?? null, passwordAlias: null }, (words) => ask(...words));
-    await use(ask);
-  } finally {
-    connection.close();
-  }
 }

@@ -1,30 +1,67 @@
 /** Lets other processes find a cluster of the library by its name, as they find one of `leto-cluster up`. */
 
 import { thrownMessage } from '../../core/base/index.js';
-import { ControlServer, type LocalCluster } from '../../engines/cluster/index.js';
+import { ControlServer, type LocalCluster, serveWithinRun } from '../../engines/cluster/index.js';
 
-const shared = new Map<string, { cluster: LocalCluster; server: ControlServer }>();
+type Release = () => Promise<void>;
+
+interface Sharing {
+  readonly cluster: LocalCluster;
+  /** Resolves once the cluster's sockets are open, with a function for each that closes it. */
+  readonly opened: Promise<readonly Release[]>;
+}
+
+const shared = new Map<string, Sharing>();
+const nameTaken = 'another cluster has that name';
 
 /**
- * Opens the cluster's control socket. A cluster needs none to work, so if that fails, for example because another
+ * Opens the cluster's control sockets. A cluster needs none to work, so if that fails, for example because another
  * cluster has the name, this only warns. `onDown` is called for `leto-cluster down`.
  */
 export async function shareCluster(cluster: LocalCluster, onDown: () => void): Promise<void> {
   const { name } = cluster;
-  let server: ControlServer | undefined;
-  try {
-    server = await ControlServer.claim(name, onDown);
-    server.endWithProcess();
-    await server.serve(cluster);
-    shared.set(name, { cluster, server });
-    if (cluster.isClosed) await unshareName(name);
-  } catch (error) {
-    await server?.release(false).catch(() => {});
-    const isTaken = (error as { code?: string }).code === 'LETO_CLUSTER_RUNNING';
-    const why = isTaken ? 'another cluster has that name' : thrownMessage(error);
-    const message = `connectCluster and the verbs will not find this cluster as ${name}: ${why}`;
-    process.emitWarning(message, 'LetoWarning');
+  if (shared.has(name))
+    return warnNotFound('connectCluster and the verbs', name, `${nameTaken} in this process`);
+  const opened = openSockets(cluster, onDown);
+  shared.set(name, { cluster, opened });
+  await opened;
+  if (cluster.isClosed) await unshareCluster(cluster);
+}
+
+async function openSockets(cluster: LocalCluster, onDown: () => void): Promise<Release[]> {
+  const { name } = cluster;
+  const results = await Promise.allSettled([
+    serveToMachine(cluster, onDown),
+    serveWithinRun(name, cluster, onDown),
+  ]);
+  const [machine, run] = results;
+  if (machine.status === 'rejected') {
+    const why = describeFailure(machine.reason);
+    if (run.status === 'fulfilled') warnNotFound('programs outside this run', name, why);
+    else warnNotFound('connectCluster and the verbs', name, `${why}; ${thrownMessage(run.reason)}`);
   }
+  return results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+}
+
+async function serveToMachine(cluster: LocalCluster, onDown: () => void): Promise<Release> {
+  const server = await ControlServer.claim(cluster.name, onDown);
+  try {
+    await server.giveToTest();
+    await server.serve(cluster);
+    return () => server.release(false);
+  } catch (error) {
+    await server.release(false).catch(() => {});
+    throw error;
+  }
+}
+
+function describeFailure(error: unknown): string {
+  const isTaken = (error as { code?: string }).code === 'LETO_CLUSTER_RUNNING';
+  return isTaken ? nameTaken : thrownMessage(error);
+}
+
+function warnNotFound(who: string, name: string, why: string): void {
+  process.emitWarning(`${who} will not find this cluster as ${name}: ${why}`, 'LetoWarning');
 }
 
 export async function unshareCluster(cluster: object): Promise<void> {
@@ -32,8 +69,8 @@ export async function unshareCluster(cluster: object): Promise<void> {
 }
 
 export async function unshareName(name: string): Promise<void> {
-  const server = shared.get(name)?.server;
+  const opened = shared.get(name)?.opened;
   shared.delete(name);
-  // What remains is a socket on which nobody listens, which the next cluster of this name replaces.
-  await server?.release(false).catch(() => {});
+  // After a failure, there remains a socket on which nobody listens, which the next cluster of this name replaces.
+  for (const release of (await opened) ?? []) await release().catch(() => {});
 }

@@ -107,7 +107,7 @@ export class UnansweredCommands {
     const verdict = this.#verdicts.get(command);
     this.#verdicts.delete(command);
     if (!verdict || this.isResending) return;
-    this.#reportHit = verdict(outcomeOf(result));
+    this.#reportHit = verdict(() => outcomeOf(result));
     // After a half-close, the leader runs all that it has received before it closes the connection.
     if (this.#reportHit) this.#stream().end();
   }

@@ -10,11 +10,15 @@ import type { FaultyLink } from '../events/link-fault.js';
 import type { KeysAnswer } from '../view/questions.js';
 import type { NodeView } from '../view/view.js';
 
+/** The Unix socket in a node's folder on which its Redis server listens. */
+export const redisSocketName = 'server.sock';
+
 export interface KeeperPlan {
   /** `redis-server` or `valkey-server`. */
   readonly program: string;
   readonly masterName: string;
   readonly notifyKeyspaceEvents: string;
+  readonly flush: boolean;
   /** The first node starts as the master. Port 0 means any free port. */
   readonly nodes: readonly {
     readonly id: NodeId;

@@ -7,7 +7,7 @@ export const engineNames = ['raft', 'sentinel'] as const;
 /** `raft` is our own. `sentinel` is a real Redis or Valkey master with replicas and Sentinels. */
 export type EngineName = (typeof engineNames)[number];
 
-/** The options allowed with Redis Sentinel. That backend never shows values, always flushes, and has one way to fail over. */
+/** The options allowed with Redis Sentinel. That backend never shows values, and has one way to fail over. */
 const sentinelOptions = [
   'engine',
   'name',

@@ -41,7 +41,10 @@ export interface ClusterOptions {
   readonly transport?: TransportKind;
   /** The folder for the data. Without it, a temporary folder is used and deleted at the end. */
   readonly dataDir?: string;
-  /** Makes a temporary cluster flush its writes to the device. With `dataDir`, a cluster always does. */
+  /**
+   * Makes a temporary cluster flush its writes to the device. With `dataDir`, a cluster always does. The engine
+   * `sentinel` does unless this is false.
+   */
   readonly flush?: boolean;
   readonly follower?: FollowerMode;
   /** The name by which Sentinel clients ask for the master, if it is neither `mymaster` nor the cluster's name. */
@@ -151,7 +154,7 @@ export function planCluster(options: ClusterOptions) {
     primaryPort: all.primaryPort === null ? null : checkPort('primary port', all.primaryPort, 1),
     transport: checkOneOf('transport', all.transport, transportKinds),
     dataDir: all.dataDir,
-    flush: all.flush || all.dataDir !== null,
+    flush: (options.flush ?? all.engine === 'sentinel') || all.dataDir !== null,
     follower: checkOneOf('follower', all.follower, followerModes),
     masterName: all.masterName === null ? null : checkMasterName(all.masterName),
     notifyKeyspaceEvents: checkKeyspaceEvents(all.notifyKeyspaceEvents),

@@ -20,7 +20,7 @@ export interface FaultAddress {
 }
 
 type Request = { readonly id: number; readonly aim: Aim } | 'disarmAll';
-type Answer = { readonly id: number; readonly hit: FaultEnd } | 'ready';
+type Answer = ({ readonly id: number } & FaultEnd) | 'ready';
 
 const connectionsMax = 1000;
 const tokenMsMax = 30_000;
@@ -42,7 +42,7 @@ function answerRequests(socket: Socket, loss: ReplyLoss): void {
   readLines<Request>(socket, (request) => {
     if (request === 'disarmAll') return loss.disarmAll();
     const { id, aim } = request;
-    void loss.arm(aim, socket).then((hit) => writeLine<Answer>(socket, { id, hit }));
+    void loss.arm(aim, socket).then((end) => writeLine<Answer>(socket, { id, ...end }));
   });
   socket.once('close', () => loss.close(socket));
   writeLine<Answer>(socket, 'ready');
@@ -51,20 +51,22 @@ function answerRequests(socket: Socket, loss: ReplyLoss): void {
 /** The connection does not keep the process alive. @throws {LetoError} LETO_CLUSTER_GONE */
 export async function connectToFaults({ port, token }: FaultAddress): Promise<ReplyFaults> {
   const socket = connect({ host: loopback, port, noDelay: true }).on('error', () => {});
-  const armed = new Map<number, (hit: FaultEnd) => void>();
+  const armed = new Map<number, (end: FaultEnd) => void>();
   let lastId = 0;
-  const end = (id: number, hit: FaultEnd) => {
-    armed.get(id)?.(hit);
+  const end = (id: number, how: FaultEnd) => {
+    armed.get(id)?.(how);
     armed.delete(id);
   };
-  readLines<Answer>(socket, (answer) => answer !== 'ready' && end(answer.id, answer.hit));
-  socket.once('close', () => [...armed.keys()].map((id) => end(id, 'closed'))).write(token);
+  readLines<Answer>(socket, (answer) => answer !== 'ready' && end(answer.id, answer));
+  socket
+    .once('close', () => [...armed.keys()].map((id) => end(id, { hit: 'closed' })))
+    .write(token);
   await Promise.race([once(socket, 'data'), once(socket, 'close')]).catch(() => {});
   if (socket.destroyed) throw new LetoError('LETO_CLUSTER_GONE', 'the primary port has closed');
   socket.unref();
   return {
     arm(aim) {
-      if (socket.destroyed) return Promise.resolve('closed');
+      if (socket.destroyed) return Promise.resolve({ hit: 'closed' });
       lastId += 1;
       writeLine<Request>(socket, { id: lastId, aim });
       return new Promise((resolve) => armed.set(lastId, resolve));

@@ -1,12 +1,15 @@
 /** Connections that last as long as their node leads. The primary port and the library's client use them. */
 
 import { connect, type Socket } from 'node:net';
+import { join } from 'node:path';
 import {
   type ClusterView,
   isSupported,
   type NodeView,
+  redisSocketName,
   servingLeaderOf,
 } from '../../../core/control/index.js';
+import { fitsSocket } from '../../../node/platform/index.js';
 import type { Board } from '../watch/board.js';
 
 /** How often a wait for a leader reads the nodes' shared memory, which is ahead of their reports. */
@@ -45,9 +48,14 @@ export function connectToLeader(
   leader: NodeView,
   wrap = (socket: Socket) => socket,
 ): Socket {
-  const tcp = connect({ host: leader.host, port: leader.respPort ?? 0, noDelay: true }).unref();
-  const socket = wrap(tcp);
-  const reset = () => (tcp.connecting || tcp.destroyed ? socket.destroy() : tcp.resetAndDestroy());
+  const path = shortcutTo(board.view, leader);
+  const address = path
+    ? { path }
+    : { host: leader.host, port: leader.respPort ?? 0, noDelay: true };
+  const plain = connect(address).unref();
+  const socket = wrap(plain);
+  const reset = () =>
+    path || plain.connecting || plain.destroyed ? socket.destroy() : plain.resetAndDestroy();
   let timer: NodeJS.Timeout | undefined;
   const stop = board.onChange(() => {
     if (timer || !isReplaced(board.view, leader)) return;
@@ -59,6 +67,15 @@ export function connectToLeader(
     stop();
     clearTimeout(timer);
   });
+}
+
+/**
+ * Returns the Unix socket of a real Redis server, or null. Its TCP port is only a relay to that socket, which exists to
+ * cut the links between nodes, and no fault cuts a client.
+ */
+function shortcutTo(view: ClusterView, { dataDir }: NodeView): string | null {
+  const path = join(dataDir, redisSocketName);
+  return !isSupported(view, 'raft') && fitsSocket(path) ? path : null;
 }
 
 /** Waits without keeping the process alive. Unlike node:timers/promises, a test's fake timers do not affect it. */

@@ -10,6 +10,7 @@ const stepMs = 25;
 const pipelineBytesMin = 16 * 1024;
 
 export function relayConnection(client: Socket, leader: Socket, tap: Tap): void {
+  const { remotePort } = client;
   let isFinishing = false;
   const send = (chunk: Buffer) => {
     if (!leader.writable) return void client.resume();
@@ -36,7 +37,7 @@ export function relayConnection(client: Socket, leader: Socket, tap: Tap): void 
   leader.on('error', () => {});
   leader.on('close', () => {
     answer(tap.release());
-    tap.reportHit?.();
+    tap.reportHit?.(remotePort);
     // The test hears of the hit before its client sees the connection close.
     setImmediate(() => client.resume().end(() => client.destroy()));
   });

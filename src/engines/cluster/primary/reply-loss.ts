@@ -10,7 +10,7 @@ export interface Aim {
   readonly key: string | null;
 }
 
-/** A command on its way to a node. The functions are only called while a fault is armed. */
+/** A command on its way to a node. The functions are only called when a fault needs them. */
 export interface SentCommand {
   /** In lower case. */
   readonly name: string;
@@ -22,13 +22,20 @@ export interface SentCommand {
 export type Outcome = 'error' | 'null' | 'value' | readonly Outcome[];
 
 /** Call this once the connection has closed, to tell the test which command was hit. */
-export type ReportHit = () => void;
+export type ReportHit = (clientPort?: number) => void;
 
 /** Judges the reply to one command. Returns null if the reply may pass. */
-export type Verdict = (outcome: Outcome) => ReportHit | null;
+export type Verdict = (readOutcome: () => Outcome) => ReportHit | null;
 
-/** The name and arguments of the command that a fault has hit, or what disarmed it. */
-export type FaultEnd = string[] | 'reset' | 'closed';
+/** How a fault has ended. The relay of 0.4.0 sends only `hit`. */
+export interface FaultEnd {
+  /** The name and arguments of the command that was hit, or what disarmed the fault. */
+  readonly hit: string[] | 'reset' | 'closed';
+  /** True if the command was to fetch an item, such as a job, and found none. */
+  readonly foundNothing?: boolean;
+  /** The client's end of the connection to the primary port. */
+  readonly clientPort?: number | undefined;
+}
 
 /** Arms faults, in this thread or in the relay's. */
 export interface ReplyFaults {
@@ -38,15 +45,23 @@ export interface ReplyFaults {
   close(): void;
 }
 
+interface AnsweredCommand {
+  readonly command: SentCommand;
+  readonly outcome: Outcome;
+}
+
 interface Fault {
   readonly aim: Aim;
   readonly owner: unknown;
-  readonly end: (hit: FaultEnd) => void;
+  readonly end: (end: FaultEnd) => void;
 }
 
 /** What clients send by themselves, and what only prepares a write. Losing such a reply would test nothing. */
 const preparation =
   /^(auth|hello|client|select|info|command|ping|readonly|raft|watch|unwatch|multi|discard|reset|quit)$/;
+
+const blocking = /^(b[lr]pop|brpoplpush|blmove|b[lz]mpop|bzpop(min|max)|xread(group)?|wait(aof)?)$/;
+const popping = /^([lrs]pop|rpoplpush|lmove|[lz]mpop|zpop(min|max))$/;
 
 /** A fault cannot be aimed at the later commands of a longer transaction. */
 const queuedMax = 100_000;
@@ -64,13 +79,13 @@ export class ReplyLoss implements ReplyFaults {
   }
 
   disarmAll(): void {
-    for (const fault of this.#faults) fault.end('reset');
+    for (const fault of this.#faults) fault.end({ hit: 'reset' });
     this.#faults.clear();
   }
 
   close(owner: unknown = null): void {
     for (const fault of this.#faults)
-      if (fault.owner === owner && this.#faults.delete(fault)) fault.end('closed');
+      if (fault.owner === owner && this.#faults.delete(fault)) fault.end({ hit: 'closed' });
   }
 
   /** Returns the function to call with each command of one connection. Its result is null for a reply that passes. */
@@ -81,48 +96,85 @@ export class ReplyLoss implements ReplyFaults {
       if (/^(exec|discard|reset)$/.test(command.name)) queued = null;
       else if (command.name === 'multi') queued ??= [];
       else if (queued && queued.length < queuedMax) queued.push(command);
-      if (queued || !this.isArmed) return null;
+      if (queued || !(this.isArmed || mayWait(command))) return null;
       if (transaction && command.name === 'exec') return this.#judgeTransaction(transaction);
-      return this.#judge([command], (outcome) => (outcome === 'error' ? [] : [command]));
+      return this.#judge([command], (outcome) => [{ command, outcome }], mayWait(command));
     };
   }
 
   /** Uses up the oldest fault, for a command that cannot be read. */
   takeUnseen(): ReportHit | null {
     const [fault] = this.#faults;
-    return fault ? this.#take(fault, []) : null;
+    return fault ? this.#take(fault, { hit: [] }) : null;
   }
 
   /** A queued command takes effect with EXEC, so a fault that is aimed at it loses the reply of EXEC. */
   #judgeTransaction(queued: readonly SentCommand[]): Verdict | null {
     const exec = { name: 'exec', args: () => [], keys: () => queued.flatMap((one) => one.keys()) };
     return this.#judge([...queued, exec], (outcome) => {
-      const done = queued.filter((_, at) => Array.isArray(outcome) && outcome[at] !== 'error');
-      return done.length > 0 ? [...done, exec] : [];
+      const outcomes = typeof outcome === 'string' ? [] : outcome;
+      const done = queued
+        .map((command, at) => ({ command, outcome: outcomes[at] ?? 'error' }))
+        .filter((one) => one.outcome !== 'error');
+      return done.length > 0 ? [...done, { command: exec, outcome }] : [];
     });
   }
 
-  /** `doneBy` returns those of the `commands` that have taken effect. Faults that are armed later do not count. */
+  /**
+   * `split` pairs the `commands` with their parts of the reply. A fault that is armed later counts only if the command
+   * `isWaiting` and the fault names it: a consumer is usually waiting already when a test arms its fault.
+   */
   #judge(
     commands: readonly SentCommand[],
-    doneBy: (outcome: Outcome) => readonly SentCommand[],
+    split: (outcome: Outcome) => readonly AnsweredCommand[],
+    isWaiting = false,
   ): Verdict | null {
-    const faults = [...this.#faults].filter(({ aim }) => commands.some((one) => fits(one, aim)));
-    if (faults.length === 0) return null;
-    return (outcome) => {
-      const done = doneBy(outcome);
+    const isAimedHere = ({ aim }: Fault) => commands.some((one) => fits(one, aim));
+    const early = [...this.#faults].filter(isAimedHere);
+    if (early.length === 0 && !isWaiting) return null;
+    const counts = (fault: Fault) =>
+      early.includes(fault) || (isWaiting && fault.aim.commands !== null && isAimedHere(fault));
+    return (readOutcome) => {
+      const faults = [...this.#faults].filter(counts);
+      const answered = faults.length > 0 ? split(readOutcome()) : [];
       for (const fault of faults) {
-        const hit = this.#faults.has(fault) && done.find((one) => fits(one, fault.aim));
-        if (hit) return this.#take(fault, [hit.name, ...hit.args()]);
+        const one = answered.find((each) => isHit(each, fault.aim));
+        if (!one) continue;
+        const hit = [one.command.name, ...one.command.args()];
+        return this.#take(fault, { hit, foundNothing: hasFoundNothing(one) });
       }
       return null;
     };
   }
 
-  #take(fault: Fault, words: string[]): ReportHit {
+  #take(fault: Fault, end: FaultEnd): ReportHit {
     this.#faults.delete(fault);
-    return () => fault.end(words);
+    return (clientPort) => fault.end({ ...end, clientPort });
   }
+}
+
+/** True for a command whose reply may have to wait for another client. */
+export function mayWait({ name, args }: SentCommand): boolean {
+  if (!blocking.test(name)) return false;
+  return !name.startsWith('xread') || args().some((arg) => /^block$/i.test(arg));
+}
+
+/** A fault that names a blocking command is meant to lose an item, so a reply without one does not use it up. */
+function isHit(answered: AnsweredCommand, aim: Aim): boolean {
+  const { command, outcome } = answered;
+  if (outcome === 'error' || !fits(command, aim)) return false;
+  return !(aim.commands && blocking.test(command.name) && hasFoundNothing(answered));
+}
+
+function hasFoundNothing({ command: { name }, outcome }: AnsweredCommand): boolean {
+  if (!blocking.test(name) && !popping.test(name)) return false;
+  if (typeof outcome === 'string') return outcome === 'null';
+  if (!name.startsWith('xread')) return outcome.length === 0;
+  // Each stream's name is followed by the list of its entries. Only RESP2 wraps the two in a pair.
+  const isWrapped = typeof outcome[0] !== 'string';
+  return (isWrapped ? outcome.flat() : outcome).every(
+    (part) => part === 'value' || part.length === 0,
+  );
 }
 
 function fits(command: SentCommand, { commands, key }: Aim): boolean {

@@ -9,7 +9,14 @@ import {
   readReply,
   requestLimits,
 } from '../../../node/resp/index.js';
-import type { Outcome, ReplyLoss, ReportHit, SentCommand, Verdict } from './reply-loss.js';
+import {
+  mayWait,
+  type Outcome,
+  type ReplyLoss,
+  type ReportHit,
+  type SentCommand,
+  type Verdict,
+} from './reply-loss.js';
 
 export interface Tap {
   /** Set once a reply is lost. The client then gets nothing more. */
@@ -106,7 +113,7 @@ export class RespTap implements Tap {
     if (!this.#isPairing) return;
     const verdict = this.#watch(command);
     if (verdict) this.#verdictCount += 1;
-    const mayBlock = Boolean(findCommand(name)?.timeout?.(request.slice(1)));
+    const mayBlock = mayWait(command);
     if (mayBlock) this.#blockingCount += 1;
     this.#unanswered.add({ name, verdict, mayBlock, confirmationsLeft: request.length - 1 });
   }
@@ -121,7 +128,7 @@ export class RespTap implements Tap {
     if (oldest.mayBlock) this.#blockingCount -= 1;
     if (!oldest.verdict) return;
     this.#verdictCount -= 1;
-    this.reportHit = oldest.verdict(outcomeOf(readReply(bytes, start)));
+    this.reportHit = oldest.verdict(() => outcomeOf(readReply(bytes, start)));
   }
 
   /** False for a published message, and for every confirmation of a subscription but its last. */

@@ -93,7 +93,8 @@ function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
     askPeriodMs: askPeriodMsMin + at * askPeriodStepMs,
   }));
   const masterName = plan.masterName ?? usualMasterName;
-  return { program, masterName, notifyKeyspaceEvents: plan.notifyKeyspaceEvents, nodes };
+  const { notifyKeyspaceEvents, flush } = plan;
+  return { program, masterName, notifyKeyspaceEvents, flush, nodes };
 }
 
 class SentinelEngine implements ClusterEngine {

@@ -17,6 +17,7 @@ import { timeoutMsMax, waitUntil } from '../wait-until.js';
 import { Board } from '../watch/board.js';
 import { ControlClient } from './control-client.js';
 import { type JoinedCluster, methods } from './control-protocol.js';
+import { ownThread } from './joined-threads.js';
 
 /** A copy of the cluster's board. It reads the nodes' shared memory by asking the process that has it. */
 class RemoteBoard extends Board {
@@ -72,7 +73,8 @@ export class ConnectedCluster implements TestCluster {
   static async connect(name: string): Promise<ConnectedCluster> {
     const client = await ControlClient.connect(name);
     try {
-      const cluster = new ConnectedCluster(client, await client.call(methods().join, null));
+      const joined = await client.call(methods().join, { thread: ownThread });
+      const cluster = new ConnectedCluster(client, joined);
       // Changes wait in the cluster's process until this first request for them.
       await client.call(methods().follow, { isWatching: false, linesOf: [] });
       client.unref();
@@ -105,6 +107,11 @@ export class ConnectedCluster implements TestCluster {
   /** @throws {LetoError} LETO_DATA_FOREIGN if release 0.4.0 runs the cluster */
   restoreDefaultUser(): Promise<boolean> {
     return this.#client.call(methods().restoreDefaultUser, null);
+  }
+
+  /** A cluster of 0.4.0 cannot tell, and one that has ended has no users. */
+  countOtherUsers(): Promise<number> {
+    return this.#client.call(methods().countOtherUsers, null).catch(() => 0);
   }
 
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {

@@ -1,6 +1,6 @@
 /**
  * The client side of the control socket, by which another process watches and controls a running
- * cluster. control-server.ts is the other side.
+ * cluster. control-socket.ts is the other side.
  */
 
 import { once } from 'node:events';
@@ -27,6 +27,7 @@ import {
 } from './control-protocol.js';
 import { connectToCluster } from './home.js';
 import { RemoteView } from './remote-view.js';
+import { connectWithinRun } from './run-sockets.js';
 
 /** A running cluster's version of the control protocol, compared with the version that this client speaks. */
 type Age = 'older' | 'same' | 'newer';
@@ -52,10 +53,16 @@ export class ControlClient {
   }
 
   /**
-   * Connects to the control socket of the cluster `name`.
+   * Connects to the cluster that this test run started as `name`, or else to the one that has the name on this machine.
    * @throws {LetoError} LETO_NO_SUCH_CLUSTER if it is not running, LETO_CLUSTER_UNREACHABLE if that cannot be told
    */
   static async connect(name: string): Promise<ControlClient> {
+    const socket = await connectWithinRun(name);
+    return socket ? new ControlClient(name, socket) : ControlClient.connectListed(name);
+  }
+
+  /** Connects to the cluster that the home folder lists as `name`. @throws {LetoError} as `connect` does */
+  static async connectListed(name: string): Promise<ControlClient> {
     const socket = await connectToCluster(name);
     if (socket === null) {
       const start = commandLineFor(name, 'up');

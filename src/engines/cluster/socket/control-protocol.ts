@@ -1,6 +1,6 @@
 /**
  * The JSON-RPC methods of the control socket, and the encoding of errors. control-client.ts calls them and
- * control-server.ts answers. A running cluster may outlive an upgrade, so the protocol is versioned. Methods and fields
+ * control-socket.ts answers. A running cluster may outlive an upgrade, so the protocol is versioned. Methods and fields
  * may be added within a version if they are optional for both sides. `versions` and `down` never change.
  */
 
@@ -35,6 +35,11 @@ export interface SentLine {
   readonly reply: string | null;
 }
 
+/** Names the thread that joins. A client of 0.4.0 sends null instead. */
+export interface Joiner {
+  readonly thread: string;
+}
+
 export interface JoinedCluster extends DatedView {
   readonly dataDir: string;
   readonly isTemporary: boolean;
@@ -55,7 +60,9 @@ function defineLibraryMethods() {
   type Dispatched = { readonly nodes: readonly string[]; readonly fault: number | null };
   return {
     /** Returns the cluster's state. Later changes are sent as `changed` notifications, once `follow` was called. */
-    join: new RequestType<null, JoinedCluster, ErrorData>('join'),
+    join: new RequestType<Joiner | null, JoinedCluster, ErrorData>('join'),
+    /** Counts the joined threads, apart from the caller's. A cluster of 0.4.0 lacks this method. */
+    countOtherUsers: new RequestType<null, number, ErrorData>('countOtherUsers'),
     follow: new RequestType<FollowWish, void, ErrorData>('follow'),
     /** Sends the changes that are still waiting. */
     refresh: new RequestType<null, void, ErrorData>('refresh'),

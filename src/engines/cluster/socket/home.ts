@@ -27,7 +27,9 @@ import {
   isClutter,
   isDenied,
   isMissing,
+  ownProcess,
   renamePath,
+  stateOfProcess,
   unwritableError,
   userPath,
 } from '../../../node/platform/index.js';
@@ -71,12 +73,16 @@ export async function connectToCluster(name: string): Promise<Socket | null> {
   try {
     return await connectLocally(path);
   } catch (error) {
-    const advice = isDenied(error)
-      ? 'repeat this as the user or administrator who started it'
-      : 'try again';
-    const message = `cluster ${name} may be running, but its socket ${path} can't be opened (${codeOrMessageOf(error)}); ${advice}, or delete that file if the cluster has ended`;
-    throw new LetoError('LETO_CLUSTER_UNREACHABLE', message);
+    throw unreachableError(name, path, error);
   }
+}
+
+export function unreachableError(name: string, path: string, error: unknown): LetoError {
+  const advice = isDenied(error)
+    ? 'repeat this as the user or administrator who started it'
+    : 'try again';
+  const message = `cluster ${name} may be running, but its socket ${path} can't be opened (${codeOrMessageOf(error)}); ${advice}, or delete that file if the cluster has ended`;
+  return new LetoError('LETO_CLUSTER_UNREACHABLE', message);
 }
 
 /** @throws {LetoError} as `connectToCluster` does */
@@ -84,6 +90,24 @@ export async function isClusterRunning(name: string): Promise<boolean> {
   const socket = await connectToCluster(name);
   socket?.on('error', () => {}).destroy();
   return socket !== null;
+}
+
+/** The file that names the process of the test that owns a cluster. That process may be too busy to be asked. */
+export function testMarkPath(name: string): string {
+  return join(clusterHome(name), 'test-process');
+}
+
+/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+export async function writeTestMark(name: string): Promise<void> {
+  await writeFile(testMarkPath(name), ownProcess(), { mode: 0o600 }).catch((error) => {
+    throw unusableError(clusterHome(name), 'write to', error);
+  });
+}
+
+/** True while the cluster runs inside a program that started it with the library. @throws as `connectToCluster` does */
+export async function isOwnedByTest(name: string): Promise<boolean> {
+  const owner = await readFile(testMarkPath(name), 'utf8').catch(() => null);
+  return owner !== null && stateOfProcess(owner) !== 'gone' && isClusterRunning(name);
 }
 
 export function logPath(name: string): string {

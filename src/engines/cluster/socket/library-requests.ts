@@ -1,5 +1,6 @@
 /** Answers one client of the control socket that is a `ConnectedCluster` (connected-cluster.ts). */
 
+import { randomUUID } from 'node:crypto';
 import type { MessageConnection, RequestType } from 'vscode-jsonrpc/node';
 import { badOption, type ErrorData } from '../../../core/base/index.js';
 import { faultsKeptMax, type HostedCluster } from '../../../core/control/index.js';
@@ -30,11 +31,16 @@ export function answerLibraryRequests(
 
   const undos = new Map<number, () => Promise<void>>();
   let faultCount = 0;
-  answer(methods().join, (cluster) => {
+  let thread = '';
+  answer(methods().join, (cluster, joiner) => {
+    thread = joiner?.thread ?? randomUUID();
+    cluster.joinedThreads.add(connection, thread);
+    connection.onDispose(() => cluster.joinedThreads.delete(connection));
     feed.collectChanges(cluster);
     const { dataDir, isTemporary, clientSettings } = cluster;
     return { view: cluster.view(), nowMs: cluster.nowMs(), dataDir, isTemporary, clientSettings };
   });
+  answer(methods().countOtherUsers, (cluster) => cluster.joinedThreads.countBeside(thread));
   answer(methods().follow, (cluster, wish) => feed.follow(cluster, wish));
   answer(methods().refresh, (cluster) => cluster.board.refreshRows());
   answer(methods().untilReady, (cluster, { timeoutMs }) => cluster.waitForReady(timeoutMs));

@@ -2,11 +2,17 @@
 
 import type { Command } from 'commander';
 import { LetoError } from '../../../../core/base/index.js';
-import { type ClusterEvent, defaultClusterName } from '../../../../core/control/index.js';
 import {
+  type ClusterEvent,
+  commandLineFor,
+  defaultClusterName,
+} from '../../../../core/control/index.js';
+import {
+  ControlClient,
   checkHomeVersion,
   deleteClusterData,
   forgetCluster,
+  isOwnedByTest,
   knownClusterNames,
   readHomeRecord,
   stoppedDataDirOf,
@@ -36,8 +42,8 @@ export function definePs(verb: Command): void {
 
 export function defineDown(verb: Command): void {
   verb
-    .option('--all', 'stop all of your clusters')
-    .action(({ all = false }: { all?: boolean }) => down(all, globalOptionsOf(verb)));
+    .option('--all', 'stop all of your clusters, except those of running tests')
+    .action(({ all = false }: { all?: boolean }) => (all ? downAll : down)(globalOptionsOf(verb)));
 }
 
 export function defineDestroy(verb: Command): void {
@@ -92,7 +98,12 @@ async function listClusters({ json }: GlobalOptions): Promise<void> {
 async function clusterLine(name: string): Promise<ClusterLine | null> {
   const record = await readHomeRecord(name);
   try {
-    const { nodes, leader = null } = (await withCluster(name, (client) => client.overview())) ?? {};
+    const overview = await withCluster(
+      name,
+      (client) => client.overview(),
+      ControlClient.connectListed,
+    );
+    const { nodes, leader = null } = overview ?? {};
     const port = nodes?.[0]?.respPort ?? null;
     const dataDir = record?.dataDir ?? null;
     return { name, state: 'running', nodes: nodes?.length ?? null, leader, port, dataDir };
@@ -108,31 +119,45 @@ async function clusterLine(name: string): Promise<ClusterLine | null> {
   }
 }
 
-async function down(all: boolean, { name, json }: GlobalOptions): Promise<void> {
-  const names = all ? await knownClusterNames() : [name];
-  const stopped: string[] = [];
+async function down({ name, json }: GlobalOptions): Promise<void> {
+  const wasRunning = await stop(name);
+  if (json) printJson({ stopped: wasRunning ? [name] : [] });
+  else print(wasRunning ? `stopped ${name}` : await describeNothingRunning(name));
+}
+
+async function downAll({ name, json }: GlobalOptions): Promise<void> {
+  const [stopped, skipped]: [string[], string[]] = [[], []];
   let hasFailed = false;
-  // With --all, report a failure and continue, so that the remaining clusters are still stopped.
-  const reportOrThrow = (error: unknown) => {
-    if (!all) throw error;
-    reportError(error);
-    process.exitCode = exitCodeOf(error);
-    hasFailed = true;
-    return false;
-  };
-  for (const each of names) if (await stop(each).catch(reportOrThrow)) stopped.push(each);
-  if (json) printJson({ stopped });
-  else if (stopped.length > 0) print(`stopped ${stopped.join(', ')}`);
-  else if (!hasFailed) {
-    const advice = name === defaultClusterName ? await adviceOnOtherClusters(['down']) : null;
-    print(advice === null ? 'nothing was running' : `${name} was not running; ${advice}`);
+  for (const each of await knownClusterNames()) {
+    try {
+      if (await isOwnedByTest(each)) skipped.push(each);
+      else if (await stop(each, ControlClient.connectListed)) stopped.push(each);
+    } catch (error) {
+      // Continue, so that the remaining clusters are still stopped.
+      reportError(error);
+      process.exitCode = exitCodeOf(error);
+      hasFailed = true;
+    }
   }
+  if (json) return printJson({ stopped, ...(skipped.length > 0 && { skipped }) });
+  if (stopped.length > 0) print(`stopped ${stopped.join(', ')}`);
+  for (const each of skipped)
+    print(
+      `skipped ${each}, which a running test owns; stop it with: ${commandLineFor(each, 'down')}`,
+    );
+  if (stopped.length + skipped.length === 0 && !hasFailed)
+    print(await describeNothingRunning(name));
+}
+
+async function describeNothingRunning(name: string): Promise<string> {
+  const advice = name === defaultClusterName ? await adviceOnOtherClusters(['down']) : null;
+  return advice === null ? 'nothing was running' : `${name} was not running; ${advice}`;
 }
 
 /** Stops the named cluster. Returns false if it was not running. */
-async function stop(name: string): Promise<boolean> {
+async function stop(name: string, connect = ControlClient.connect): Promise<boolean> {
   try {
-    await withCluster(name, (client) => client.down());
+    await withCluster(name, (client) => client.down(), connect);
     return true;
   } catch (error) {
     if (error instanceof LetoError && error.code === 'LETO_NO_SUCH_CLUSTER') return false;
@@ -142,7 +167,7 @@ async function stop(name: string): Promise<boolean> {
 
 async function destroy({ name, json }: GlobalOptions): Promise<void> {
   const before = await readHomeRecord(name);
-  const wasRunning = await stop(name);
+  const wasRunning = await stop(name, ControlClient.connectListed);
   // If the cluster's home.json is unreadable because a newer version wrote it, fail instead of deleting it.
   if (!before) await checkHomeVersion(name);
   else await deleteUnlessUsed(before.dataDir);

@@ -47,9 +47,10 @@ export function globalOptionsOf(command: Command): GlobalOptions {
 export async function withCluster<T>(
   name: string,
   ask: (client: ControlClient) => Promise<T>,
+  connect = ControlClient.connect,
 ): Promise<T> {
   checkName(name);
-  const client = await ControlClient.connect(name);
+  const client = await connect(name);
   try {
     return await ask(client);
   } finally {

@@ -1,0 +1,33 @@
+/** Short connections over which the library itself sends commands to a node. */
+
+import type { ClientAccess, NodeView } from '../../core/control/index.js';
+import { timeoutMsMax } from '../../engines/cluster/index.js';
+import { ClientConnection, logIn } from '../../node/client/index.js';
+
+/** A node that takes longer to answer counts as stuck. */
+export const answerMsMax = 2000;
+
+export type Ask = (...words: string[]) => ReturnType<ClientConnection['ask']>;
+
+/** The `ask` that `use` gets rejects for an error reply. */
+export async function withConnection<T>(
+  { host, respPort }: NodeView,
+  { password, tls }: ClientAccess,
+  timeoutMs: number,
+  use: (ask: Ask) => Promise<T>,
+): Promise<T> {
+  const secure = tls ? { ...tls, checkServerIdentity: () => undefined } : null;
+  const endpoint = { host, port: respPort ?? 0, tls: secure };
+  const connection = await ClientConnection.open(endpoint, Math.min(timeoutMs, timeoutMsMax));
+  const ask: Ask = async (...words) => {
+    const reply = await connection.ask(words);
+    if (reply.type === 'error') throw new Error(reply.text);
+    return reply;
+  };
+  try {
+    await logIn({ password: password ?? null, passwordAlias: null }, (words) => ask(...words));
+    return await use(ask);
+  } finally {
+    connection.close();
+  }
+}
