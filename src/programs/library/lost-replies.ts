@@ -80,6 +80,8 @@ export function loseReply(
     const name = aim.commands?.join(' or ') ?? 'command';
     const key = aim.key === null ? '' : ` on the key ${JSON.stringify(aim.key)}`;
     const message = `no reply was lost: no ${name}${key} took effect before the cluster was ${hit}`;
+    // The caller may never look at the rejection.
+    process.emitWarning(`loseNextReply(): ${message}`, 'LetoWarning');
     throw new LetoError(hit === 'reset' ? 'LETO_NODE_STATE' : 'LETO_CLUSTER_GONE', message);
   });
   lost.catch(() => {});

@@ -8,7 +8,9 @@ import { test } from 'node:test';
 import { Redis, type RedisOptions } from 'ioredis';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
 import { skip } from '../../engines/sentinel/engine.js';
+import { until } from '../../helpers/leto.js';
 import { endWithTest, fileScope } from '../../helpers/resources.js';
+import { collectWarnings } from './warnings.js';
 
 const scope = fileScope();
 const noRetry = { retryStrategy: () => null };
@@ -30,7 +32,10 @@ const clusters = new Map<object, Promise<Cluster>>();
  * Runs a test once for each engine (Raft or Redis Sentinel) and each way to connect (`client()` or `primaryUrl`). Tests
  * of the same combination share a cluster.
  */
-function check(title: string, run: (open: Open, cluster: Cluster) => Promise<void>): void {
+function check(
+  title: string,
+  run: (open: Open, cluster: Cluster, warnings: readonly string[]) => Promise<void>,
+): void {
   for (const each of ways) {
     const { way, ...options } = each;
     const isSkipped = options.engine === 'sentinel' && skip;
@@ -44,7 +49,11 @@ function check(title: string, run: (open: Open, cluster: Cluster) => Promise<voi
         way === 'client()'
           ? cluster.client(given)
           : endWithTest(t, new Redis(cluster.primaryUrl, given as object));
-      await run((given = {}) => endWithTest(t, create(given)).on('error', () => {}), cluster);
+      await run(
+        (given = {}) => endWithTest(t, create(given)).on('error', () => {}),
+        cluster,
+        collectWarnings(t),
+      );
     });
   }
 }
@@ -166,13 +175,107 @@ for (const protocol of [2, 3] as const) {
   );
 }
 
-check('reset() cancels a pending loseNextReply(), whose promise rejects', async (open, cluster) => {
-  const redis = open();
-  cluster.loseNextReply();
-  const lost = cluster.loseNextReply({ command: 'incr', key: 'a' });
-  await cluster.reset();
-  await assert.rejects(lost, /no incr on the key "a" took effect before the cluster was reset/);
-  assert.equal(await redis.incr('a'), 1);
+/** Each blocking command on the key `jobs`, with `TIME` for its timeout in seconds and `MS` for one in milliseconds. */
+const consumers = {
+  'rpush jobs a': [
+    ...['blpop jobs TIME', 'brpop jobs TIME', 'brpoplpush jobs taken TIME'],
+    ...['blmove jobs taken left left TIME', 'blmpop TIME 1 jobs left'],
+  ],
+  'zadd jobs 1 a': ['bzpopmin jobs TIME', 'bzpopmax jobs TIME', 'bzmpop TIME 1 jobs min'],
+  'xadd jobs * a 1': [
+    'xread block MS streams jobs $',
+    'xreadgroup group g c block MS streams jobs >',
+  ],
+};
+
+function send(redis: Redis, line: string, seconds = 0): Promise<unknown> {
+  const filled = line.replace('TIME', String(seconds)).replace('MS', String(seconds * 1000));
+  const [name = '', ...args] = filled.split(' ');
+  return redis.call(name, ...args);
+}
+
+async function untilBlocked(redis: Redis): Promise<void> {
+  await until(async () => /blocked_clients:1/.test(await redis.info('clients')));
+}
+
+for (const protocol of [2, 3] as const)
+  check(
+    `in RESP${protocol}, a fault that names a blocking command hits one that already waits, and none that ends empty`,
+    async (open, cluster) => {
+      const producer = open();
+      for (const [produce, lines] of Object.entries(consumers))
+        for (const line of lines) {
+          const [command = ''] = line.split(' ');
+          await producer.del('jobs');
+          if (command.startsWith('x')) await send(producer, 'xgroup create jobs g $ mkstream');
+          const [waiting, other] = [open({ protocol, ...noRetry }), open({ protocol, ...noRetry })];
+          const failed = assert.rejects(send(waiting, line), closed, line);
+          await untilBlocked(producer);
+          const lost = cluster.loseNextReply({ command, key: 'jobs' });
+          assert.equal(await send(other, line, 0.01), null, line);
+          if (command === 'xreadgroup') await send(other, line.replace('>', '0'));
+          if (command === 'brpop') await other.multi().brpop('jobs', 0).set('a', 1).exec();
+          await send(producer, produce);
+          await failed;
+          assert.equal((await lost)[0], command);
+        }
+    },
+  );
+
+check(
+  'a fault without `command` passes over a BRPOP that already waits',
+  async (open, cluster, warnings) => {
+    const [consumer, producer] = [open(noRetry), open()];
+    const popped = consumer.brpop('jobs', 'other', 0);
+    await untilBlocked(producer);
+    const lost = cluster.loseNextReply({ key: 'other' });
+    await producer.rpush('jobs', 'a');
+    assert.deepEqual(await popped, ['jobs', 'a']);
+    await assert.rejects(consumer.brpop('other', 0.01), closed);
+    assert.deepEqual(await lost, ['brpop', 'other', '0.01']);
+    await until(() => warnings.some((text) => /hit brpop, which had found nothing/.test(text)));
+  },
+);
+
+check(
+  'loseNextReply() warns of each command name that the cluster does not know',
+  async (open, cluster, warnings) => {
+    const lost = cluster.loseNextReply({ command: ['Subscribe', 'incrr', 'client|list', 'incr'] });
+    await until(() => warnings.length > 1);
+    assert.deepEqual(
+      warnings.map((text) => /can never hit "(.*)"/.exec(text)?.[1]),
+      ['incrr', 'client|list'],
+    );
+    await Promise.all([open().incr('count'), lost]);
+  },
+);
+
+check(
+  'reset() cancels a pending loseNextReply(), whose promise rejects',
+  async (open, cluster, warnings) => {
+    const redis = open();
+    cluster.loseNextReply();
+    const lost = cluster.loseNextReply({ command: 'incr', key: 'a' });
+    await cluster.reset();
+    await assert.rejects(lost, /no incr on the key "a" took effect before the cluster was reset/);
+    assert.equal(await redis.incr('a'), 1);
+    assert.equal(warnings.filter((text) => /no reply was lost/.test(text)).length, 2);
+  },
+);
+
+test('a fault without `command` warns when it hits client() instead of a client of primaryUrl', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
+  const [own, application] = [cluster.client(), endWithTest(t, new Redis(cluster.primaryUrl))];
+  const warnings = collectWarnings(t);
+  await Promise.all([cluster.loseNextReply({}), application.incr('balance')]);
+  await Promise.all([cluster.loseNextReply({ command: 'incr' }), own.incr('balance')]);
+  await Promise.all([cluster.loseNextReply({}), own.get('balance')]);
+  await Promise.all([cluster.loseNextReply({ key: 'balance' }), own.strlen('balance')]);
+  await until(() => warnings.length >= 2);
+  assert.deepEqual(
+    warnings.map((text) => /hit (\w+) from cluster\.client\(\).*\{ command: /.exec(text)?.[1]),
+    ['get', 'strlen'],
+  );
 });
 
 test('loseNextReply() drops only one reply when two clients send commands concurrently', async (t) => {

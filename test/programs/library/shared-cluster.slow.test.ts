@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -25,11 +25,14 @@ import { Program } from '../../helpers/program.js';
 import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { TestClient } from '../../node/server/test-client.js';
+import { root } from '../../product/style/source-files.js';
+import { collectWarnings } from './warnings.js';
 
 const program = Program.create(fileScope());
 const home = String(program.env.LETO_CLUSTER_HOME);
 process.env.LETO_CLUSTER_HOME = home;
 const name = 'shared';
+const bin = join(root, 'bin/leto-cluster.js');
 
 const start = (t: TestContext, options: StartOptions = {}) =>
   endWithTest(t, startCluster({ ...steadyTiming, name, ...options }));
@@ -102,7 +105,64 @@ test('loseNextReply() drops a reply from a cluster in another process when calle
   assert.equal(await redis.incr('later'), 1);
 });
 
-test('a second cluster with the same name starts with a warning, and the name still refers to the first', async (t) => {
+test('connectCluster and the subcommands reach the cluster of their own run, although another has its name', async (t) => {
+  await program.run('up', '-d', '--name', name, '--port', '0', '--nodes', '1');
+  t.after(() => program.run('down', '--name', name));
+  const stranger = await connect(t);
+  const warnings = collectWarnings(t);
+  const own = await start(t, { nodes: 1 });
+  assert.equal((await connect(t)).url, own.url);
+  assert.match(String(warnings), /programs outside this run will not find this cluster as shared/);
+
+  const runInside = (...words: string[]) => promisify(execFile)(process.execPath, [bin, ...words]);
+  await runInside('kill', 'n1', '--name', name);
+  assert.equal(own.node('n1').status().state, 'dead');
+  const [listed] = JSON.parse((await runInside('ps', '--json')).stdout);
+  assert.deepEqual([listed.port, listed.leader], [stranger.node('n1').port, 'n1']);
+
+  await own.close();
+  assert.equal(process.env.LETO_CLUSTER_SOCKETS, undefined);
+  assert.equal((await connect(t)).url, stranger.url);
+});
+
+test('down --all skips the cluster of a running test and says so, even while that test is blocked', async (t) => {
+  const cluster = await start(t, { nodes: 1 });
+  await program.run('up', '-d', '--name', 'other', '--port', '0', '--nodes', '1');
+  const downAll = (...flags: string[]) =>
+    execFileSync(process.execPath, [bin, 'down', '--all', ...flags], { encoding: 'utf8' });
+  assert.deepEqual(JSON.parse(downAll('--json')), { stopped: ['other'], skipped: [name] });
+  assert.match(downAll(), /^skipped shared, which a running test owns; stop it with: .*down\n$/);
+  assert.equal(await cluster.client().ping(), 'PONG');
+
+  await cluster.close();
+  await program.run('up', '-d', '--name', name, '--port', '0', '--nodes', '1');
+  assert.equal(downAll(), 'stopped shared\n');
+});
+
+test('after reset(), a restarted node has none of the earlier commands to apply again', async (t) => {
+  const cluster = await start(t);
+  await cluster.client().eval("return redis.call('SET', KEYS[1], 1)", 1, 'a');
+  const written = (await cluster.leader()).status().lastLogIndex ?? 0;
+  await (await connect(t)).reset();
+  for (const { id, snapshotIndex } of cluster.status().nodes)
+    assert.ok(Number(snapshotIndex) > written, id);
+});
+
+test('a reset() that times out names the node and the reason', async (t) => {
+  const cluster = await start(t, { nodes: 1 });
+  const client = await TestClient.connect(t, cluster.node('n1').port);
+  await client.ask('client pause 600000 all');
+  await assert.rejects(cluster.reset({ timeoutMs: 1000 }), {
+    code: 'LETO_TIMED_OUT',
+    message: 'the cluster cannot be reset within 1 s: n1 has not been emptied',
+  });
+  await cluster.reset();
+  await cluster.kill('n1');
+  await assert.rejects(cluster.reset({ timeoutMs: 1 }), /within 0.001 s: .*n1 is (dead|starting)/);
+  await cluster.waitForReady();
+});
+
+test('a second cluster with the same name in one process starts with a warning, and the name still refers to the first', async (t) => {
   const first = await start(t, { nodes: 1 });
   const [[warning], second] = await Promise.all([once(process, 'warning'), start(t, { nodes: 1 })]);
   assert.match(warning.message, /as shared: another cluster has that name/);
@@ -219,4 +279,22 @@ test('reset() brings a Redis Sentinel cluster back to a healthy, empty state', {
   await cluster.reset();
   assert.ok(cluster.status().ready);
   assert.equal(await client.get('a'), null);
+});
+
+test('on the engine sentinel, `flush: false` turns off the sync, and a killed server still keeps its writes', {
+  skip,
+}, async (t) => {
+  for (const [options, setting] of [
+    [{}, 'always'],
+    [{ flush: false }, 'no'],
+  ] as const) {
+    const cluster = await start(t, { engine: 'sentinel', nodes: 1, primaryPort: 0, ...options });
+    const client = cluster.client();
+    assert.match(String(await client.config('GET', 'appendfsync')), new RegExp(`,${setting}$`));
+    await Promise.all(Array.from({ length: 1000 }, () => client.incr('count')));
+    await cluster.kill('n1');
+    await cluster.restart('n1');
+    assert.equal(await client.get('count'), '1000');
+    await cluster.close();
+  }
 });

@@ -170,7 +170,7 @@ function hasFoundNothing({ command: { name }, outcome }: AnsweredCommand): boole
   if (!blocking.test(name) && !popping.test(name)) return false;
   if (typeof outcome === 'string') return outcome === 'null';
   if (!name.startsWith('xread')) return outcome.length === 0;
-  // Each stream's name is followed by the list of its entries. Only RESP2 wraps the two in a pair.
+  // Each stream's name is followed by the list of its entries. ioredis flattens these pairs in RESP3.
   const isWrapped = typeof outcome[0] !== 'string';
   return (isWrapped ? outcome.flat() : outcome).every(
     (part) => part === 'value' || part.length === 0,

@@ -187,5 +187,6 @@ function toText(bytes: ByteString): string {
 
 function outcomeOf(reply: Reply): Outcome {
   if (reply.type === 'array') return reply.items.map(outcomeOf);
+  if (reply.type === 'map') return reply.pairs.map((pair) => pair.map(outcomeOf));
   return reply.type === 'error' || reply.type === 'null' ? reply.type : 'value';
 }

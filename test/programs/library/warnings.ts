@@ -1,0 +1,10 @@
+import type { TestContext } from 'node:test';
+
+/** Returns a list that receives the message of each process warning until the test ends. */
+export function collectWarnings(t: TestContext): readonly string[] {
+  const warnings: string[] = [];
+  const add = ({ message }: Error) => warnings.push(message);
+  process.on('warning', add);
+  t.after(() => process.off('warning', add));
+  return warnings;
+}
