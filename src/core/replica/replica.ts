@@ -312,7 +312,7 @@ export class Replica {
     if (!this.#raft.maySnapshot || schedule.isPostponed(this.#state)) return;
     if (!schedule.isDue(this.#state, this.#machine) && !isWanted) return;
     schedule.restart();
-    this.#snapshots.begin(this.#machine);
+    this.#snapshots.begin(this.#machine, this.#adminRequests.wantsTailDropped);
     this.#hasWork = true;
   }
 

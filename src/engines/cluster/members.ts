@@ -140,8 +140,13 @@ export async function retire(members: Members, id: NodeId): Promise<void> {
   await members.folder.removeNode(id).finally(() => members.forget(id));
 }
 
-async function takeSnapshot({ nodes }: Members, id: NodeId): Promise<void> {
-  const outcome = await nodes.get(id)?.admin({ type: 'snapshot' });
+/** @throws {LetoError} LETO_NODE_STATE, LETO_TIMED_OUT */
+export async function takeSnapshot(
+  { nodes }: Members,
+  id: NodeId,
+  dropsTail = false,
+): Promise<void> {
+  const outcome = await nodes.get(id)?.admin({ type: 'snapshot', dropsTail });
   if (outcome?.type === 'done' || outcome?.type === 'nothingNew') return;
   if (outcome?.type === 'refused') throw adminError({ type: 'snapshot' }, outcome);
   const message = `${id} did not finish its snapshot in time; it may still finish`;

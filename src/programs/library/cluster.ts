@@ -298,8 +298,9 @@ export class Cluster extends DeprecatedMethods {
   /**
    * Prepares the cluster for the next test: ends all faults, restarts the dead nodes, deletes all keys, and waits until
    * the cluster is ready. It also ends a CLIENT PAUSE, and undoes every ACL rule of the default user. The members,
-   * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node takes a snapshot, so that
-   * a later restart does not replay earlier tests. It warns if another process is connected through `connectCluster`.
+   * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node replaces its log with a
+   * snapshot, so that a later restart does not replay earlier tests. It warns if another process is connected through
+   * `connectCluster`.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example t.after(() => cluster.reset());
    */

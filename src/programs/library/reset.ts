@@ -86,14 +86,13 @@ class Reset {
     );
     await this.#step((ms) => cluster.waitUntil(isReadyOrCrashed, ms, 'the cluster to be ready'));
     if (!isReady(cluster.board.view)) return false;
-    const isEmpty = await this.#onEachNode('emptied', (node, ms) => this.#clear(node, ms));
+    const isEmpty = await this.#onEachNode('has not been emptied', (node, ms) =>
+      this.#clear(node, ms),
+    );
     if (!isEmpty || !isRestored) return false;
     await this.#step((ms) => cluster.waitForReady(ms));
-    if (!isSupported(cluster.board.view, 'snapshot')) return true;
-    // Without a snapshot, a node that a later test restarts would apply the commands of all earlier tests again.
-    return this.#onEachNode('snapshotted', ({ id }) =>
-      cluster.dispatchFault({ type: 'snapshot', target: id }),
-    );
+    // Otherwise a node that a later test restarts would read and apply the commands of all earlier tests again.
+    return this.#onEachNode('has not taken its snapshot', ({ id }) => cluster.emptyLog(id));
   }
 
   /** Runs `work` with the time that is left. */
@@ -107,13 +106,13 @@ class Reset {
     });
   }
 
-  /** Resolves with true if `work` succeeded on all nodes. `done` completes the sentence "n1 has not been ...". */
+  /** Resolves with true if `work` succeeded on all nodes. Until then, `problem` follows the node's id in a timeout. */
   async #onEachNode(
-    done: string,
+    problem: string,
     work: (node: NodeView, msLeft: number) => Promise<unknown>,
   ): Promise<boolean> {
     const attempt = async (node: NodeView, msLeft: number) => {
-      const obstacle = `${node.id} has not been ${done}`;
+      const obstacle = `${node.id} ${problem}`;
       if (!this.#obstacles.has(node.id)) this.#obstacles.set(node.id, obstacle);
       try {
         await work(node, msLeft);

@@ -139,13 +139,18 @@ test('down --all skips the cluster of a running test and says so, even while tha
   assert.equal(downAll(), 'stopped shared\n');
 });
 
-test('after reset(), a restarted node has none of the earlier commands to apply again', async (t) => {
+test('after reset(), a restarted node has none of the earlier commands to read or apply again', async (t) => {
   const cluster = await start(t);
   await cluster.client().eval("return redis.call('SET', KEYS[1], 1)", 1, 'a');
-  const written = (await cluster.leader()).status().lastLogIndex ?? 0;
   await (await connect(t)).reset();
-  for (const { id, snapshotIndex } of cluster.status().nodes)
-    assert.ok(Number(snapshotIndex) > written, id);
+  await cluster.kill('all');
+  await cluster.restart('all');
+  await cluster.waitForReady();
+  for (const { id } of cluster.view().nodes)
+    assert.doesNotMatch(JSON.stringify(await cluster.node(id).log()), /EVAL|FLUSHALL/i, id);
+  await cluster.client().set('b', 1);
+  await cluster.snapshot('leader');
+  assert.match(JSON.stringify(await (await cluster.leader()).log()), /SET/i);
 });
 
 test('a reset() that times out names the node and the reason', async (t) => {
