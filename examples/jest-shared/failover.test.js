@@ -4,7 +4,7 @@ let cluster;
 beforeAll(async () => {
   cluster = await connectCluster({ name: 'shared' });
 });
-beforeEach(() => cluster.reset());
+beforeEach(() => cluster.reset(), 60_000);
 afterAll(() => cluster.close());
 
 test.each([1, 2])('test %i starts with all nodes and no keys', async () => {

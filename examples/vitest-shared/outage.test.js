@@ -8,5 +8,6 @@ test('commands fail during an outage, and work after it', async () => {
   await expect(redis.get('greeting')).rejects.toThrow(/max retries/);
 
   await cluster.restart('all');
+  await expect.poll(() => redis.status, { timeout: 20_000 }).toBe('ready');
   expect(await redis.get('greeting')).toBe('hello');
 });

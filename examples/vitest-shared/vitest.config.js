@@ -1,3 +1,8 @@
 export default {
-  test: { globalSetup: './global-setup.js', fileParallelism: false, testTimeout: 30_000 },
+  test: {
+    globalSetup: './global-setup.js',
+    fileParallelism: false,
+    testTimeout: 30_000,
+    hookTimeout: 60_000,
+  },
 };

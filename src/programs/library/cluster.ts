@@ -39,7 +39,7 @@ import { FaultWarnings } from './fault-warnings.js';
 import { FollowingClients } from './following-client.js';
 import { toLibraryError } from './library-words.js';
 import { type LoseReplyOptions, loseReply, toAim } from './lost-replies.js';
-import { closeCluster, keepAliveDuring, subscribe } from './open-clusters.js';
+import { closeCluster, keepAliveDuring, placeOfCaller, subscribe } from './open-clusters.js';
 import { resetCluster, warnOfOtherUsers } from './reset.js';
 
 const waitMsDefault = 30_000;
@@ -175,6 +175,7 @@ export class Cluster extends DeprecatedMethods {
    * as HELLO or PING, unless `command` names it.
    *
    * Resolves with the name and the arguments of the command that was hit, so await it only after sending that command.
+   * It resolves before the client has retried, so also await your application's operation before you check its effect.
    * It rejects if the cluster is reset or closed first, and may be ignored. Without `options`, an `await` that directly
    * follows the call resolves with an empty list if nothing is hit within a second, and the fault stays armed.
    * @throws {LetoError} LETO_BAD_OPTION when there is neither a `client()` nor a primary port, or when the fault is
@@ -194,7 +195,8 @@ export class Cluster extends DeprecatedMethods {
       throw badOption(
         'the primary port cannot read commands under TLS; leave out command and key, or tls',
       );
-    const hit = loseReply(this.#replyFaults, this.#cluster.board, aim, this.#faultWarnings);
+    const fault = { aim, place: placeOfCaller(this.loseNextReply) };
+    const hit = loseReply(this.#replyFaults, this.#cluster.board, fault, this.#faultWarnings);
     return options ? hit : allowEarlyAwait(hit);
   }
 

@@ -2,8 +2,21 @@
 
 import { type ClientAccess, leaderOf } from '../../core/control/index.js';
 import type { Aim, Board, FaultEnd } from '../../engines/cluster/index.js';
-import { itemsIn } from '../../node/client/index.js';
+import { itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
 import { answerMsMax, withConnection } from './node-connection.js';
+
+export interface ArmedFault {
+  readonly aim: Aim;
+  /** Where the user's code has called `loseNextReply`. A warning may appear during a later test. */
+  readonly place: string;
+}
+
+type CommandKind = 'unknown' | 'read' | 'other';
+
+const howToAim =
+  "name the command that you mean, as in loseNextReply({ command: 'incrby', key: 'balance' })";
+const howToWait =
+  "arm the fault once the command can succeed, or name a blocking command, as in loseNextReply({ command: 'brpop' })";
 
 /** How many connections of `client()` are remembered. A hit may be reported after its connection has closed. */
 const ownPortsMax = 1000;
@@ -11,7 +24,7 @@ const ownPortsMax = 1000;
 export class FaultWarnings {
   readonly #board: Board;
   readonly #access: ClientAccess;
-  readonly #knownNames = new Set<string>();
+  readonly #kinds = new Map<string, CommandKind>();
   /** The local ports of the connections from `client()` to the primary port, oldest first. */
   readonly #ownPorts = new Set<number>();
 
@@ -26,26 +39,34 @@ export class FaultWarnings {
     if (this.#ownPorts.size > ownPortsMax) this.#ownPorts.delete(oldest);
   }
 
-  checkHit(
-    aim: Aim,
-    [name = 'a command']: string[],
-    { foundNothing, clientPort = 0 }: FaultEnd,
-  ): void {
+  /** Warns of each name that no command has. */
+  async checkNames({ aim, place }: ArmedFault): Promise<void> {
+    const names = aim.commands ?? [];
+    await this.#learn(names);
+    for (const name of names.filter((one) => this.#kinds.get(one) === 'unknown'))
+      warn(place, `can never hit ${JSON.stringify(name)}, because the cluster has no such command`);
+  }
+
+  async checkEnd({ aim, place }: ArmedFault, end: FaultEnd): Promise<void> {
+    const { hit, didNothing, clientPort = 0 } = end;
+    // The caller may never look at the rejection of its promise.
+    if (!Array.isArray(hit)) return warn(place, `lost no reply before the cluster was ${hit}`);
+    const [name = 'a command'] = hit;
     if (aim.commands === null && this.#ownPorts.has(clientPort))
-      warn(
-        `hit ${name} from cluster.client(), so no reply was lost for a client of primaryUrl; ` +
-          "name the command that you mean, as in loseNextReply({ command: 'incrby', key: 'balance' })",
+      return warn(
+        place,
+        `hit ${name} from cluster.client(), not a client of primaryUrl; ${howToAim}`,
       );
-    else if (foundNothing)
-      warn(
-        `hit ${name}, which had found nothing, so no item was lost; add the item before the consumer ` +
-          "asks for one, or name a blocking command, as in loseNextReply({ command: 'brpop' })",
-      );
+    if (didNothing)
+      return warn(place, `hit ${name}, which found no item or changed nothing; ${howToWait}`);
+    if (aim.commands !== null || hit.length === 0) return;
+    await this.#learn([name]);
+    if (this.#kinds.get(name) === 'read') warn(place, `hit ${name}, which only reads; ${howToAim}`);
   }
 
   /** Asks a node, because the commands of a real Redis depend on its version. A node that cannot answer is ignored. */
-  async checkNames({ commands }: Aim): Promise<void> {
-    const names = commands?.filter((name) => !this.#knownNames.has(name)) ?? [];
+  async #learn(wanted: readonly string[]): Promise<void> {
+    const names = wanted.filter((name) => !this.#kinds.has(name));
     const { view, isClosing } = this.#board;
     const running = view.nodes.filter(({ state }) => state === 'running');
     // A follower is preferred, because a test may count the leader's connections or commands.
@@ -54,14 +75,18 @@ export class FaultWarnings {
     const details = await withConnection(node, this.#access, answerMsMax, (ask) =>
       ask('command', 'info', ...names),
     ).then(itemsIn, () => null);
-    for (const [at, name] of details ? names.entries() : []) {
-      // COMMAND INFO also knows subcommands, such as `client|list`, but a fault compares only the first word.
-      if (details?.[at]?.type === 'array' && !name.includes('|')) this.#knownNames.add(name);
-      else warn(`can never hit ${JSON.stringify(name)}, because the cluster has no such command`);
-    }
+    if (!details) return;
+    for (const [at, name] of names.entries()) this.#kinds.set(name, kindOf(name, details[at]));
   }
 }
 
-function warn(problem: string): void {
-  process.emitWarning(`loseNextReply() ${problem}`, 'LetoWarning');
+function kindOf(name: string, details: RespReply | undefined): CommandKind {
+  const [, , flags] = itemsIn(details);
+  // COMMAND INFO also knows subcommands, such as `client|list`, but a fault compares only the first word.
+  if (!flags || name.includes('|')) return 'unknown';
+  return itemsIn(flags).map(stringIn).includes('readonly') ? 'read' : 'other';
+}
+
+function warn(place: string, problem: string): void {
+  process.emitWarning(`loseNextReply() at ${place} ${problem}`, 'LetoWarning');
 }

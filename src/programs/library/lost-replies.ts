@@ -11,7 +11,7 @@ import {
   type ReplyFaults,
   ReplyLoss,
 } from '../../engines/cluster/index.js';
-import type { FaultWarnings } from './fault-warnings.js';
+import type { ArmedFault, FaultWarnings } from './fault-warnings.js';
 import { awaitBeforeExit } from './open-clusters.js';
 import { optionComplaint } from './option-checks.js';
 
@@ -67,24 +67,21 @@ export function toAim(options: LoseReplyOptions): Aim {
 export function loseReply(
   faults: ReplyFaults,
   board: Board,
-  aim: Aim,
+  fault: ArmedFault,
   warnings: FaultWarnings,
 ): Promise<string[]> {
+  const { aim } = fault;
   const armed = board.isClosing ? Promise.resolve({ hit: 'closed' } as const) : faults.arm(aim);
   const lost = awaitBeforeExit<FaultEnd>(armed, hitMsMax).then((end) => {
     const { hit } = end;
-    if (Array.isArray(hit)) {
-      warnings.checkHit(aim, hit, end);
-      return hit;
-    }
+    void warnings.checkEnd(fault, end);
+    if (Array.isArray(hit)) return hit;
     const name = aim.commands?.join(' or ') ?? 'command';
     const key = aim.key === null ? '' : ` on the key ${JSON.stringify(aim.key)}`;
     const message = `no reply was lost: no ${name}${key} took effect before the cluster was ${hit}`;
-    // The caller may never look at the rejection.
-    process.emitWarning(`loseNextReply(): ${message}`, 'LetoWarning');
     throw new LetoError(hit === 'reset' ? 'LETO_NODE_STATE' : 'LETO_CLUSTER_GONE', message);
   });
   lost.catch(() => {});
-  void warnings.checkNames(aim);
+  void warnings.checkNames(fault);
   return lost;
 }

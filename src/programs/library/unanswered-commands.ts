@@ -169,6 +169,7 @@ export function resendIfRefused({ message }: Error): 2 | false {
 function outcomeOf(result: unknown): Outcome {
   if (Array.isArray(result)) return result.map(outcomeOf);
   if (result === null) return 'null';
+  if (result === 0) return 'zero';
   return (result as Error).name === 'ReplyError' ? 'error' : 'value';
 }
 

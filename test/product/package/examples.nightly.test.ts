@@ -24,12 +24,44 @@ async function projectOf(t: TestContext, example: string): Promise<string> {
   return cwd;
 }
 
-async function installAndTest(cwd: string): Promise<void> {
-  for (const line of [`npm install --prefer-offline --no-audit --no-fund "${tarball}"`, 'npm test'])
-    await executeLine(line, { cwd, timeout: commandMsMax }).catch(({ message, stdout }) =>
-      assert.fail(`${message}\n${stdout}`),
-    );
+/** Resolves with all that the command printed. */
+async function run(cwd: string, line: string): Promise<string> {
+  const env = { ...process.env, LETO_CLUSTER_HOME: join(cwd, 'home'), NO_COLOR: '1' };
+  const { stdout, stderr } = await executeLine(line, { cwd, env, timeout: commandMsMax }).catch(
+    ({ message, stdout }) => assert.fail(`${message}\n${stdout}`),
+  );
+  return stdout + stderr;
 }
+
+async function install(cwd: string): Promise<void> {
+  await run(cwd, `npm install --prefer-offline --no-audit --no-fund "${tarball}"`);
+}
+
+async function installAndTest(cwd: string): Promise<void> {
+  await install(cwd);
+  assert.doesNotMatch(await run(cwd, 'npm test'), /LetoWarning/);
+}
+
+/** Writes two test files with the same `body`, in which `await meet(step)` waits until the other has got as far. */
+function addFilesThatMeet(cwd: string, body: string): void {
+  for (const [own, other] of ['ab', 'ba']) {
+    const text = `test('${own} meets ${other}', async () => {
+      const own = '${own}';
+      const { existsSync, writeFileSync } = require('node:fs');
+      const meet = async (step) => {
+        writeFileSync(own + step, '');
+        while (!existsSync('${other}' + step)) await new Promise((resolve) => setTimeout(resolve, 20));
+      };
+      ${body}
+    });`;
+    writeFileSync(join(cwd, `meeting-${own}.test.js`), text);
+  }
+}
+
+const runners = {
+  vitest: 'npx vitest run --globals --fileParallelism',
+  jest: 'npx jest --no-cache',
+};
 
 describe('the example projects, installed with the packed package', { skip: offline() }, () => {
   before(async () => {
@@ -39,6 +71,42 @@ describe('the example projects, installed with the packed package', { skip: offl
   for (const example of examples)
     test(`the ${example} example passes its tests with the packed package`, async (t) =>
       installAndTest(await projectOf(t, example)));
+
+  test('two runs of the vitest-shared example pass at once, although they use the same name', async (t) => {
+    const cwd = await projectOf(t, 'vitest-shared');
+    await install(cwd);
+    const outputs = await Promise.all([run(cwd, 'npm test'), run(cwd, 'npm test')]);
+    assert.match(String(outputs), /another cluster has that name/);
+    assert.doesNotMatch(String(outputs), /LetoWarning: (reset|loseNextReply)/);
+  });
+
+  for (const [runner, command] of Object.entries(runners)) {
+    test(`in the ${runner}-parallel example, files run at the same time, each with its own cluster`, async (t) => {
+      const cwd = await projectOf(t, `${runner}-parallel`);
+      await install(cwd);
+      const body = `const redis = new (require('ioredis').Redis)(process.env.REDIS_URL);
+        await redis.set(own, 1);
+        await meet(1);
+        expect(await redis.keys('*')).toEqual([own]);
+        await meet(2);
+        redis.disconnect();`;
+      addFilesThatMeet(cwd, body);
+      assert.match(await run(cwd, `${command} meeting`), /Tests:? +2 passed/);
+    });
+
+    test(`reset() warns in the output of ${runner} when parallel files share a cluster`, async (t) => {
+      const cwd = await projectOf(t, `${runner}-shared`);
+      await install(cwd);
+      const body = `const cluster = await require('leto-cluster').connectCluster({ name: 'shared' });
+        await meet(1);
+        await cluster.reset();
+        await meet(2);
+        await cluster.close();`;
+      addFilesThatMeet(cwd, body);
+      const output = await run(cwd, `${command} meeting --maxWorkers=2`);
+      assert.match(output, /LetoWarning: reset\(\) .* another process or thread is connected/);
+    });
+  }
 
   const skip = missing('redis-server');
   test("the vitest example passes against real Redis servers when it is started with `engine: 'sentinel'`", {

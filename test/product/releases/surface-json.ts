@@ -20,6 +20,7 @@ const outputNames: Readonly<Record<string, string>> = {
   'check-verb labCheck': 'lab check',
   'cluster-verbs destroy': 'destroy',
   'cluster-verbs down': 'down',
+  'cluster-verbs downAll': 'down',
   'cluster-verbs listClusters': 'ps',
   'cluster-verbs showEvents': 'events',
   'cluster-verbs showStatus': 'status',

@@ -233,7 +233,26 @@ check(
     assert.deepEqual(await popped, ['jobs', 'a']);
     await assert.rejects(consumer.brpop('other', 0.01), closed);
     assert.deepEqual(await lost, ['brpop', 'other', '0.01']);
-    await until(() => warnings.some((text) => /hit brpop, which had found nothing/.test(text)));
+    await until(() => warnings.some((text) => /hit brpop, which found no item/.test(text)));
+  },
+);
+
+check(
+  'loseNextReply() warns when it hits a command that did nothing, or a read that it does not name',
+  async (open, cluster, warnings) => {
+    const redis = open();
+    await redis.set('lock', 'taken');
+    const harmless = ['set lock b nx', 'setnx lock b', 'rpop jobs', 'zpopmin ranks'];
+    for (const line of [...harmless, 'set free a nx', 'set new a get', 'get lock']) {
+      const [command = ''] = line.split(' ');
+      await Promise.all([cluster.loseNextReply({ command }), send(redis, line)]);
+    }
+    await Promise.all([cluster.loseNextReply({ key: 'lock' }), redis.exists('lock')]);
+    await until(() => warnings.length > harmless.length);
+    assert.deepEqual(
+      warnings.map((text) => /hit (\w+, which \w+)/.exec(text)?.[1]),
+      [...harmless.map((line) => `${line.split(' ')[0]}, which found`), 'exists, which only'],
+    );
   },
 );
 
@@ -259,7 +278,10 @@ check(
     await cluster.reset();
     await assert.rejects(lost, /no incr on the key "a" took effect before the cluster was reset/);
     assert.equal(await redis.incr('a'), 1);
-    assert.equal(warnings.filter((text) => /no reply was lost/.test(text)).length, 2);
+    assert.equal(
+      warnings.filter((text) => /at .*lost-reply.* lost no reply before/.test(text)).length,
+      2,
+    );
   },
 );
 

@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { Worker } from 'node:worker_threads';
 import { Redis } from 'ioredis';
 import {
   ControlServer,
@@ -151,6 +152,29 @@ test('after reset(), a restarted node has none of the earlier commands to read o
   await cluster.client().set('b', 1);
   await cluster.snapshot('leader');
   assert.match(JSON.stringify(await (await cluster.leader()).log()), /SET/i);
+});
+
+test('reset() warns once if another thread is connected, and not of the connections of its own', async (t) => {
+  const owner = await start(t, { nodes: 1 });
+  const [cluster] = await Promise.all([connect(t), connect(t)]);
+  const warnings = collectWarnings(t);
+  await owner.reset();
+  await cluster.reset();
+  assert.deepEqual(warnings, []);
+
+  const code = `const { parentPort } = require('node:worker_threads');
+    parentPort.on('message', () => {});
+    require(${JSON.stringify(root)}).connectCluster({ name: 'shared' }).then(() => parentPort.postMessage(''));`;
+  const other = new Worker(code, { eval: true });
+  t.after(() => other.terminate());
+  await once(other, 'message');
+  for (const each of [owner, cluster, cluster]) await each.reset();
+  assert.equal(warnings.length, 2);
+  assert.match(String(warnings), /cluster shared, but another process or thread is connected/);
+
+  await other.terminate();
+  await (await connect(t)).reset();
+  assert.equal(warnings.length, 2);
 });
 
 test('a reset() that times out names the node and the reason', async (t) => {

@@ -18,8 +18,8 @@ export interface SentCommand {
   keys(): readonly string[];
 }
 
-/** As much of a reply as shows whether its command was refused. An array has the outcomes of its items. */
-export type Outcome = 'error' | 'null' | 'value' | readonly Outcome[];
+/** As much of a reply as shows whether its command did anything. An array has the outcomes of its items. */
+export type Outcome = 'error' | 'null' | 'zero' | 'value' | readonly Outcome[];
 
 /** Call this once the connection has closed, to tell the test which command was hit. */
 export type ReportHit = (clientPort?: number) => void;
@@ -31,8 +31,8 @@ export type Verdict = (readOutcome: () => Outcome) => ReportHit | null;
 export interface FaultEnd {
   /** The name and arguments of the command that was hit, or what disarmed the fault. */
   readonly hit: string[] | 'reset' | 'closed';
-  /** True if the command was to fetch an item, such as a job, and found none. */
-  readonly foundNothing?: boolean;
+  /** True if the command found no item to fetch, or if the condition of its write did not hold. */
+  readonly didNothing?: boolean;
   /** The client's end of the connection to the primary port. */
   readonly clientPort?: number | undefined;
 }
@@ -141,7 +141,10 @@ export class ReplyLoss implements ReplyFaults {
         const one = answered.find((each) => isHit(each, fault.aim));
         if (!one) continue;
         const hit = [one.command.name, ...one.command.args()];
-        return this.#take(fault, { hit, foundNothing: hasFoundNothing(one) });
+        return this.#take(fault, {
+          hit,
+          didNothing: hasFoundNothing(one) || hasFailedCondition(one),
+        });
       }
       return null;
     };
@@ -164,6 +167,16 @@ function isHit(answered: AnsweredCommand, aim: Aim): boolean {
   const { command, outcome } = answered;
   if (outcome === 'error' || !fits(command, aim)) return false;
   return !(aim.commands && blocking.test(command.name) && hasFoundNothing(answered));
+}
+
+function hasFailedCondition({ command: { name, args }, outcome }: AnsweredCommand): boolean {
+  if (name !== 'set') return name.endsWith('nx') && outcome === 'zero';
+  return (
+    outcome === 'null' &&
+    !args()
+      .slice(2)
+      .some((option) => /^get$/i.test(option))
+  );
 }
 
 function hasFoundNothing({ command: { name }, outcome }: AnsweredCommand): boolean {

@@ -1,6 +1,6 @@
 /** Reads the traffic of a relayed connection, to find the reply that a fault loses. */
 
-import { type ByteString, Fifo, type Reply } from '../../../core/base/index.js';
+import { type ByteString, Fifo, type Reply, unreachable } from '../../../core/base/index.js';
 import { findCommand, keysOf } from '../../../core/kv/index.js';
 import {
   type RawRequest,
@@ -186,7 +186,20 @@ function toText(bytes: ByteString): string {
 }
 
 function outcomeOf(reply: Reply): Outcome {
-  if (reply.type === 'array') return reply.items.map(outcomeOf);
-  if (reply.type === 'map') return reply.pairs.map((pair) => pair.map(outcomeOf));
-  return reply.type === 'error' || reply.type === 'null' ? reply.type : 'value';
+  switch (reply.type) {
+    case 'array':
+      return reply.items.map(outcomeOf);
+    case 'map':
+      return reply.pairs.map((pair) => pair.map(outcomeOf));
+    case 'integer':
+      return reply.value === 0 ? 'zero' : 'value';
+    case 'error':
+    case 'null':
+      return reply.type;
+    case 'simple':
+    case 'bulk':
+      return 'value';
+    default:
+      return unreachable(reply);
+  }
 }

@@ -37,7 +37,7 @@ export interface SentLine {
 }
 
 /** Names the thread that joins. A client of 0.4.0 sends null instead. */
-export interface Joiner {
+interface Joiner {
   readonly thread: string;
 }
 

@@ -1,0 +1,1 @@
+module.exports = () => Promise.all(globalThis.clusters.map((cluster) => cluster.close()));
