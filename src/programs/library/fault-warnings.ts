@@ -42,6 +42,11 @@ export class FaultWarnings {
   /** Warns of each name that no command has. */
   async checkNames({ aim, place }: ArmedFault): Promise<void> {
     const names = aim.commands ?? [];
+    if (names.length === 1 && names[0] === 'multi')
+      warn(
+        place,
+        "can never hit multi, because a transaction takes effect at its end; name 'exec'",
+      );
     await this.#learn(names);
     for (const name of names.filter((one) => this.#kinds.get(one) === 'unknown'))
       warn(place, `can never hit ${JSON.stringify(name)}, because the cluster has no such command`);
@@ -58,7 +63,10 @@ export class FaultWarnings {
         `hit ${name} from cluster.client(), not a client of primaryUrl; ${howToAim}`,
       );
     if (didNothing)
-      return warn(place, `hit ${name}, which found no item or changed nothing; ${howToWait}`);
+      return warn(
+        place,
+        `hit ${name}, which seems to have found no item or changed nothing; ${howToWait}`,
+      );
     if (aim.commands !== null || hit.length === 0) return;
     await this.#learn([name]);
     if (this.#kinds.get(name) === 'read') warn(place, `hit ${name}, which only reads; ${howToAim}`);

@@ -31,7 +31,7 @@ export type Verdict = (readOutcome: () => Outcome) => ReportHit | null;
 export interface FaultEnd {
   /** The name and arguments of the command that was hit, or what disarmed the fault. */
   readonly hit: string[] | 'reset' | 'closed';
-  /** True if the command found no item to fetch, or if the condition of its write did not hold. */
+  /** True if the reply suggests that the command found no item, or that the condition of its write did not hold. */
   readonly didNothing?: boolean;
   /** The client's end of the connection to the primary port. */
   readonly clientPort?: number | undefined;
@@ -61,7 +61,8 @@ const preparation =
   /^(auth|hello|client|select|info|command|ping|readonly|raft|watch|unwatch|multi|discard|reset|quit)$/;
 
 const blocking = /^(b[lr]pop|brpoplpush|blmove|b[lz]mpop|bzpop(min|max)|xread(group)?|wait(aof)?)$/;
-const popping = /^([lrs]pop|rpoplpush|lmove|[lz]mpop|zpop(min|max))$/;
+/** The commands with which a consumer polls for an item. Many queues do that in a script. */
+const polling = /^([lrs]pop|rpoplpush|lmove|[lz]mpop|zpop(min|max)|eval|evalsha|fcall)$/;
 
 /** A fault cannot be aimed at the later commands of a longer transaction. */
 const queuedMax = 100_000;
@@ -180,7 +181,7 @@ function hasFailedCondition({ command: { name, args }, outcome }: AnsweredComman
 }
 
 function hasFoundNothing({ command: { name }, outcome }: AnsweredCommand): boolean {
-  if (!blocking.test(name) && !popping.test(name)) return false;
+  if (!blocking.test(name) && !polling.test(name)) return false;
   if (typeof outcome === 'string') return outcome === 'null';
   if (!name.startsWith('xread')) return outcome.length === 0;
   // Each stream's name is followed by the list of its entries. ioredis flattens these pairs in RESP3.
