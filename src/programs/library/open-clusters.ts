@@ -3,9 +3,12 @@
  * attached, so a test that fails before `close()` does not hang. Clusters left open are closed before exit.
  */
 
-import { isEndOfCluster } from '../../core/control/index.js';
+import { isEndOfCluster, nodesMax } from '../../core/control/index.js';
 import type { TestCluster } from '../../engines/cluster/index.js';
 import { unshareCluster } from './shared-clusters.js';
+
+/** Each node has a thread and at most one for its disk, and the primary port has one. */
+const threadsMax = 2 * nodesMax + 1;
 
 /** The clusters, each with the place in the user's code where it was started. */
 const open = new Map<TestCluster, string>();
@@ -15,6 +18,7 @@ const lastWaits = new Set<() => void>();
 /** Registers an open cluster. `place` is the source location that started it, from `placeOfCaller`. */
 export function addOpenCluster(cluster: TestCluster, place: string): void {
   open.set(cluster, place);
+  changeOutputListenersMax(threadsMax);
   watchExit();
 }
 
@@ -22,9 +26,21 @@ export async function closeCluster(
   cluster: TestCluster,
   options: { readonly force?: boolean },
 ): Promise<void> {
-  open.delete(cluster);
+  if (open.delete(cluster)) changeOutputListenersMax(-threadsMax);
   watchExit();
   await keepAliveDuring(() => cluster.close(options).finally(() => unshareCluster(cluster)));
+}
+
+/**
+ * Node pipes the output of each thread into that of the process. With several clusters, the next pipe, such as that of
+ * a test runner's worker, would get a false warning about a leak of listeners.
+ */
+function changeOutputListenersMax(by: number): void {
+  for (const stream of [process.stdout, process.stderr]) {
+    const max = stream.getMaxListeners();
+    // 0 means that there is no limit.
+    if (max > 0 && max + by > 0) stream.setMaxListeners(max + by);
+  }
 }
 
 /** Does not keep the process alive for `work`, but gives it `ms` more once nothing else does. */
