@@ -63,10 +63,7 @@ export class FaultWarnings {
         `hit ${name} from cluster.client(), not a client of primaryUrl; ${howToAim}`,
       );
     if (didNothing)
-      return warn(
-        place,
-        `hit ${name}, which seems to have found no item or changed nothing; ${howToWait}`,
-      );
+      return warn(place, `hit ${name}, which found no item or changed nothing; ${howToWait}`);
     if (aim.commands !== null || hit.length === 0) return;
     await this.#learn([name]);
     if (this.#kinds.get(name) === 'read') warn(place, `hit ${name}, which only reads; ${howToAim}`);

@@ -31,7 +31,7 @@ export type Verdict = (readOutcome: () => Outcome) => ReportHit | null;
 export interface FaultEnd {
   /** The name and arguments of the command that was hit, or what disarmed the fault. */
   readonly hit: string[] | 'reset' | 'closed';
-  /** True if the reply suggests that the command found no item, or that the condition of its write did not hold. */
+  /** True if the command found no item to fetch, or if the condition of its write did not hold. */
   readonly didNothing?: boolean;
   /** The client's end of the connection to the primary port. */
   readonly clientPort?: number | undefined;
@@ -61,8 +61,8 @@ const preparation =
   /^(auth|hello|client|select|info|command|ping|readonly|raft|watch|unwatch|multi|discard|reset|quit)$/;
 
 const blocking = /^(b[lr]pop|brpoplpush|blmove|b[lz]mpop|bzpop(min|max)|xread(group)?|wait(aof)?)$/;
-/** The commands with which a consumer polls for an item. Many queues do that in a script. */
-const polling = /^([lrs]pop|rpoplpush|lmove|[lz]mpop|zpop(min|max)|eval|evalsha|fcall)$/;
+/** The commands with which a consumer polls for an item. An empty reply of a script says nothing about its effect. */
+const polling = /^([lrs]pop|rpoplpush|lmove|[lz]mpop|zpop(min|max))$/;
 
 /** A fault cannot be aimed at the later commands of a longer transaction. */
 const queuedMax = 100_000;
