@@ -233,9 +233,7 @@ check(
     assert.deepEqual(await popped, ['jobs', 'a']);
     await assert.rejects(consumer.brpop('other', 0.01), closed);
     assert.deepEqual(await lost, ['brpop', 'other', '0.01']);
-    await until(() =>
-      warnings.some((text) => /hit brpop, which seems to have found no item/.test(text)),
-    );
+    await until(() => warnings.some((text) => /hit brpop, which found no item/.test(text)));
   },
 );
 
@@ -244,14 +242,14 @@ check(
   async (open, cluster, warnings) => {
     const redis = open();
     await redis.set('lock', 'taken');
-    const harmless = [
-      'set lock b nx',
-      'setnx lock b',
-      'rpop jobs',
-      'zpopmin ranks',
+    const harmless = ['set lock b nx', 'setnx lock b', 'rpop jobs', 'zpopmin ranks'];
+    for (const line of [
+      ...harmless,
+      'set free a nx',
+      'set new a get',
       'eval return 0',
-    ];
-    for (const line of [...harmless, 'set free a nx', 'set new a get', 'get lock']) {
+      'get lock',
+    ]) {
       const [command = ''] = line.split(' ');
       await Promise.all([cluster.loseNextReply({ command }), send(redis, line)]);
     }
@@ -259,7 +257,7 @@ check(
     await until(() => warnings.length > harmless.length);
     assert.deepEqual(
       warnings.map((text) => /hit (\w+, which \w+)/.exec(text)?.[1]),
-      [...harmless.map((line) => `${line.split(' ')[0]}, which seems`), 'exists, which only'],
+      [...harmless.map((line) => `${line.split(' ')[0]}, which found`), 'exists, which only'],
     );
   },
 );
