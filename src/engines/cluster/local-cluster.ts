@@ -36,7 +36,7 @@ import { intentsToEndFaults } from './end-faults.js';
 import type { ClusterEngine } from './engine.js';
 import { PrimaryPort } from './primary/primary-port.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
-import { JoinedThreads, ownThread } from './socket/joined-threads.js';
+import { JoinedThreads, ownThread } from './joined-threads.js';
 import { startSupervisor } from './supervisor.js';
 import type { ClientSettings, DispatchedIntent, TestCluster } from './test-cluster.js';
 import type { Threads } from './threads/threads.js';

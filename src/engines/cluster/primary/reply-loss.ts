@@ -172,12 +172,10 @@ function isHit(answered: AnsweredCommand, aim: Aim): boolean {
 
 function hasFailedCondition({ command: { name, args }, outcome }: AnsweredCommand): boolean {
   if (name !== 'set') return name.endsWith('nx') && outcome === 'zero';
-  return (
-    outcome === 'null' &&
-    !args()
-      .slice(2)
-      .some((option) => /^get$/i.test(option))
-  );
+  if (outcome !== 'null') return false;
+  // With GET, null is the old value of a key that has now been set.
+  const options = args().slice(2);
+  return !options.some((option) => /^get$/i.test(option));
 }
 
 function hasFoundNothing({ command: { name }, outcome }: AnsweredCommand): boolean {
