@@ -165,8 +165,7 @@ test('reset() warns once if another thread is connected, and not of the connecti
   const code = `const { parentPort } = require('node:worker_threads');
     parentPort.on('message', () => {});
     require(${JSON.stringify(root)}).connectCluster({ name: 'shared' }).then(() => parentPort.postMessage(''));`;
-  const other = new Worker(code, { eval: true });
-  t.after(() => other.terminate());
+  const other = endWithTest(t, new Worker(code, { eval: true }));
   await once(other, 'message');
   for (const each of [owner, cluster, cluster]) await each.reset();
   assert.equal(warnings.length, 2);

@@ -13,12 +13,12 @@ import {
   resolveNode,
   type Telemetry,
 } from '../../../core/control/index.js';
+import { ownThread } from '../joined-threads.js';
 import type { ClientSettings, DispatchedIntent, TestCluster } from '../test-cluster.js';
 import { timeoutMsMax, waitUntil } from '../wait-until.js';
 import { Board } from '../watch/board.js';
 import { ControlClient } from './control-client.js';
 import { type JoinedCluster, methods } from './control-protocol.js';
-import { ownThread } from '../joined-threads.js';
 
 /** A copy of the cluster's board. It reads the nodes' shared memory by asking the process that has it. */
 class RemoteBoard extends Board {
