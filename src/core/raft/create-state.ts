@@ -45,6 +45,7 @@ export function createState(options: RaftOptions, durable: DurableState, nowMs: 
     leadership: null,
     following: null,
     catchUp: newCatchUp(),
+    advancedAtMs: nowMs,
     durable: {
       hardState,
       lastIndex: log.lastIndex,

@@ -94,7 +94,10 @@ function becomePreCandidate(state: RaftState, reason: CampaignReason): void {
   maybeFinishCampaign(state);
 }
 
-/** Starts a term, votes for this node, and asks the other voters for their votes (3.4). */
+/**
+ * Starts a term, votes for this node, and asks the other voters for their votes (3.4). The term must be new: in its old
+ * term this node may have voted for another candidate, and a second vote could give that term two leaders.
+ */
 function becomeCandidate(state: RaftState, reason: CampaignReason): void {
   enterTerm(state, successor(state.currentTerm));
   state.role = 'candidate';
@@ -128,7 +131,10 @@ function lastLogIndexAndTerm({
   return { lastLogIndex, lastLogTerm };
 }
 
-/** Becomes leader, appends a no-op (6.4), and sends heartbeats immediately to prevent new elections (3.4). */
+/**
+ * Becomes leader, appends a no-op (6.4), and sends heartbeats immediately to prevent new elections (3.4). Until the no-op
+ * is committed, commitIndex may lie below entries that earlier leaders committed, so a read could miss a write.
+ */
 function becomeLeader(state: RaftState, votes = state.votes): void {
   const { log, nowMs, configuration } = state;
   const peers = peersOf(configuration, state.id);
@@ -161,7 +167,10 @@ function becomeLeader(state: RaftState, votes = state.votes): void {
   startRound(state);
 }
 
-/** Ends a campaign that is decided. The node's own vote counts only once it is durable (3.8). */
+/**
+ * Ends a campaign that is decided. The node's own vote counts only once it is durable (3.8). Otherwise it could lead,
+ * crash, forget the term, and help to elect a second leader in it.
+ */
 export function maybeFinishCampaign(state: RaftState): void {
   const isCandidate = state.role === 'candidate';
   if (!isCandidate && state.role !== 'preCandidate') return;
@@ -212,13 +221,17 @@ function preVoteRefusal(state: RaftState, message: PreVote): VoteRefusal | null 
 
 /** Returns why a vote must be refused, or null to grant it (3.4, 3.6.1). */
 function voteRefusal(state: RaftState, message: RequestVote): VoteRefusal | null {
+  // Only the vote of the current term is remembered, so a vote in an older term could be this node's second there.
   if (message.term !== state.currentTerm) return staleTerm(state);
   return mayNotVoteFor(state, message) ?? logBehind(state, message);
 }
 
 /**
- * Refuses a candidate if this node voted for another one in this term. If it has not voted yet, it refuses while a
- * leader is alive, even one of an older term (4.2.3), because leader leases rely on that (6.4.1).
+ * Refuses a candidate if this node voted for another one in this term. With two votes from one node, two candidates
+ * could each reach a majority, and write different entries at the same index in the same term.
+ *
+ * If it has not voted yet, it refuses while a leader is alive, even one of an older term (4.2.3). Otherwise a new leader
+ * could commit writes while the old one still holds its lease, and answers reads without them (6.4.1).
  */
 function mayNotVoteFor(state: RaftState, { from, isTransfer }: RequestVote): VoteRefusal | null {
   const { votedFor, options } = state;
@@ -244,6 +257,10 @@ function liveLeader(state: RaftState): VoteRefusal | null {
   };
 }
 
+/**
+ * The election restriction (3.6.1). Every majority includes a node that holds each committed entry. If that node voted
+ * for a candidate without the entry, the new leader would overwrite a write that a client has seen succeed.
+ */
 function logBehind(state: RaftState, message: PreVote | RequestVote): VoteRefusal | null {
   const isUpToDate = state.log.isCandidateUpToDate(message.lastLogIndex, message.lastLogTerm);
   return isUpToDate ? null : { type: 'logBehind', ...logEnds(state, message) };
@@ -292,9 +309,11 @@ export function handlePreVoteReply(state: RaftState, message: PreVoteReply): voi
 }
 
 export function handleRequestVoteReply(state: RaftState, message: RequestVoteReply): void {
+  // A vote from an earlier term must not count: in this term, its sender may have voted for another candidate.
   if (message.term !== state.currentTerm) return;
-  // A vote is never taken back. A refusal that follows it is a late reply to an earlier request.
-  if (state.termVotes?.get(message.from) && !message.voteGranted && !state.options.isLegacy) return;
+  // A vote is never taken back. A refusal that follows it is a late reply to an earlier request, and counting it could
+  // end a campaign that has been won.
+  if (state.termVotes?.get(message.from) && !message.voteGranted) return;
   state.termVotes?.set(message.from, message.voteGranted);
   if (state.role === 'candidate') {
     state.votes.set(message.from, message.voteGranted);
@@ -302,7 +321,10 @@ export function handleRequestVoteReply(state: RaftState, message: RequestVoteRep
   } else if (state.expectsLateVotes) countLateVotes(state);
 }
 
-/** Lets a campaign that has timed out still win its term. This is as safe as a longer timeout would have been. */
+/**
+ * Lets a campaign that has timed out still win its term. This is as safe as a longer timeout would have been, as long as
+ * only `termVotes` are counted. By now `votes` may hold PreVotes, which a node can grant to several candidates.
+ */
 export function countLateVotes(state: RaftState): void {
   const { termVotes, configuration } = state;
   state.expectsLateVotes = state.leaderId === null;

@@ -4,6 +4,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
+export { lagMsMax } from './catch-up.js';
 export {
   decodeConfiguration,
   isMember,
@@ -19,7 +20,6 @@ export {
   hasSlowDisk,
   healthProblems,
   isCaughtUp,
-  isDiskBlockingCommits,
   ownHealthProblem,
   peerHealthProblem,
   readableUntilMs,
@@ -27,8 +27,8 @@ export {
 export type { MembershipChange, MembershipRefusal } from './extensions/membership.js';
 export { votersAfter } from './extensions/membership.js';
 export { hasLease, leaseShare } from './extensions/read-index.js';
-export { diskWaitIntervalMs } from './extensions/slow-disk.js';
-export { bestTransferTarget } from './extensions/transfer.js';
+export { diskWaitIntervalMs, hungWriteMs } from './extensions/slow-disk.js';
+export { bestTransferTarget, startTransfer } from './extensions/transfer.js';
 export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.js';
 export type {
   AppendEntries,
@@ -48,6 +48,7 @@ export type {
   TimeoutNow,
 } from './messages.js';
 export { defaultRaftOptions, type RaftOptions } from './options.js';
+export { isHardStateDurable } from './outbox.js';
 export type { Persist, SnapshotDrop, SnapshotInstall, SnapshotPersist } from './persist.js';
 export type { Progress, ProgressMode } from './progress.js';
 export { majority } from './quorum.js';
@@ -61,7 +62,8 @@ export type {
   VoteRefusal,
   VoteTally,
 } from './reasons.js';
-export type { ChunkRequest, RaftState, ReadResult } from './state.js';
+export { appendToOwnLog } from './replication.js';
+export type { ChunkRequest, Leadership, RaftState, ReadResult } from './state.js';
 export { tallyOf } from './tally.js';
 export {
   type AddressesById,

@@ -75,11 +75,6 @@ export interface RaftOptions {
   readonly outboxMessagesMax: number;
   /** The seed of all random choices. Every incarnation of a node needs a different one. */
   readonly prngSeed: number;
-  /**
-   * @internal Makes the decisions of release 0.3.0, which ignored the health of members and repeated messages without
-   * backoff. Only for replaying saved simulations (src/engines/world/recipe.ts).
-   */
-  readonly isLegacy?: boolean;
 }
 
 export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {

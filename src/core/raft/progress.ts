@@ -143,8 +143,8 @@ const repeatedProbeBytesMax = 1024;
  * Lets the next heartbeat repeat the entries of an unanswered probe, if they are small. Copies of large ones would
  * flood a slow link. They are not needed either, because a heartbeat without entries makes the same consistency check.
  */
-export function maybeRepeatProbe(progress: Progress, { isLegacy }: RaftOptions): void {
-  if (progress.probeBytes <= repeatedProbeBytesMax || isLegacy) progress.probeIsSent = false;
+export function maybeRepeatProbe(progress: Progress): void {
+  if (progress.probeBytes <= repeatedProbeBytesMax) progress.probeIsSent = false;
 }
 
 export function newSnapshotProgress(snapshotIndex: LogIndex, nowMs: number): SnapshotProgress {

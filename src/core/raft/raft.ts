@@ -357,7 +357,7 @@ export class Raft {
     const { writing } = this.#state.durable;
     if (!writing) return;
     writing.waitedMs += ms;
-    maybeLeaveHungDisk(this.#state, writing.waitedMs);
+    maybeLeaveHungDisk(this.#state, writing);
   }
 
   /**

@@ -128,5 +128,6 @@ function takeCommitted(state: RaftState): Entry[] {
   if (last === state.lastApplied) return [];
   const entries = state.log.slice(successor(state.lastApplied), last, applyBytesMax);
   state.lastApplied = (state.lastApplied + entries.length) as LogIndex;
+  state.advancedAtMs = state.nowMs;
   return entries;
 }

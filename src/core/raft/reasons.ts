@@ -62,6 +62,8 @@ export type FollowerReason =
   | { readonly type: 'higherTerm'; readonly term: Term; readonly from: NodeId }
   /** The leader had no contact with a majority for `silentMs` (6.2). The time comes from `Raft.setClock`. */
   | { readonly type: 'noMajority'; readonly silentMs: number }
+  /** A write to the leader's disk does not end, and the leader commits nothing. */
+  | { readonly type: 'diskHung' }
   /** The leader is no longer a member (4.2.2). */
   | { readonly type: 'removed' }
   /** The leader has handed over to `to` (3.10). */

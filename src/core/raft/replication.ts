@@ -172,6 +172,7 @@ function sendAppendEntries(
 
 /** Handles AppendEntries (Figure 3.1). If the message had a higher term, the caller has already adopted it. */
 export function handleAppendEntries(state: RaftState, message: AppendEntries): void {
+  // A deposed leader would otherwise overwrite entries that its successor has committed.
   if (message.term < state.currentTerm) {
     rejectStaleLeader(state, message);
     return;
@@ -189,6 +190,8 @@ export function handleAppendEntries(state: RaftState, message: AppendEntries): v
   const lastNewIndex = (message.prevLogIndex + message.entries.length) as LogIndex;
   following.matchIndex = maxIndex(following.matchIndex, lastNewIndex);
   following.matchIndexMin = message.matchIndexMin;
+  // Entries after this message's last one are unchecked. They may be left from an old leader, and committing them would
+  // apply commands that no other node applies.
   commitThrough(state, minIndex(message.leaderCommit, lastNewIndex));
   maybeDropReceivedChunks(state);
   if (roundIsNew || following.matchIndex <= state.durable.lastIndex) following.replyIsDue = true;
@@ -210,15 +213,18 @@ export function followLeader(state: RaftState, leaderId: NodeId): FollowerState 
   return assertPresent(state.following, 'a follower with a leader has no follower state');
 }
 
-/** The consistency check of AppendEntries. Compacted entries are committed, so they always match. */
+/**
+ * The consistency check of AppendEntries. Without it, new entries could follow a prefix that differs from the leader's,
+ * and committing them would commit that prefix too. Compacted entries are committed, so they always match.
+ */
 function matchesPrev(state: RaftState, message: AppendEntries): boolean {
   if (message.prevLogIndex < state.log.base.index) return true;
   return state.log.matches(message.prevLogIndex, message.prevLogTerm);
 }
 
 /**
- * Steps 3 and 4 of AppendEntries (Figure 3.1). Entries are removed only from a conflict on, so that
- * a delayed message with fewer entries does not shorten the log.
+ * Steps 3 and 4 of AppendEntries (Figure 3.1). Entries are removed only from a conflict on. Otherwise a delayed message
+ * with fewer entries would remove some that this node has acknowledged, and that the leader counts toward a majority.
  */
 function appendNewEntries(state: RaftState, entries: readonly Entry[]): void {
   for (const entry of entries) {
@@ -274,6 +280,7 @@ function sendAppendEntriesReply(
   following: FollowerState,
   rejection: Rejection | null,
 ): void {
+  // An entry that is acknowledged before it is synced could be committed, and then be lost in a crash.
   const matchIndex = minIndex(following.matchIndex, state.durable.lastIndex);
   const reply: AppendEntriesReply = {
     type: 'AppendEntriesReply',
@@ -290,9 +297,12 @@ function sendAppendEntriesReply(
 }
 
 export function handleAppendEntriesReply(state: RaftState, message: AppendEntriesReply): void {
+  // A reply from an earlier term describes a log that may have been overwritten since. Counting it could commit an entry
+  // that no majority holds.
   if (message.term !== state.currentTerm) return;
   const { leadership } = state;
   const progress = leadership?.progress.get(message.from);
+  // The same goes for a reply that was sent before the peer lost entries, or rejoined with an empty disk.
   if (!leadership || !progress || message.round < progress.firstRound) return;
   assert(message.matchIndex <= state.log.lastIndex, "a peer's matchIndex is past the leader's log");
   recordContact(state, leadership, progress, message);
@@ -330,8 +340,11 @@ function handleRejection(state: RaftState, progress: Progress, rejection: Reject
 
 /**
  * Commits what a majority holds, by counting only entries of the leader's own term; older entries
- * are committed with them (3.6.2). The leader counts itself like any other voter, by what its own
- * disk holds (10.2.1).
+ * are committed with them (3.6.2). An older entry is not safe just because a majority holds it: a node whose last entry
+ * has a higher term could still be elected, and would overwrite it (Figure 3.7).
+ *
+ * The leader counts itself like any other voter, by what its own disk holds (10.2.1). If it counted its log in memory,
+ * its crash could leave a committed entry on only a minority.
  */
 export function maybeAdvanceCommitIndex(state: RaftState): void {
   const { leadership } = state;

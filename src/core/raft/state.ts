@@ -71,6 +71,8 @@ export interface RaftState {
   following: FollowerState | null;
   /** @internal Whether this node's lastApplied keeps up with the leader. An election does not reset it. */
   readonly catchUp: CatchUp;
+  /** @internal When this node last applied an entry, or stored a chunk of a leader's snapshot. */
+  advancedAtMs: number;
 
   /** The term, vote and last log index that are synced to disk, and the disk write in flight. */
   readonly durable: DiskProgress;
@@ -192,9 +194,20 @@ export interface InflightWrite {
   waitedMs: number;
   /** @internal True when a leader waits for this write to test the disk. */
   readonly isTest: boolean;
+  /** @internal Set on a leader while it waits for this write (slow-disk.ts). */
+  stall?: Stall;
   readonly snapshot: SnapshotPersist | null;
   /** The unfinished snapshot whose chunks this disk write carries. Null when it carries none. */
   readonly staging: Staging | null;
+}
+
+/** @internal A period in which a leader waits for one disk write, and its commitIndex does not rise. */
+export interface Stall {
+  readonly commitIndex: LogIndex;
+  /** The write's `waitedMs` when the period began. */
+  readonly sinceMs: number;
+  /** True once the leader has asked its peers to test their disks. */
+  testsPeers: boolean;
 }
 
 /** A snapshot that is being written: this node's own, or one that its leader sends (chapter 5). */

@@ -9,3 +9,5 @@ export { machineOn } from './machine-on.js';
 export { Replica } from './replica.js';
 export { defaultReplicaOptions, type ReplicaOptions } from './replica-options.js';
 export type { Answer, Outcome, Request, RequestClient } from './request.js';
+export { defaultRequestPolicy, type RequestPolicy } from './request-policy.js';
+export type { Poll } from './voter-poll.js';

@@ -10,20 +10,20 @@ import {
   type LogIndex,
   type MembershipChange,
   type NodeId,
-  peerHealthProblem,
   type Raft,
   type RaftState,
   votersAfter,
 } from '../raft/index.js';
 import type { AdminAnswer, AdminRequest } from './admin-request.js';
-import { VoterPoll } from './voter-poll.js';
+import type { RequestPolicy } from './request-policy.js';
+import type { Poll } from './voter-poll.js';
 
 /** The most admin requests that may be pending before more are refused. It is low because only operators send them. */
 const adminRequestsMax = 64;
 
 const done: AdminOutcome = { type: 'done' };
 
-type Change = Extract<AdminCommand, MembershipChange> & { poll?: VoterPoll | null };
+type Change = Extract<AdminCommand, MembershipChange> & { poll?: Poll | null };
 
 interface PendingAdminRequest {
   readonly request: AdminRequest;
@@ -34,13 +34,17 @@ interface PendingAdminRequest {
 
 export class PendingAdminRequests {
   readonly #raft: Raft;
+  readonly #policy: RequestPolicy;
+  readonly #requestTimeoutMs: number;
   #pending: PendingAdminRequest[] = [];
   #answers: AdminAnswer[] = [];
   /** True while a membership change waits for voters to answer. Later changes must not overtake it. */
   #isPolling = false;
 
-  constructor(raft: Raft) {
+  constructor(raft: Raft, policy: RequestPolicy, requestTimeoutMs: number) {
     this.#raft = raft;
+    this.#policy = policy;
+    this.#requestTimeoutMs = requestTimeoutMs;
   }
 
   get isEmpty(): boolean {
@@ -106,10 +110,7 @@ export class PendingAdminRequests {
       case 'transfer':
         return this.#beginTransfer(command.target);
       case 'addVoter':
-        return this.#beginChanges([
-          { ...command, type: 'addLearner' },
-          { ...command, type: 'promote' },
-        ]);
+        return this.#beginAddVoter(command);
       case 'addLearner':
       case 'promote':
       case 'remove':
@@ -142,6 +143,20 @@ export class PendingAdminRequests {
     };
   }
 
+  /** Adds a learner and promotes it. If only the promotion is refused, the outcome says so. */
+  #beginAddVoter(command: AdminCommand & { type: 'addVoter' }): PendingAdminRequest['proceed'] {
+    const proceed = this.#beginChanges([
+      { ...command, type: 'addLearner' },
+      { ...command, type: 'promote' },
+    ]);
+    return () => {
+      const outcome = proceed();
+      const isLearner = this.#raft.state.configuration.learners.includes(command.id);
+      const lacksQuorum = outcome?.type === 'refused' && outcome.reason === 'noQuorum';
+      return lacksQuorum && isLearner ? { ...outcome, learner: command.id } : outcome;
+    };
+  }
+
   /** Proposes the changes one after the other, each once the previous one is committed. */
   #beginChanges(changes: readonly Change[]): PendingAdminRequest['proceed'] {
     const { leadership, currentTerm } = this.#raft.state;
@@ -168,12 +183,12 @@ export class PendingAdminRequests {
     return proceed;
   }
 
-  /** Refuses a change unless a majority of the resulting voters is healthy, and sets `#isPolling` meanwhile. */
+  /** Refuses a change unless a majority of the resulting voters can write, and sets `#isPolling` meanwhile. */
   #pollVoters(change: Change): AdminOutcome | null {
     const voters = votersAfter(this.#raft.state, change);
     if (!voters && change.poll?.isOld) change.poll = null;
     if (!voters) return null;
-    change.poll ??= new VoterPoll(this.#raft, voters);
+    change.poll ??= this.#policy.pollVoters(this.#raft, voters, this.#requestTimeoutMs);
     const result = change.poll.resultFor(voters);
     this.#isPolling = result === 'waiting';
     return typeof result === 'string' ? null : result;
@@ -182,8 +197,8 @@ export class PendingAdminRequests {
   /** True for the promotion of a learner that answers, but has not caught up yet (dissertation 4.2.1). */
   #isTooEarly({ type, id, force }: Change): boolean {
     const { state } = this.#raft;
-    if (type !== 'promote' || force || state.options.isLegacy) return false;
-    return state.configuration.learners.includes(id) && peerHealthProblem(state, id) === 'behind';
+    if (type !== 'promote' || force) return false;
+    return state.configuration.learners.includes(id) && this.#policy.isCatchingUp(state, id);
   }
 
   /** Returns the index of the change's entry, or the outcome of a refusal, or null to retry later. */

@@ -7,8 +7,11 @@ import type { Prng } from '../base/index.js';
 import type { LeadershipProof, LogIndex, RaftState, ReadResult } from '../raft/index.js';
 import type { Request } from './request.js';
 
-/** The wait before a ReadIndex request is repeated doubles each time, at most this many times. */
-const backoffDoublingsMax = 2;
+/** How long to wait for a reply before resending a ReadIndex request, and how often that wait may double. */
+interface Backoff {
+  readonly firstMs: number;
+  readonly doublingsMax: number;
+}
 
 /**
  * Tracks reads through three phases: they are collected during one event loop turn, request a read index as a batch
@@ -20,6 +23,7 @@ export class PendingReads {
   readonly #asked = new Map<number, ReadBatch>();
   /** Reads that wait until an index is applied, by that index. */
   readonly #waiting = new Map<LogIndex, WaitingRead[]>();
+  readonly #backoff: Backoff;
   #lastReadId: number;
   /** A lower bound on the deadlines of the reads in `#waiting`, so that most timeout checks need not scan them. */
   #waitingDeadlineMs = Number.POSITIVE_INFINITY;
@@ -28,7 +32,8 @@ export class PendingReads {
    * `prng` must be seeded differently on every restart, so that a delayed reply to an earlier incarnation of the node
    * matches no readId.
    */
-  constructor(prng: Prng) {
+  constructor(prng: Prng, backoff: Backoff) {
+    this.#backoff = backoff;
     this.#lastReadId = prng.below(2 ** 32) * 2 ** 20;
   }
 
@@ -37,11 +42,11 @@ export class PendingReads {
   }
 
   /** The time of the next ReadIndex retry or read timeout, whichever is first. */
-  nextDeadlineMs(state: Readonly<RaftState>, retryMs: number): number {
+  nextDeadlineMs(state: Readonly<RaftState>): number {
     let nextMs = Number.POSITIVE_INFINITY;
     if (this.#asked.size + this.#waiting.size === 0) return nextMs;
     for (const batch of this.#asked.values()) {
-      nextMs = Math.min(nextMs, batch.deadlineMs, retryAtMs(batch, state, retryMs));
+      nextMs = Math.min(nextMs, batch.deadlineMs, retryAtMs(batch, state, this.#backoff));
     }
     for (const waiting of this.#waiting.values()) {
       for (const { deadlineMs } of waiting) nextMs = Math.min(nextMs, deadlineMs);
@@ -78,10 +83,10 @@ export class PendingReads {
    * Returns the ReadIndex requests to retry, in case a request or reply was lost. Retries keep their readId: a reply to
    * the original is just as valid, because that request was also sent after all reads in the batch arrived.
    */
-  takeRetries(state: Readonly<RaftState>, retryMs: number): ReadIndexRequest[] {
+  takeRetries(state: Readonly<RaftState>): ReadIndexRequest[] {
     const indexRequests: ReadIndexRequest[] = [];
     for (const [readId, batch] of this.#asked) {
-      if (state.nowMs < retryAtMs(batch, state, retryMs)) continue;
+      if (state.nowMs < retryAtMs(batch, state, this.#backoff)) continue;
       Object.assign(batch, askedNow(state));
       batch.retryCount += 1;
       indexRequests.push({ readId, proof: batch.proof });
@@ -168,13 +173,13 @@ interface WaitingRead {
  * Returns when to retry a batch's ReadIndex request. A follower's request may be lost on the network, but a leader's
  * request to itself is lost only when its leadership ends.
  */
-function retryAtMs(batch: ReadBatch, state: Readonly<RaftState>, retryMs: number): number {
+function retryAtMs(batch: ReadBatch, state: Readonly<RaftState>, backoff: Backoff): number {
   const isSameTerm = batch.askedTerm === state.currentTerm;
   if (state.leadership) return isSameTerm ? Number.POSITIVE_INFINITY : state.nowMs;
   // Backoff spares a slow leader. Once that leader is gone, it would only delay the failover.
-  const backsOff = isSameTerm && state.leaderId !== null && !state.options.isLegacy;
-  const doublings = backsOff ? Math.min(batch.retryCount, backoffDoublingsMax) : 0;
-  return batch.askedAtMs + retryMs * 2 ** doublings;
+  const backsOff = isSameTerm && state.leaderId !== null;
+  const doublings = backsOff ? Math.min(batch.retryCount, backoff.doublingsMax) : 0;
+  return batch.askedAtMs + backoff.firstMs * 2 ** doublings;
 }
 
 function askedNow({ nowMs, currentTerm }: Readonly<RaftState>) {

@@ -1,6 +1,7 @@
 /** The settings of one node: Raft's options, plus request timeouts, memory limits and snapshot thresholds. */
 
 import { defaultRaftOptions, type RaftOptions } from '../raft/index.js';
+import type { RequestPolicy } from './request-policy.js';
 
 export interface ReplicaOptions extends RaftOptions {
   /** The timeout of client requests. After it, an uncommitted write is answered `uncertain` and a read `notLeader`. */
@@ -33,6 +34,8 @@ export interface ReplicaOptions extends RaftOptions {
    * and costs (a rule set) apply only after every other member has announced support through the input `peerRuleSet`.
    */
   readonly peersRunSameVersion?: boolean;
+  /** @internal Replaces `defaultRequestPolicy`. */
+  readonly requestPolicy?: RequestPolicy;
 }
 
 /** The default options. `adminTimeoutMs` is long because a new member may need time to catch up. */

@@ -17,13 +17,11 @@ import {
 import {
   type DurableState,
   type Entry,
-  isDiskBlockingCommits,
   type LogIndex,
   ownHealthProblem,
   Raft,
   type RaftState,
   type ReadResult,
-  readableUntilMs,
   type SnapshotDrop,
 } from '../raft/index.js';
 import type { AdminAnswer } from './admin-request.js';
@@ -40,6 +38,7 @@ import { PendingWrites } from './pending-writes.js';
 import { ReadBudget } from './read-budget.js';
 import { logTimeLagMsMax, type ReplicaOptions } from './replica-options.js';
 import { type Outcome, outOfMemory, overloaded, type Request } from './request.js';
+import { defaultRequestPolicy, type RequestPolicy } from './request-policy.js';
 import { RuleSetAgreement } from './rule-set-agreement.js';
 import { SnapshotSchedule } from './snapshot-schedule.js';
 import { Snapshots } from './snapshots.js';
@@ -66,8 +65,7 @@ export class Replica {
   readonly #reads: PendingReads;
   readonly #readBudget: ReadBudget;
   readonly #entryApplier: EntryApplier;
-  /** How long to wait for a reply before resending a ReadIndex request. */
-  readonly #retryMs: number;
+  readonly #policy: RequestPolicy;
   #leadership: RaftState['leadership'] = null;
   readonly #answers = new TurnAnswers();
   #machine: StateMachine;
@@ -89,20 +87,27 @@ export class Replica {
     machine = new StateMachine(),
   ) {
     this.#options = options;
+    this.#policy = options.requestPolicy ?? defaultRequestPolicy;
     this.#raft = new Raft(options, durable, nowMs);
     this.#state = this.#raft.state;
     this.#readBudget = new ReadBudget(options, this.#raft);
     this.#entryApplier = new EntryApplier(options, this.#raft, this.#writes);
     this.#machine = machine;
     this.#logClock = new LogClock(this.#state, machine.logTimeMs);
-    this.#adminRequests = new PendingAdminRequests(this.#raft);
+    this.#adminRequests = new PendingAdminRequests(
+      this.#raft,
+      this.#policy,
+      options.requestTimeoutMs,
+    );
     this.#memberAddresses = new MemberAddresses(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
     this.#ruleSets = new RuleSetAgreement(options.peersRunSameVersion ?? false);
     this.#snapshots = new Snapshots(this.#raft, options, machine);
     this.#largeWrites = new LargeWrites(options.commandBytesPerEntryMax, options.requestTimeoutMs);
-    this.#reads = new PendingReads(new Prng(options.prngSeed));
-    this.#retryMs = 2 * options.heartbeatIntervalMs;
+    this.#reads = new PendingReads(new Prng(options.prngSeed), {
+      firstMs: 2 * options.heartbeatIntervalMs,
+      doublingsMax: this.#policy.readRetryDoublingsMax,
+    });
   }
 
   /** The state of Raft, for reports and tests. It changes with every input. */
@@ -148,8 +153,8 @@ export class Replica {
       this.#adminRequests.nextDeadlineMs,
       this.#writesDeadlineMs(),
       this.#largeWrites.nextDeadlineMs,
-      this.#reads.nextDeadlineMs(this.#state, this.#retryMs),
-      this.#reads.isEmpty ? Infinity : readableUntilMs(this.#state),
+      this.#reads.nextDeadlineMs(this.#state),
+      this.#reads.isEmpty ? Infinity : this.#policy.readableUntilMs(this.#state),
       this.#nextTimeProposalMs(),
     );
   }
@@ -197,7 +202,6 @@ export class Replica {
         break;
       case 'diskWaited':
         this.#raft.diskWaited(input.ms);
-        this.#maybeTestPeerDisks();
         break;
       case 'request':
         this.#handleRequest(input.request);
@@ -326,8 +330,14 @@ export class Replica {
     if (this.#largeWrites.maybeHold(request)) return;
     if (request.command.spec.kind === 'write') this.#propose(request);
     else if (request.client.readMode === 'local') this.#readAt(request, this.#state.lastApplied);
-    else if (readableUntilMs(this.#state) > this.#state.nowMs) this.#reads.gather(request);
+    else if (this.#mayWait(request)) this.#reads.gather(request);
     else this.#answers.add(request, this.#readFailure());
+  }
+
+  /** A read that its caller can forward to the leader does not wait for a lagging follower. */
+  #mayWait({ client }: Request): boolean {
+    if (client.isProxied && this.#policy.isLagging(this.#state)) return false;
+    return this.#policy.readableUntilMs(this.#state) > this.#state.nowMs;
   }
 
   #propose(request: Request): void {
@@ -474,27 +484,17 @@ export class Replica {
       this.#answers.addUncertain(this.#writes.takeExpired(nowMs), { type: 'noQuorum', waitedMs });
     if (this.#largeWrites.nextDeadlineMs <= nowMs)
       this.#dropLargeWrites({ type: 'notLeader', leader: null });
-    const isUnreadable = readableUntilMs(this.#state) <= nowMs;
+    const isUnreadable = this.#policy.readableUntilMs(this.#state) <= nowMs;
     for (const request of this.#reads.takeExpired(isUnreadable ? Infinity : nowMs))
       this.#answers.add(request, this.#readFailure());
     if (this.#reads.isEmpty) return;
-    this.#requestReads(this.#reads.takeRetries(this.#state, this.#retryMs));
+    this.#requestReads(this.#reads.takeRetries(this.#state));
   }
 
   /** Proposes a time-only entry while the log is idle, because keys expire only when an entry advances log time. */
   #maybeProposeTime(): void {
-    if (this.#nextTimeProposalMs() <= this.#state.nowMs) this.#proposeTime();
-  }
-
-  /** A leader leaves a hung disk only for a peer that has stored a newer entry, so an idle one has to append one. */
-  #maybeTestPeerDisks(): void {
-    const { log, durable } = this.#state;
-    const isIdle = log.lastIndex === durable.lastIndex && this.#raft.transferTarget === null;
-    if (isIdle && isDiskBlockingCommits(this.#state)) this.#proposeTime();
-  }
-
-  #proposeTime(): void {
-    this.#raft.propose(encodeTime(this.logTimeMs));
+    if (this.#nextTimeProposalMs() <= this.#state.nowMs)
+      this.#raft.propose(encodeTime(this.logTimeMs));
   }
 
   /** Returns the local time at which to propose a time-only entry to expire keys. Infinity if none is needed. */
@@ -514,8 +514,7 @@ export class Replica {
   /** Returns the answer to a read that cannot wait any longer. It names the leader if the fault lies with this node. */
   #readFailure(): Outcome {
     const state = this.#state;
-    const isOwnFault =
-      readableUntilMs(state) <= state.nowMs && ownHealthProblem(state) !== 'outOfTouch';
+    const isOwnFault = this.#policy.isLagging(state) && ownHealthProblem(state) !== 'outOfTouch';
     return { type: 'notLeader', leader: isOwnFault ? state.leaderId : null };
   }
 

@@ -14,6 +14,8 @@ export interface RequestClient {
    * further writes are then refused, so that none overtakes the retry, until the retrying code resets it to `kept`.
    */
   writeOrder?: 'kept' | 'broken' | null;
+  /** @internal True when the caller forwards a request to the leader after the outcome `notLeader`. */
+  readonly isProxied?: boolean;
 }
 
 /** A client's pending command. Its Answer refers back to this object. */

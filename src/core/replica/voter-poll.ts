@@ -1,6 +1,6 @@
 /**
- * Checks that a membership change leaves a healthy majority. A change takes effect as soon as it is appended, so one
- * that lacks such a majority stops all writes, including the change that would undo it.
+ * Checks that a membership change leaves a majority that can write. A change takes effect as soon as it is appended, so
+ * one that lacks such a majority stops all writes, including the change that would undo it.
  */
 
 import {
@@ -13,58 +13,79 @@ import {
   type RaftState,
 } from '../raft/index.js';
 
-/** How many maximum election timeouts a voter that answers may take for its write, and for the one before it. */
-const writeTimeouts = 2;
+export interface Poll {
+  /** True when the poll is too old to be continued after the change has had to wait for something else. */
+  readonly isOld: boolean;
+  /** Returns the refusal if the change that leaves these `voters` must not be made. */
+  resultFor(voters: readonly NodeId[]): 'passed' | 'waiting' | AdminOutcome;
+}
 
 /**
  * Asks the voters for fresh proof of their health, because one may have died a moment ago, and a full or hung disk
- * shows only when it is written to.
+ * shows only when it is written to. A voter has an election timeout to answer, and `writeMsMax` to store what it lacks.
  */
-export class VoterPoll {
+export class VoterPoll implements Poll {
+  readonly #raft: Raft;
   readonly #state: Readonly<RaftState>;
-  readonly #testsDisks: boolean;
-  readonly #round: number;
-  readonly #startMs: number;
+  readonly #writeMsMax: number;
+  #asked: Question;
 
-  /** `voters` are those that the change would leave. Disks are tested only if they differ from the present ones. */
-  constructor(raft: Raft, voters: readonly NodeId[]) {
-    const { configuration, options, nowMs } = raft.state;
+  constructor(raft: Raft, voters: readonly NodeId[], writeMsMax: number) {
+    this.#raft = raft;
     this.#state = raft.state;
-    this.#testsDisks = voters.length !== configuration.voters.length && !options.isLegacy;
-    this.#round = raft.startRound({ testsDisks: this.#testsDisks });
-    this.#startMs = nowMs;
+    this.#writeMsMax = writeMsMax;
+    this.#asked = this.#ask(voters);
   }
 
-  /** True once the voters have had an election timeout to answer. */
   get isOld(): boolean {
-    return this.#hasTaken(1);
+    return this.#hasTaken(this.#state.options.electionTimeoutMsMax);
   }
 
   resultFor(voters: readonly NodeId[]): 'passed' | 'waiting' | AdminOutcome {
+    // Another change may have come first. If it promoted a learner, removing that node now needs a test of the disks.
+    if (this.#asked.configurationIndex !== this.#state.log.configurationIndex)
+      this.#asked = this.#ask(voters);
     const silent = voters.filter((voter) => this.#isSilent(voter));
     const lagging = voters.filter((voter) => !silent.includes(voter) && this.#isLagging(voter));
     const missingMax = voters.length - majority(voters.length);
     if (silent.length + lagging.length <= missingMax) return 'passed';
-    if (!this.#hasTaken(silent.length > missingMax ? 1 : writeTimeouts)) return 'waiting';
+    const mayRecover = silent.length <= missingMax && !this.#hasTaken(this.#writeMsMax);
+    if (mayRecover || !this.isOld) return 'waiting';
     return { type: 'refused', reason: 'noQuorum', silent, ...(lagging.length > 0 && { lagging }) };
   }
 
-  #hasTaken(timeouts: number): boolean {
-    const { nowMs, options } = this.#state;
-    return nowMs > this.#startMs + timeouts * options.electionTimeoutMsMax;
+  /** Starts a round of heartbeats. It tests the disks only if `voters` differ from the present ones. */
+  #ask(voters: readonly NodeId[]): Question {
+    const { log, commitIndex, nowMs: atMs } = this.#state;
+    const testsDisks = voters.length !== log.configuration.voters.length;
+    const round = this.#raft.startRound({ testsDisks });
+    return { round, testsDisks, atMs, commitIndex, configurationIndex: log.configurationIndex };
+  }
+
+  #hasTaken(ms: number): boolean {
+    return this.#state.nowMs > this.#asked.atMs + ms;
   }
 
   #isSilent(voter: NodeId): boolean {
     const state = this.#state;
     if (voter === state.id) return false;
-    if ((state.leadership?.progress.get(voter)?.ackedRound ?? 0) < this.#round) return true;
-    return !state.options.isLegacy && peerHealthProblem(state, voter) === 'outOfTouch';
+    if ((state.leadership?.progress.get(voter)?.ackedRound ?? 0) < this.#asked.round) return true;
+    return peerHealthProblem(state, voter) === 'outOfTouch';
   }
 
   #isLagging(voter: NodeId): boolean {
-    const state = this.#state;
-    if (this.#testsDisks && awaitsDiskTest(state, voter)) return true;
-    if (voter === state.id || state.options.isLegacy) return false;
-    return peerHealthProblem(state, voter) !== null;
+    const { testsDisks, commitIndex } = this.#asked;
+    if (testsDisks && awaitsDiskTest(this.#state, voter)) return true;
+    const peer = this.#state.leadership?.progress.get(voter);
+    return peer !== undefined && peer.matchIndex < commitIndex;
   }
+}
+
+/** The heartbeat round that the voters must answer, and the leader's state when it began. */
+interface Question {
+  readonly round: number;
+  readonly testsDisks: boolean;
+  readonly atMs: number;
+  readonly commitIndex: number;
+  readonly configurationIndex: number;
 }

@@ -176,7 +176,8 @@ async function submit(members: Members, command: AdminCommand): Promise<void> {
     await untilLeader(board, note);
     const outcome = await askLeader(members, command);
     if (outcome?.type === 'done') return;
-    if (outcome && outcome.type !== 'notLeader') throw adminError(command, outcome);
+    if (outcome && outcome.type !== 'notLeader')
+      throw adminError(command, outcome, { promotesLater: true });
     if (!(await board.untilChange(() => true, deadlineMs - performance.now()))) {
       throw adminLateError(command);
     }

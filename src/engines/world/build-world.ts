@@ -1,11 +1,10 @@
 /** Wires up the components of a simulated cluster (a `World`), and starts its nodes. */
 
 import { memoryBudget, newClusterView } from '../../core/control/index.js';
-import { defaultReplicaOptions, Replica } from '../../core/replica/index.js';
+import { defaultReplicaOptions } from '../../core/replica/index.js';
+import { behaviourOf } from './behaviours.js';
 import { MemberChanges } from './member-changes.js';
 import type { WorldPlan } from './options.js';
-import { checkedChangesVersion, healthVersion, slowDiskVersion } from './recipe.js';
-import { Version1Replica } from './version-1-replica.js';
 import { WorldBoard } from './world-board.js';
 import { WorldCluster } from './world-cluster.js';
 import type { WorldParts } from './world-engine.js';
@@ -14,11 +13,12 @@ import { OpenRequest } from './world-request.js';
 import { WorldTime } from './world-time.js';
 import { viewOfNode, WorldWatch } from './world-watch.js';
 
-/** Builds a simulated cluster. With `version` 1, nodes act as in release 0.1.0, so its saved runs still replay. */
+/** Builds a simulated cluster that behaves as the `version` of its recipe requires. */
 export function buildWorld(plan: WorldPlan, version: number): WorldParts {
   const { name, speed, seed, ids, latencyMs, reads, maxMemoryBytes } = plan;
   const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = plan;
   const { preVote, checkQuorum, fastFailover } = plan;
+  const behaviour = behaviourOf(version);
   const options = {
     ...defaultReplicaOptions,
     ...{ electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs },
@@ -26,11 +26,11 @@ export function buildWorld(plan: WorldPlan, version: number): WorldParts {
     ...(plan.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     ...(plan.logTail ? {} : { trailingBytesMax: 0 }),
     peersRunSameVersion: true,
-    isLegacy: version < healthVersion,
+    requestPolicy: behaviour.requestPolicy,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
   };
   const cluster = new WorldCluster(
-    { replicaClass: version === 1 ? Version1Replica : Replica, seed, latencyMs, reads, options },
+    { behaviour, seed, latencyMs, reads, options },
     {
       turnTaken: (node, effects) => watch.turnTaken(node, effects),
       turnEnded: ({ adminAnswers, answers }) => {
@@ -43,13 +43,12 @@ export function buildWorld(plan: WorldPlan, version: number): WorldParts {
       crashed: (node, error) => watch.lifeEnds(node, 'killed', error),
     },
   );
-  cluster.reportsDiskWaits = version >= slowDiskVersion;
   const board: WorldBoard = new WorldBoard(
     newClusterView(name, speed, ids.map(viewOfNode)),
     () => cluster.nowMs,
   );
   const watch = new WorldWatch(cluster, board);
-  const changes = new MemberChanges(cluster, version < checkedChangesVersion);
+  const changes = new MemberChanges(cluster);
   for (const [index, id] of ids.entries()) {
     cluster.nodes.set(id, new WorldNode(index, { voters: ids, learners: [] }, seed));
   }

@@ -10,8 +10,9 @@ import {
   isWithin,
   type ShapeLimits,
 } from '../../core/base/index.js';
+import { recipeVersion } from './behaviours.js';
 import { planWorld } from './options.js';
-import { actsMax, recipeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
+import { actsMax, type WorldAct, type WorldRecipe } from './recipe.js';
 
 /** Size limits for a saved simulation's options and for each of its actions. A Redis command's text is exempt. */
 export const recipeShape: ShapeLimits = { depthMax: 8, itemsMax: 100, textLengthMax: 4096 };

@@ -57,6 +57,12 @@ export class EventQueue<Node, Kind extends string> {
     return first;
   }
 
+  /** Moves the chosen events to `atMs`, unless they are due earlier. */
+  bringForward(atMs: number, isChosen: (event: Scheduled<Node, Kind>) => boolean): void {
+    for (const event of this.#heap.splice(0))
+      this.#siftUp(event.atMs > atMs && isChosen(event) ? { ...event, atMs } : event);
+  }
+
   #siftUp(event: Scheduled<Node, Kind>): void {
     const heap = this.#heap;
     let at = heap.length;

@@ -27,13 +27,15 @@ const flightsMax = 10_000;
 export class Links {
   readonly #seed: number;
   readonly #latencyMs: readonly [min: number, max: number];
+  readonly #endsDelays: boolean;
   readonly #links = new Map<string, Link>();
   #faults: ReadonlyMap<string, FaultyLink> = new Map();
   readonly #flights = new Map<number, LinkMessage>();
   #lastNumber = 0;
 
-  /** `latencyMs` is how long a message takes on a healthy link. */
-  constructor(seed: number, latencyMs: readonly [min: number, max: number]) {
+  /** `latencyMs` is how long a message takes on a healthy link. For `endsDelays`, see `Behaviour`. */
+  constructor(seed: number, latencyMs: readonly [min: number, max: number], endsDelays: boolean) {
+    this.#endsDelays = endsDelays;
     this.#seed = seed;
     this.#latencyMs = latencyMs;
   }
@@ -43,9 +45,17 @@ export class Links {
     return this.#flights.values();
   }
 
-  /** Replaces all faults. Cutting a link also drops the messages in flight on it. */
+  /**
+   * Replaces all faults. Cutting a link also drops the messages in flight on it. As between real nodes, messages that
+   * are delayed already stay delayed, but new ones do not wait for them once the delay is lowered.
+   */
   setFaults(links: readonly FaultyLink[]): void {
+    const before = this.#faults;
     this.#faults = new Map(links.map((link) => [nameOf(link), link]));
+    for (const [name, link] of this.#links) {
+      const isFaster = delayMsMaxOf(this.#faults.get(name)) < delayMsMaxOf(before.get(name));
+      if (isFaster && this.#endsDelays) link.lastDueMs = 0;
+    }
     for (const flight of this.#flights.values()) {
       if (this.#faults.get(nameOf(flight.message))?.cut) flight.isLost = true;
     }
@@ -95,6 +105,10 @@ export class Links {
     this.#links.set(name, link);
     return link;
   }
+}
+
+function delayMsMaxOf(fault: FaultyLink | undefined): number {
+  return fault ? fault.delayMs + fault.jitterMs : 0;
 }
 
 type Ends = Pick<Message, 'from' | 'to'>;

@@ -32,13 +32,10 @@ export class MemberChanges {
   #asked: Asked | null = null;
   #askedAtMs = Number.NEGATIVE_INFINITY;
   #askedTerm = 0;
-  /** Replays an old recipe: every change is forced, one that timed out is sent once more, and none is followed up. */
-  readonly #isLegacy: boolean;
   /** For nodes whose change has failed: what to do if the committed configuration turns out to lack them. */
   readonly onDeparture = new Map<NodeId, () => void>();
 
-  constructor(cluster: WorldCluster, isLegacy: boolean) {
-    this.#isLegacy = isLegacy;
+  constructor(cluster: WorldCluster) {
     this.#cluster = cluster;
   }
 
@@ -50,17 +47,18 @@ export class MemberChanges {
   /** Submits the oldest admin command, or resubmits it to a new leader. Call whenever a node has handled input. */
   proceed(): void {
     const [change] = this.#waiting;
-    if (!change && this.onDeparture.size > 0 && !this.#isLegacy) this.#followConfiguration();
+    const { checksChanges } = this.#cluster.settings.behaviour;
+    if (!change && this.onDeparture.size > 0 && checksChanges) this.#followConfiguration();
     if (!change) return;
     const { nowMs } = this.#cluster;
     if (nowMs >= change.untilMs) this.#end(adminLateError(change.command));
-    if (nowMs >= change.untilMs && !this.#isLegacy) return;
+    if (nowMs >= change.untilMs && checksChanges) return;
     if (this.#asked && this.#asked.node.life !== this.#asked.life) this.#asked = null;
     // Retry only after time has advanced: at the same instant the leader would refuse again.
     if (this.#asked || nowMs <= this.#askedAtMs) return;
     const leader = this.#cluster.leader;
     if (!leader) return;
-    const request = { command: { ...change.command, ...(this.#isLegacy && { force: true }) } };
+    const request = { command: { ...change.command, ...(!checksChanges && { force: true }) } };
     this.#asked = { request, node: leader, life: leader.life };
     this.#askedAtMs = nowMs;
     this.#askedTerm = Math.max(this.#askedTerm, leader.replica?.raftState.currentTerm ?? 0);

@@ -5,12 +5,13 @@
  */
 
 import { type Message, successor } from '../../core/raft/index.js';
-import { type Input, Replica } from '../../core/replica/index.js';
+import type { Input } from '../../core/replica/index.js';
+import { Version4Replica } from './version-4-replica.js';
 
 /** How far a follower's key-expiry clock could stay ahead of the leader's in release 0.1.0. */
 const leadMsMax = 500;
 
-export class Version1Replica extends Replica {
+export class Version1Replica extends Version4Replica {
   /** The key-expiry clock showed `logTimeMs` at local time `atMs`. Later readings are extrapolated from this. */
   #reading = { logTimeMs: this.machine.logTimeMs, atMs: this.raftState.nowMs };
   /** When the last AppendEntries arrived, and what the leader's and this node's key-expiry clocks showed then. */

@@ -1,7 +1,7 @@
 /** Runs Raft nodes on a simulated network and disks, with no faults but injected ones. world.ts is the public API. */
 
 import { type ErrorData, toErrorData } from '../../core/base/index.js';
-import { diskErrorTexts, diskFailedError } from '../../core/control/index.js';
+import { type DiskFault, diskErrorTexts, diskFailedError } from '../../core/control/index.js';
 import type { Message, NodeId, Persist, ReadMode } from '../../core/raft/index.js';
 import {
   type Effects,
@@ -10,6 +10,7 @@ import {
   type Replica,
   type ReplicaOptions,
 } from '../../core/replica/index.js';
+import type { Behaviour } from './behaviours.js';
 import type { Scheduled } from './event-queue.js';
 import { type LinkMessage, Links } from './links.js';
 import { lifeSeed } from './seeds.js';
@@ -19,8 +20,7 @@ import type { WorldNode } from './world-node.js';
 import type { OpenRequest } from './world-request.js';
 
 interface ClusterSettings {
-  /** `Replica`, or `Version1Replica` to replay a simulation that release 0.1.0 saved. */
-  readonly replicaClass: typeof Replica;
+  readonly behaviour: Behaviour;
   readonly seed: number;
   readonly latencyMs: readonly [min: number, max: number];
   /** The default consistency of client reads. */
@@ -52,6 +52,12 @@ const instantMs = 0.001;
 
 type WorldEvent = Scheduled<WorldNode, string>;
 
+type BrokenDisk = DiskFault & { readonly type: 'full' | 'failing' };
+
+function isBroken(fault: DiskFault): fault is BrokenDisk {
+  return fault.type === 'full' || fault.type === 'failing';
+}
+
 /** Runs the nodes of a simulated cluster on their links and disks. All times are simulated milliseconds. */
 export class WorldCluster extends VirtualCluster<WorldNode> {
   readonly nodes = new Map<NodeId, WorldNode>();
@@ -62,7 +68,8 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
   constructor(settings: ClusterSettings, listener: ClusterListener) {
     super();
     this.settings = settings;
-    this.links = new Links(settings.seed, settings.latencyMs);
+    this.links = new Links(settings.seed, settings.latencyMs, settings.behaviour.endsDelays);
+    this.reportsDiskWaits = settings.behaviour.reportsDiskWaits;
     this.#listener = listener;
   }
 
@@ -90,11 +97,16 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
 
   /** Starts a new replica on the node, from the state on its disk. */
   begin(node: WorldNode): Replica {
-    const { replicaClass, seed, options } = this.settings;
+    const { behaviour, seed, options } = this.settings;
     // A leader that stops may begin one more write in the turn that ends its handover.
     if (node.disk.writing) node.disk.finish();
     const own = { ...options, id: node.id, prngSeed: lifeSeed(seed, node) };
-    const replica = new replicaClass(own, node.disk.load(), this.nowMs, machineOn(node.disk));
+    const replica = new behaviour.replicaClass(
+      own,
+      node.disk.load(),
+      this.nowMs,
+      machineOn(node.disk),
+    );
     node.replica = replica;
     this.scheduleTick(node, replica);
     return replica;
@@ -120,6 +132,21 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     node.isPaused = false;
     node.busyUntilMs = this.nowMs;
     this.deliver(node, { type: 'tick' });
+  }
+
+  /** Replaces a disk's fault. As on a real node, what a slow disk was holding goes on at once, under the new fault. */
+  setDiskFault(node: WorldNode, fault: DiskFault): void {
+    const wasSlow = node.diskFault.type === 'slow';
+    node.diskFault = fault;
+    if (!wasSlow || !this.settings.behaviour.endsDelays) return;
+    if (node.disk.writing && isBroken(fault)) {
+      node.disk.forget();
+      this.#failDisk(node, fault);
+    }
+    this.queue.bringForward(
+      this.nowMs + diskMs.min,
+      (event) => event.node === node && (event.kind === 'written' || event.kind === 'chunk'),
+    );
   }
 
   /** Runs all events that are due by `untilMs`, and advances the clock to that time. */
@@ -260,14 +287,18 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
 
   #persist(node: WorldNode, persist: Persist): void {
     const { diskFault: fault } = node;
-    if (fault.type === 'full' || fault.type === 'failing') {
-      const error = diskFailedError(`the disk of ${node.id}`, diskErrorTexts[fault.type]);
-      this.#listener.crashed(node, toErrorData(error));
+    if (isBroken(fault)) {
+      this.#failDisk(node, fault);
       return;
     }
     const ms = this.#drawDiskMs(node);
     node.telemetry?.syncTimes.add(ms);
     this.write(node, persist, ms);
+  }
+
+  #failDisk(node: WorldNode, { type }: BrokenDisk): void {
+    const error = diskFailedError(`the disk of ${node.id}`, diskErrorTexts[type]);
+    this.#listener.crashed(node, toErrorData(error));
   }
 
   #drawDiskMs({ diskFault, diskPrng }: WorldNode): number {

@@ -24,7 +24,6 @@ import {
   publishSpeed,
   resolveTarget,
 } from '../../core/control/index.js';
-import { bestTransferTarget } from '../../core/raft/index.js';
 import type { MemberChanges } from './member-changes.js';
 import { noMembers } from './virtual-node.js';
 import type { Work } from './work.js';
@@ -91,9 +90,9 @@ export class WorldEngine {
         cluster.links.setFaults(board.view.links);
         break;
       case 'disk':
-        this.#node(order.node).diskFault = order.fault;
         board.record(order.node, diskEvent(order));
         publishDisk(board, order);
+        cluster.setDiskFault(this.#node(order.node), order.fault);
         break;
       case 'speed':
         publishSpeed(board, order.factor);
@@ -155,9 +154,9 @@ export class WorldEngine {
 
   /** Stops a node gracefully. A leader transfers its leadership first (dissertation 3.10). */
   #stop(node: WorldNode): void {
-    const { changes, watch } = this.#parts;
+    const { changes, cluster, watch } = this.#parts;
     const { life, replica } = node;
-    const target = replica && bestTransferTarget(replica.raftState);
+    const target = replica && cluster.settings.behaviour.transferTarget(replica.raftState);
     const end = () => {
       if (node.life === life) watch.lifeEnds(node, 'stopped', null);
     };

@@ -27,16 +27,11 @@ import {
 } from '../../core/control/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { findKeys, readLog, toMessageNote } from '../../core/telemetry/index.js';
+import { passedTimeVersion, recipeVersion } from './behaviours.js';
 import { buildWorld } from './build-world.js';
 import { checkRecipe, checkReplayTime, replayMsMaxOf } from './check-recipe.js';
 import { planWorld, type WorldOptions } from './options.js';
-import {
-  actsMax,
-  passedTimeVersion,
-  recipeVersion,
-  type WorldAct,
-  type WorldRecipe,
-} from './recipe.js';
+import { actsMax, type WorldAct, type WorldRecipe } from './recipe.js';
 import { sendRequest } from './send-request.js';
 import { finished, type Work } from './work.js';
 import { WorldEngine, type WorldParts } from './world-engine.js';

@@ -49,19 +49,24 @@ export function replyToAdmin(outcome: AdminOutcome, { addresses }: NodeContext):
       return errorReply('UNCERTAIN the command timed out: it may or may not happen');
     case 'refused':
       if (outcome.reason !== 'noQuorum') return refusals[outcome.reason];
-      return noQuorumReply(outcome.silent ?? [], outcome.lagging ?? []);
+      return noQuorumReply(outcome.silent ?? [], outcome.lagging ?? [], outcome.learner);
     default:
       return unreachable(outcome);
   }
 }
 
-function noQuorumReply(silent: readonly NodeId[], lagging: readonly NodeId[]): Reply {
+function noQuorumReply(
+  silent: readonly NodeId[],
+  lagging: readonly NodeId[],
+  learner?: NodeId,
+): Reply {
   const causes = [
     ...(silent.length > 0 ? [`no answer from ${silent.join(', ')}`] : []),
     ...(lagging.length > 0 ? [`a slow disk or a backlog on ${lagging.join(', ')}`] : []),
   ];
   const voters = lagging.length > 0 ? 'healthy voters' : 'reachable voters';
+  const left = learner ? `, and ${learner} is only a learner` : '';
   return errorReply(
-    `NOQUORUM ${causes.join(' and ')}, so the ${voters} would be no majority; try again later, or add FORCE`,
+    `NOQUORUM ${causes.join(' and ')}, so the ${voters} would be no majority${left}; try again later, or add FORCE`,
   );
 }

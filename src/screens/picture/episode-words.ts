@@ -118,7 +118,10 @@ export function effectSentence(events: Events): Sentence {
     noMajority: ['step', `${node} stepped down, because it heard no majority`],
     conflict: ['alert', `${isOne ? brief : `${names} dropped entries`}: the leader's log wins`],
     leaderAlive: ['result', `${node} refused its PreVote, because the leader was alive`],
-    steppedDown: ['detail', brief],
+    steppedDown:
+      reason?.type === 'diskHung'
+        ? ['step', `${node} stepped down, because its disk hangs`]
+        : ['detail', brief],
     becameCandidate: ['step', `${node} ${why}became a candidate in term ${term}`],
     electionFailed: ['step', `${names} split the vote of term ${term}`],
     becameFollower: [

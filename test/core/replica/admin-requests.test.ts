@@ -322,7 +322,7 @@ test('promoting an unreachable learner is refused if the reachable voters would 
   cluster.isolate(n3, n4);
   const refused = { type: 'refused', reason: 'noQuorum', silent: [n3, n4] };
   assert.deepEqual(outcomeOf(cluster, { type: 'promote', id: n4 }), refused);
-  assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n4 }), refused);
+  assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n4 }), { ...refused, learner: n4 });
 });
 
 test('a node ends up as a voter if it is removed and immediately added again', () => {

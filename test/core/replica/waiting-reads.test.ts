@@ -31,12 +31,12 @@ function readAt(node: ReplicaNode, index: number): Request {
   return read;
 }
 
-/** Delivers the leader's entries up to `last`, all committed. */
-function applyThrough(node: ReplicaNode, last: number): void {
+/** Delivers the leader's entries up to `last`, and its commit index. */
+function applyThrough(node: ReplicaNode, last: number, commit = last): void {
   const entries = entriesOf(Array(last).fill(1)).map((entry): Entry => {
     return { ...entry, kind: 'noop', data: '' };
   });
-  node.step(appendEntries(n2, n1, 1, { entries, commit: last }));
+  node.step(appendEntries(n2, n1, 1, { entries, commit }));
   node.run();
 }
 
@@ -92,7 +92,7 @@ test('300,000 waiting reads can time out in the same tick', () => {
   assert.deepEqual(node.outcome(reads.at(-1) as Request), notLeader(null));
 });
 
-test('a follower that stays behind for four election timeouts redirects reads to the leader', () => {
+test('a follower that makes no progress for four election timeouts redirects reads to the leader', () => {
   const node = follower();
   const heartbeat = appendEntries(n2, n1, 1, { commit: 300 });
   node.step(heartbeat);
@@ -104,6 +104,40 @@ test('a follower that stays behind for four election timeouts redirects reads to
   const later = node.send(connection(), 'get k');
   node.run();
   assert.deepEqual([node.outcome(waiting), node.outcome(later)], [notLeader(n2), notLeader(n2)]);
+});
+
+/** Returns a follower that lacks 300 committed entries, and has had 3 s in which it applied one entry per second. */
+function slowFollower(): ReplicaNode {
+  const node = follower();
+  for (const last of [0, 1, 2, 3]) {
+    node.setClock(1000 * last);
+    applyThrough(node, last, 300);
+  }
+  return node;
+}
+
+test('a follower that is far behind lets a read wait while it makes progress', () => {
+  const node = slowFollower();
+  const read = readAt(node, 300);
+  applyThrough(node, 300);
+  assert.deepEqual(node.outcome(read), missing);
+});
+
+test('a read that times out on a follower that is still catching up is redirected to the leader', () => {
+  const node = slowFollower();
+  const read = readAt(node, 300);
+  node.setClock(4000);
+  node.step(appendEntries(n2, n1, 1, { commit: 300 }));
+  node.tick();
+  node.run();
+  assert.deepEqual(node.outcome(read), notLeader(n2));
+});
+
+test('a follower that is far behind does not delay a read that can be forwarded to the leader', () => {
+  const node = slowFollower();
+  const read = node.send({ ...connection(), isProxied: true }, 'get k');
+  node.run();
+  assert.deepEqual(node.outcome(read), notLeader(n2));
 });
 
 test('an unanswered ReadIndex is resent with exponential backoff', () => {

@@ -139,21 +139,25 @@ function hasApplied(replica: SimNode['replica'], index: number): boolean {
   return replica !== null && replica.raftState.lastApplied >= index;
 }
 
-/**
- * Returns how long recovery may take. The limit allows for elections, and for sending the longest log and the snapshot
- * in the smallest pieces. It adds time for large writes that are not logged yet, for pending operations of slow disks,
- * and for each unapplied entry to be a slow command.
- */
+/** Returns how long recovery may take: the time for elections, and for catching up. */
 export function limitOf(world: DisturbedCluster): number {
+  return world.settings.replica.electionTimeoutMsMax * electionsMax + catchUpMsOf(world);
+}
+
+/**
+ * Returns how long it may take to send the longest log and the snapshot in the smallest pieces. It adds time for large
+ * writes that are not logged yet, for pending operations of slow disks, and for each unapplied entry to be a slow command.
+ */
+export function catchUpMsOf(world: DisturbedCluster): number {
   const { nowMs, nodes, settings } = world;
-  const { electionTimeoutMsMax, commandBytesPerEntryMax } = settings.replica;
+  const { commandBytesPerEntryMax } = settings.replica;
   const logs = nodes.map(({ replica, disk }) => replica?.raftState.log.lastIndex ?? disk.lastIndex);
   const pieces = Math.max(...logs) + waitingBytes(nodes) / commandBytesPerEntryMax;
   const sendMs = pieces * pieceMsOf(settings) + snapshotMsMax(world);
   const diskMs = Math.max(0, ...nodes.map(({ diskBusyUntilMs }) => diskBusyUntilMs - nowMs));
   const unapplied = Math.max(0, Math.max(...logs) - lastAppliedMin(world));
   const applyMs = unapplied * longTurnMsMaxOf(settings.replica);
-  return electionTimeoutMsMax * electionsMax + sendMs + diskMs + applyMs;
+  return sendMs + diskMs + applyMs;
 }
 
 /** Returns how long it may take to send the largest snapshot that a node has or may begin. */

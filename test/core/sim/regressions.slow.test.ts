@@ -190,6 +190,10 @@ const regressions: readonly Regression[] = [
     reason:
       'a fault destroyed an entry whose other copy was in a snapshot that its node had not installed yet',
   },
+  {
+    seed: 1231908754,
+    reason: 'a leader tested no disks before it removed a learner that had just been promoted',
+  },
 ];
 
 for (const { seed, reason } of regressions) {

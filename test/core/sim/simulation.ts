@@ -6,6 +6,7 @@ import { type CreateReplica, createRealReplica } from './cluster.js';
 import { converge } from './convergence.js';
 import { DisturbedCluster } from './disturbed-cluster.js';
 import { checkHealth } from './health.js';
+import { checkHealthyMajority } from './healthy-majority.js';
 import {
   withFewSessions,
   withLateReplies,
@@ -78,6 +79,9 @@ const partsSeed = 0x5eed_9a47;
 const timeSeed = 0x5eed_714e;
 const loadSeed = 0x5eed_10ad;
 
+/** Of the runs in which nodes notice a slow disk, the share that ends with the checks in slow-disks.ts. */
+const slowDiskShare = 0.3;
+
 /** The number of steps between checks that are too slow for every step. */
 const wholeCheckSteps = 500;
 
@@ -126,8 +130,9 @@ function run(world: DisturbedCluster, steps: number): void {
     world.checkers.checkWhole(world.nodes);
   }
   converge(world);
-  if (world.reportsDiskWaits) checkSlowDisks(world);
-  else checkHealth(world);
+  if (!world.reportsDiskWaits) checkHealth(world);
+  else if (world.prng.chance(slowDiskShare)) checkSlowDisks(world);
+  else checkHealthyMajority(world);
 }
 
 function failureOf(settings: Settings, body: () => void): Failure | null {

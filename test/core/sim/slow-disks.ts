@@ -11,7 +11,6 @@ import type { SimNode } from './node.js';
 import { violate } from './violation.js';
 import { leaderOf } from './workload.js';
 
-const slowShare = 0.3;
 /** An election on slow disks may take this many times the sum of the slowest disk write and one election timeout. */
 const writesMax = 30;
 /**
@@ -22,7 +21,7 @@ const handoverTimeoutsMax = 80;
 
 /** @throws {Violation} of `slow-disks`, when no leader is elected or leadership moves wrongly */
 export function checkSlowDisks(world: DisturbedCluster): void {
-  const settled = world.prng.chance(slowShare) ? settle(world) : null;
+  const settled = settle(world);
   if (!settled) return;
   const endings = [elect, elect, handOver, handOverWithoutSnapshot, stay];
   world.prng.pick(endings)(world, settled.leader, settled.voters);
@@ -77,14 +76,15 @@ function handOverWithoutSnapshot(
 }
 
 /**
- * Checks that a leader whose disk hangs does not transfer leadership when the disks of all other voters hang too, even
+ * Checks that a leader whose disk hangs keeps its leadership when the disks of all other voters hang too, even
  * if those are slightly faster.
  */
 function stay(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode[]): void {
   for (const node of voters) slowDown(world, node, node === leader ? 16 : 12);
   world.send(leader, flush, 'linearizable');
-  if (happensWithin(world, 16, () => Boolean(leader.replica?.raftState.leadership?.transfer)))
-    violate('slow-disks', `${leader.id} hands over although all disks are slow`);
+  const leaves = () => leader.replica?.raftState.leadership?.transfer !== null;
+  if (happensWithin(world, 16, leaves))
+    violate('slow-disks', `${leader.id} gives up its leadership although all disks are slow`);
 }
 
 function slowDown({ settings }: DisturbedCluster, node: SimNode, timeouts: number): void {

@@ -41,6 +41,7 @@ export const invariants = [
   'announced-effects',
   'convergence',
   'slow-disks',
+  'healthy-majority',
   'slow-links',
   'health',
   'core-assertion',

@@ -81,7 +81,7 @@ for (const [fault, intent, cause] of [
     const world = worldLedByN1();
     world.act(intent);
     world.act({ type: 'remove', target: 'n2' });
-    world.advance(1500);
+    world.advance(5500);
     assert.match(warningsOf(world).join(), cause);
     assert.deepEqual(votersOf(world), ['n1', 'n2', 'n3']);
     assert.equal(ask(world, 'n1', 'SET a 1', 100).state, 'done');
@@ -92,8 +92,36 @@ test("the cluster refuses to remove a follower while the leader's disk hangs", (
   const world = worldLedByN1();
   world.act(hang('n1'));
   world.act({ type: 'remove', target: 'n2' });
-  world.advance(1500);
+  world.advance(5500);
   assert.match(warningsOf(world).join(), /n1 is behind or not completing writes/);
+});
+
+for (const [delayMs, writeCount] of [
+  [700, 1],
+  [2000, 30],
+  [4500, 0],
+] as const)
+  test(`a follower can be removed while the other follower takes ${delayMs} ms for a write`, () => {
+    const world = worldLedByN1();
+    world.act({ type: 'disk', target: 'n3', fault: { type: 'slow', delayMs } });
+    for (let writes = 0; writes < writeCount; writes += 1) ask(world, 'n1', 'INCR count', 200);
+    world.act({ type: 'remove', target: 'n2' });
+    world.advance(10_000);
+    assert.deepEqual([votersOf(world), warningsOf(world)], [['n1', 'n3'], []]);
+    assert.equal(ask(world, 'n1', 'SET a 1', 5000).state, 'done');
+  });
+
+test('an add whose promotion is refused says that it has left a learner', () => {
+  const world = worldLedByN1();
+  world.act({ type: 'kill', target: 'n3' });
+  world.act({ type: 'disk', target: 'n2', fault: { type: 'slow', delayMs: 7000 } });
+  world.act({ type: 'add', learner: false });
+  world.advance(20_000);
+  assert.match(
+    warningsOf(world).join(),
+    /n4 was added, but only as a learner: .*; promote it once/,
+  );
+  assert.deepEqual(world.view.nodes[0]?.report?.learners, ['n4']);
 });
 
 test('a voter can be removed from the cluster while its own disk hangs', () => {
@@ -121,17 +149,22 @@ for (const type of ['stop', 'remove'] as const)
       assert.match(statusOf(world).leader ?? '', /n[345]/);
     });
 
-test('a follower that waits for a snapshot is shown as catching up, and redirects reads immediately', () => {
+test('a follower that waits for a snapshot is shown as catching up, and answers a read once it has caught up', () => {
   const world = withSnapshotForN3();
   world.act({ ...link, from: 'n1', to: 'n3', delayMs: 250 });
   world.act({ type: 'restart', target: 'n3' });
   world.advance(1200);
   assert.match(statusTable(statusOf(world)), /serving, 2 of 3 nodes\n.*\nn3 is catching up\n/s);
-  const refused = ask(world, 'n3', 'STRLEN k1', 1);
-  assert.match(JSON.stringify(refused.reply), /n1/);
-  world.advance(5000);
+  assert.equal(ask(world, 'n3', 'STRLEN k1', 5000).state, 'done');
   assert.equal(statusOf(world).ready, true);
-  assert.equal(ask(world, 'n3', 'STRLEN k1', 1000).state, 'done');
+});
+
+test('a follower answers a read although its slow disk has yet to store the new term', () => {
+  const world = worldLedByN1();
+  world.act({ type: 'disk', target: 'n3', fault: { type: 'slow', delayMs: 1500 } });
+  world.act({ type: 'transfer', target: 'n2' });
+  world.advance(800);
+  assert.equal(ask(world, 'n3', 'GET a', 5000).state, 'done');
 });
 
 test('replaying an old saved simulation (format 4) still performs a node removal that is now refused as unsafe', () => {
@@ -161,7 +194,7 @@ test("with CheckQuorum off, the cluster's status reports ready: true even if fol
   assert.equal(statusOf(world).ready, true);
 });
 
-test('an idle leader hands over leadership when its disk hangs and a follower needs a snapshot', () => {
+test('an idle leader is replaced when its disk hangs and a follower needs a snapshot', () => {
   const world = withSnapshotForN3();
   ask(world, 'n1', 'SET a 1', 100);
   world.act(hang('n1'));

@@ -82,9 +82,9 @@ test('a leader whose disk hangs keeps committing writes, and then transfers lead
 for (const [why, delaysMs] of Object.entries({
   'its disk is slow but does not hang': [5000, 0, 0],
   'all disks hang': [20_000, 8000, 9000],
-  'the nodes with fast disks are not a majority': [20_000, 0, 9000],
+  'it is the only node': [20_000],
 })) {
-  test(`a leader with a slow disk does not transfer leadership if ${why}`, () => {
+  test(`a leader with a slow disk keeps its leadership if ${why}`, () => {
     const world = worldWithSlowDisks(delaysMs);
     const { term } = statusOf(world);
     for (const thenMs of [25_000, ...Array(60).fill(400)]) write(world, thenMs);
@@ -92,12 +92,37 @@ for (const [why, delaysMs] of Object.entries({
   });
 }
 
-test('a leader whose disk hangs remains leader if too few other nodes are running to elect a new one', () => {
-  const world = worldWithSlowDisks([60_000, 0, 0]);
-  write(world, 2000);
-  world.act({ type: 'kill', target: 'n3' });
-  world.advance(20_000);
+for (const [nodes, cutOff] of [
+  [3, ['n2']],
+  [4, ['n2']],
+  [5, ['n2', 'n3']],
+] as const)
+  test(`in a cluster of ${nodes}, a leader whose disk hangs steps down if it is cut off from ${cutOff.join(' and ')}`, () => {
+    const world = worldWithSlowDisks([60_000, ...Array(nodes - 1).fill(0)]);
+    const cut = { type: 'link', oneWay: false, drop: 1, delayMs: 0, jitterMs: 0 } as const;
+    for (const to of cutOff) world.act({ ...cut, from: 'n1', to });
+    assert.equal(write(world, 8000), 'uncertain');
+    assert.match(
+      handoversOf(world)[0]?.text ?? '',
+      /^n1 stepped down as leader of term \d: its disk hangs, and it commits nothing$/,
+    );
+    assert.equal(write(world, 100), 'done');
+  });
+
+test('a leader whose disk hangs stays while it commits through slow followers', () => {
+  const world = worldWithSlowDisks([60_000, 0, 1500]);
+  for (let writes = 0; writes < 10; writes += 1) assert.equal(write(world, 2000), 'done');
   assert.deepEqual([handoversOf(world), statusOf(world).leader], [[], 'n1']);
+});
+
+test('if a majority needs a very slow disk, leadership moves to the fast one and stays there', () => {
+  for (let seed = 1; seed <= 5; seed += 1) {
+    const world = worldWithSlowDisks([9000, 0, 0], { seed });
+    const { term } = statusOf(world);
+    world.act({ type: 'kill', target: 'n3' });
+    write(world, 60_000);
+    assert.deepEqual([statusOf(world).leader, statusOf(world).term], ['n2', term + 1]);
+  }
 });
 
 test('replaying a simulation reproduces a leadership transfer caused by a hung disk', () => {

@@ -136,7 +136,7 @@ function followerEventText(
   { leader, term, reason }: RaftEventOf<'becameFollower'>,
 ): string {
   if (leader !== null) return `${node} follows ${leader} in term ${term}`;
-  const isExplained = ['noMajority', 'transferred', 'removed'].includes(reason.type);
+  const isExplained = ['noMajority', 'diskHung', 'transferred', 'removed'].includes(reason.type);
   const why = isExplained ? '' : `: ${followerText(reason)}`;
   return `${node} is a follower in term ${term} and knows no leader yet${why}`;
 }

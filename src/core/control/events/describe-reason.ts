@@ -59,6 +59,8 @@ export function followerText(reason: FollowerReason): string {
       return `${reason.from} is in the higher term ${reason.term}`;
     case 'noMajority':
       return `it heard no majority for ${reason.silentMs} ms, so another node may lead`;
+    case 'diskHung':
+      return 'its disk hangs, and it commits nothing';
     case 'removed':
       return 'it is no longer a member';
     case 'transferred':

@@ -89,10 +89,24 @@ const adminRefusals = {
   busy: 'too many admin commands are in progress; try again',
 } as const;
 
-/** Returns the error for an admin command that was refused, failed or timed out. */
-export function adminError({ type }: AdminCommand, outcome: AdminOutcome): LetoError {
+/**
+ * Returns the error for an admin command that was refused, failed or timed out.
+ * @param promotesLater True when the engine finishes by itself an `add` that has left a learner.
+ */
+export function adminError(
+  { type }: AdminCommand,
+  outcome: AdminOutcome,
+  { promotesLater = false } = {},
+): LetoError {
   if (outcome.type === 'refused') {
-    const { reason, silent = [], lagging = [] } = outcome;
+    const { reason, silent = [], lagging = [], learner } = outcome;
+    if (learner) {
+      const next = promotesLater
+        ? 'it will be promoted once they recover, unless you remove it'
+        : 'promote it once they recover, or remove it';
+      const why = noQuorumCause(silent, lagging);
+      return stateError(`${learner} was added, but only as a learner: ${why}; ${next}`);
+    }
     const why = reason === 'noQuorum' ? noQuorumText(silent, lagging) : adminRefusals[reason];
     return stateError(`can't ${verbs[type]}: ${why}`);
   }
@@ -106,11 +120,16 @@ export function adminError({ type }: AdminCommand, outcome: AdminOutcome): LetoE
 }
 
 function noQuorumText(silent: readonly NodeId[], lagging: readonly NodeId[]): string {
+  const remedy =
+    lagging.length === 0 ? `bring ${oneOf(silent)} back` : 'check the disks, try again later';
+  return `${noQuorumCause(silent, lagging)}; ${remedy}, or use --force`;
+}
+
+function noQuorumCause(silent: readonly NodeId[], lagging: readonly NodeId[]): string {
   const noAnswer = silent.length > 0 ? [`${listed(silent)} not answering`] : [];
-  if (lagging.length === 0)
-    return `${noAnswer}, so the reachable voters would be no majority; bring ${oneOf(silent)} back, or use --force`;
+  if (lagging.length === 0) return `${noAnswer}, so the reachable voters would be no majority`;
   const causes = [...noAnswer, `${listed(lagging)} behind or not completing writes`].join(' and ');
-  return `${causes}, so the healthy voters would be no majority; check the disks, try again later, or use --force`;
+  return `${causes}, so the healthy voters would be no majority`;
 }
 
 /** @throws {LetoError} LETO_NODE_STATE while time is running */

@@ -36,6 +36,8 @@ export type AdminOutcome =
       readonly silent?: readonly NodeId[];
       /** The voters that answer, but are behind or do not complete a write in time. Absent when there are none. */
       readonly lagging?: readonly NodeId[];
+      /** The server of an `addVoter` that has become a learner, so that only its promotion is refused. */
+      readonly learner?: NodeId;
     };
 
 /** Why an admin command was rejected. `busy`: too many are in progress. `noQuorum`: too few voters are healthy. */

@@ -79,21 +79,21 @@ export function trackAllLags(state: RaftState, leadership: Leadership): void {
 
 /**
  * Returns the time after which this follower should refuse reads instead of making them wait, or Infinity. A follower that
- * is behind gets some time, because after a restart it usually catches up quickly. It gets less if it needs a snapshot.
+ * is behind lets reads wait for as long as it makes progress, because after a restart it usually catches up soon.
  */
 export function readableUntilMs(state: Readonly<RaftState>): number {
   const { following, catchUp, lastApplied, nowMs, options } = state;
-  if (!following || options.isLegacy) return Infinity;
+  if (!following) return Infinity;
   if (!canAskLeader(state)) return nowMs;
   if (isCaughtUp(state) || lastApplied >= catchUp.leaderCommit) return Infinity;
-  const waitMs = state.staging?.leaderId ? options.electionTimeoutMsMax : lagMsMax(options);
-  return Math.max(catchUp.goalAtMs, following.sinceMs) + waitMs;
+  return Math.max(state.advancedAtMs, catchUp.goalAtMs, following.sinceMs) + lagMsMax(options);
 }
 
 /** A voter that is out of touch forgets its leader at the next tick, but a learner never does. */
 function canAskLeader(state: Readonly<RaftState>): boolean {
+  const isStuck = (state.durable.writing?.waitedMs ?? 0) >= lagMsMax(state.options);
   // A node sends nothing before its term is on disk.
-  if (hasSlowDisk(state) && !isHardStateDurable(state)) return false;
+  if (isStuck && !isHardStateDurable(state)) return false;
   return isVoter(state.configuration, state.id) || hearsLeaderOrMajority(state);
 }
 
@@ -126,19 +126,4 @@ export function expectedWriteMs({ durable }: Readonly<RaftState>): number {
 /** True while this node waits for a disk whose writes take longer than an election timeout. */
 export function hasSlowDisk(state: Readonly<RaftState>): boolean {
   return expectedWriteMs(state) >= state.options.electionTimeoutMsMax;
-}
-
-/**
- * True when this leader's peers could elect another leader, but cannot commit without its slow disk, because too many
- * of them wait for a snapshot from that disk.
- */
-export function isDiskBlockingCommits(state: Readonly<RaftState>): boolean {
-  const { leadership, configuration, options } = state;
-  if (!leadership || !hasSlowDisk(state) || options.isLegacy) return false;
-  const reached = configuration.voters
-    .flatMap((voter) => leadership.progress.get(voter) ?? [])
-    .filter((progress) => isInTouch(state, progress));
-  const storing = reached.filter((progress) => !lacksCompactedEntries(state, progress));
-  const quorum = majority(configuration.voters.length);
-  return reached.length >= quorum && storing.length < quorum;
 }

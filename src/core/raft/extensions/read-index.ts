@@ -90,7 +90,7 @@ export function maybeSendHeartbeats(state: RaftState): void {
   const { leadership } = state;
   if (!leadership || state.nowMs < leadership.heartbeatDeadlineMs) return;
   leadership.heartbeatDeadlineMs = state.nowMs + state.options.heartbeatIntervalMs;
-  for (const progress of leadership.progress.values()) maybeRepeatProbe(progress, state.options);
+  for (const progress of leadership.progress.values()) maybeRepeatProbe(progress);
   trackAllLags(state, leadership);
   startRound(state);
 }

@@ -8,13 +8,18 @@ import type { Message } from '../messages.js';
 import type { RaftOptions } from '../options.js';
 import { isHardStateDurable, send } from '../outbox.js';
 import { majority } from '../quorum.js';
-import { resetElectionTimer } from '../roles.js';
-import type { RaftState } from '../state.js';
-import { expectedWriteMs, isDiskBlockingCommits } from './health.js';
-import { startTransfer } from './transfer.js';
+import { becomeFollower, resetElectionTimer } from '../roles.js';
+import type { InflightWrite, Leadership, RaftState } from '../state.js';
+import type { NodeId } from '../types.js';
+import { awaitsDiskTest, startPeerDiskTest } from './disk-test.js';
+import { expectedWriteMs } from './health.js';
+import { startRound } from './read-index.js';
+import { sendTimeoutNow, startTransfer } from './transfer.js';
 
-/** A write hangs after this many maximum election timeouts. Until then, the others usually commit without it (10.2.1). */
-const hungTimeouts = 10;
+/** A write hangs once it has taken this long. Until then, the others usually commit without it (10.2.1). */
+export function hungWriteMs(options: Pick<RaftOptions, 'electionTimeoutMsMax'>): number {
+  return 10 * options.electionTimeoutMsMax;
+}
 
 /** How often to report a write in flight. It is slow from the second report on, so one stall of the thread is not. */
 export function diskWaitIntervalMs({ electionTimeoutMsMin }: RaftOptions): number {
@@ -59,31 +64,69 @@ export function resumeElection(state: RaftState): void {
 }
 
 /**
- * Transfers leadership when this leader's write hangs (3.10). It could not store a vote, so its peers must be a majority
- * without it. They must also have stored its latest entries within an election timeout, or else leadership would
- * circle among slow disks. If others wait for a snapshot from this disk, one such peer is enough.
+ * Makes a leader give up its leadership when its write hangs. It transfers leadership (3.10) if it knows that its peers
+ * can go on without it, because then no client loses a write. Otherwise it steps down once it commits nothing.
  */
-export function maybeLeaveHungDisk(state: RaftState, waitedMs: number): void {
-  const { leadership, nowMs, options, log, configuration, durable } = state;
+export function maybeLeaveHungDisk(state: RaftState, writing: InflightWrite): void {
+  const { leadership, nowMs, options } = state;
   if (!leadership || leadership.transfer || nowMs < leadership.peerDisks.dueMs) return;
-  const { peerDisks, progress } = leadership;
+  timePeerDisks(state, leadership);
+  const targets = writing.waitedMs >= hungWriteMs(options) ? quickVoters(state, leadership) : [];
+  // This node could not store a vote, so the others must be a majority without it.
+  if (targets.length < majority(state.configuration.voters.length)) {
+    maybeStepDown(state, leadership, writing);
+    return;
+  }
+  // A transfer refuses writes, so one that fails is not repeated soon.
+  leadership.peerDisks.dueMs = nowMs + hungWriteMs(options);
+  startTransfer(state, state.prng.pick(targets), { type: 'diskHung' });
+}
+
+/** Notes which peers have stored the entries that were new an election timeout ago. */
+function timePeerDisks({ log, nowMs, options }: RaftState, { peerDisks, progress }: Leadership) {
   if (peerDisks.isIndexNew) {
     peerDisks.quick = [...progress.values()].filter((peer) => peer.matchIndex >= peerDisks.index);
   }
   peerDisks.isIndexNew = log.lastIndex > peerDisks.index;
   peerDisks.index = log.lastIndex;
   peerDisks.dueMs = nowMs + options.electionTimeoutMsMax;
-  const hungMs = hungTimeouts * options.electionTimeoutMsMax;
-  if (waitedMs < hungMs) return;
-  const isBlocking = isDiskBlockingCommits(state);
-  const targets = configuration.voters.filter((voter) => {
+}
+
+/** Returns the voters that are in contact and store entries quickly. Among others, leadership would go in circles. */
+function quickVoters(state: RaftState, { peerDisks, progress }: Leadership): NodeId[] {
+  const { commitIndex, durable, nowMs, options } = state;
+  // Peers prove nothing by holding entries that this disk has stored too.
+  if (commitIndex <= durable.lastIndex) return [];
+  return state.configuration.voters.filter((voter) => {
     const peer = peerDisks.quick.find((quick) => quick === progress.get(voter));
-    if (!peer || nowMs - peer.contactAtMs >= options.electionTimeoutMsMax) return false;
-    // Peers prove nothing by holding entries that this disk has stored too.
-    return (isBlocking ? peer.matchIndex : state.commitIndex) > durable.lastIndex;
+    return peer && nowMs - peer.contactAtMs < options.electionTimeoutMsMax;
   });
-  if (targets.length < (isBlocking ? 1 : majority(configuration.voters.length))) return;
-  // A transfer refuses writes, so one that fails is not repeated soon.
-  peerDisks.dueMs = nowMs + hungMs;
-  startTransfer(state, state.prng.pick(targets), { type: 'diskHung' });
+}
+
+/**
+ * Steps down when this leader has committed nothing for as long as a write takes to hang. Its heartbeats would otherwise
+ * keep a healthy majority, which it may reach only in part, from electing another leader.
+ *
+ * It first waits until some voter completes a test write. If all disks are as slow as this one, no other leader would do
+ * better, and each would step down before it had committed anything.
+ */
+function maybeStepDown(state: RaftState, leadership: Leadership, writing: InflightWrite): void {
+  const { commitIndex, configuration, log, options } = state;
+  if (writing.stall?.commitIndex !== commitIndex)
+    writing.stall = { commitIndex, sinceMs: writing.waitedMs, testsPeers: false };
+  const { stall } = writing;
+  if (writing.waitedMs - stall.sinceMs < hungWriteMs(options)) return;
+  if (!stall.testsPeers) {
+    stall.testsPeers = true;
+    startRound(state);
+    startPeerDiskTest(leadership);
+  }
+  const working = configuration.voters.filter(
+    (id) => id !== state.id && !awaitsDiskTest(state, id),
+  );
+  if (working.length === 0) return;
+  // A head start keeps this node from winning the next election too, once its write has completed.
+  const target = working.find((id) => leadership.progress.get(id)?.matchIndex === log.lastIndex);
+  if (target) sendTimeoutNow(state, target);
+  becomeFollower(state, state.currentTerm, null, { type: 'diskHung' });
 }

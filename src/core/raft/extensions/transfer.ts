@@ -10,7 +10,7 @@ import { send } from '../outbox.js';
 import type { TransferReason } from '../reasons.js';
 import type { RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
-import { type HealthProblem, isDiskBlockingCommits, peerHealthProblem } from './health.js';
+import { type HealthProblem, peerHealthProblem } from './health.js';
 
 /**
  * Starts a leadership transfer (3.10):
@@ -29,17 +29,13 @@ export function startTransfer(state: RaftState, target: NodeId, reason?: Transfe
   return true;
 }
 
-/**
- * During a leadership transfer, sends TimeoutNow once the target has the whole log and this node has applied it. It
- * does not wait for entries that only the next leader can commit.
- */
+/** During a leadership transfer, sends TimeoutNow once the target has the whole log and this node has applied it. */
 export function maybeSendTimeoutNow(state: RaftState): void {
   const { leadership, log, lastApplied } = state;
   const transfer = leadership?.transfer;
   if (!leadership || !transfer || transfer.timeoutNowIsSent) return;
   const hasAll = leadership.progress.get(transfer.target)?.matchIndex === log.lastIndex;
-  const lastAwaited = isDiskBlockingCommits(state) ? state.commitIndex : log.lastIndex;
-  if (!hasAll || lastApplied !== lastAwaited) return;
+  if (!hasAll || lastApplied !== log.lastIndex) return;
   transfer.timeoutNowIsSent = true;
   sendTimeoutNow(state, transfer.target);
 }
@@ -69,19 +65,16 @@ export function mayTakeOver(state: RaftState, { from, term }: TimeoutNow): boole
  * because in an idle cluster the matchIndex of a dead follower is as high as any.
  */
 export function bestTransferTarget(state: Readonly<RaftState>): NodeId | null {
-  const { leadership, configuration, options } = state;
+  const { leadership, configuration } = state;
   const peers = configuration.voters.flatMap((id) => {
     const progress = leadership?.progress.get(id);
     if (!progress) return [];
     const { matchIndex, ackedRound } = progress;
     return { id, matchIndex, ackedRound, fitness: fitnessOf(peerHealthProblem(state, id)) };
   });
-  if (options.isLegacy) peers.sort((a, b) => b.matchIndex - a.matchIndex);
-  else {
-    peers.sort(
-      (a, b) => b.fitness - a.fitness || b.matchIndex - a.matchIndex || b.ackedRound - a.ackedRound,
-    );
-  }
+  peers.sort(
+    (a, b) => b.fitness - a.fitness || b.matchIndex - a.matchIndex || b.ackedRound - a.ackedRound,
+  );
   return peers[0]?.id ?? null;
 }
 

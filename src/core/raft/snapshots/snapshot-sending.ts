@@ -47,12 +47,13 @@ function isChunkWindowFull({ nextChunk, ackedChunks, windowChunks }: SnapshotPro
  */
 export function maybeResendChunks(state: RaftState, peer: NodeId, progress: Progress): void {
   const { sending } = progress;
-  const { electionTimeoutMsMin, isLegacy } = state.options;
+  const { electionTimeoutMsMin } = state.options;
   if (!sending || sending.waitingSinceMs === null) return;
-  if (progress.ackedRound <= sending.sentRound && !isLegacy) sending.waitingSinceMs = state.nowMs;
-  const doublings = isLegacy
-    ? 0
-    : Math.min(Math.floor(sending.timeoutCount / timeoutsPerDoubling), backoffDoublingsMax);
+  if (progress.ackedRound <= sending.sentRound) sending.waitingSinceMs = state.nowMs;
+  const doublings = Math.min(
+    Math.floor(sending.timeoutCount / timeoutsPerDoubling),
+    backoffDoublingsMax,
+  );
   if (state.nowMs - sending.waitingSinceMs < electionTimeoutMsMin * 2 ** doublings) return;
   sending.timeoutCount += 1;
   if (sending.snapshotIndex !== state.snapshot.index) {

@@ -183,6 +183,7 @@ export function dropSnapshot(state: RaftState): void {
 export function recordChunkWritten(state: RaftState, { snapshot, staging }: InflightWrite): void {
   if (!snapshot || !staging) return;
   staging.writtenChunks += snapshot.chunks.length;
+  if (staging.leaderId !== null) state.advancedAtMs = state.nowMs;
   if (snapshot.install) install(state, staging, snapshot.install);
   if (state.staging !== staging) return;
   if (snapshot.install) state.staging = null;
@@ -236,8 +237,8 @@ export function isSnapshotRedundant(
 
 /** Forgets a leader's unfinished snapshot once delayed entries have made it needless: the leader will send no more of it. */
 export function maybeDropReceivedChunks(state: RaftState): void {
-  const { staging, commitIndex, options } = state;
-  if (!staging?.leaderId || staging.snapshot.index > commitIndex || options.isLegacy) return;
+  const { staging, commitIndex } = state;
+  if (!staging?.leaderId || staging.snapshot.index > commitIndex) return;
   if (!isInstalling(state)) state.staging = null;
 }
 

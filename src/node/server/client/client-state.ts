@@ -119,6 +119,10 @@ export class ClientState implements NodeClient {
     this.endTransaction();
   }
 
+  get isProxied(): boolean {
+    return this.followerMode === 'proxy';
+  }
+
   /** The user name to show in replies. A peer node appears as `(superuser)`, Redis's name for unrestricted clients. */
   get shownUserName(): ByteString {
     return this.login.name === nodeUserName ? '(superuser)' : this.login.name;

@@ -1,7 +1,6 @@
 /** Checks each node's log, entry by entry. The committed entries are checked in committed.ts. */
 
 import { decodePart, decodeTime } from '../../../../src/core/kv/index.js';
-import { isDiskBlockingCommits } from '../../../../src/core/raft/extensions/health.js';
 import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.js';
 import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.js';
 import type { SimNode } from '../node.js';
@@ -156,10 +155,8 @@ export class Logs {
    * Checks that a leader appends a timestamp-only entry only for one of these reasons:
    * - A key is due to expire.
    * - A key has a TTL, and the last logged timestamp is old.
-   * - The leader's disk hangs. The new entry shows which peers can still write, and so could take over.
    */
   #checkTime({ id }: SimNode, raft: Readonly<RaftState>, entry: Entry): void {
-    if (isDiskBlockingCommits(raft)) return;
     const machine = this.#committed.machineAt(raft.lastApplied);
     const dueMs = machine?.keyspace.nextDeadlineMs ?? null;
     const timeMs = decodeTime(entry.data) ?? 0;

@@ -1,7 +1,13 @@
 /** Planted bugs in how nodes assess the health of members, and in how they resend messages. */
 
-import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant } from './mutant.js';
+import type { Progress } from '../../../../src/core/raft/index.js';
+import {
+  defaultRequestPolicy,
+  type Effects,
+  type Input,
+  type RequestPolicy,
+} from '../../../../src/core/replica/index.js';
+import { HookedReplica, type Mutant, plant, plantAtStart } from './mutant.js';
 
 class IsAlwaysCaughtUp extends HookedReplica {
   override handle(input: Input): void {
@@ -18,39 +24,37 @@ class RepeatsChunksInFlight extends HookedReplica {
   }
 }
 
-/** Behaves like release 0.3.0, which did not track member health, while `isLegacy` is set. */
-class SometimesLegacy extends HookedReplica {
-  protected set isLegacy(isLegacy: boolean) {
-    Object.assign(this.state, { options: { ...this.state.options, isLegacy } });
-  }
-}
+/** Polls the present voters instead of those that the change would leave, so that no disk is tested. */
+const withoutDiskTest: RequestPolicy = {
+  ...defaultRequestPolicy,
+  pollVoters: (raft, _voters, writeMsMax) =>
+    defaultRequestPolicy.pollVoters(raft, raft.state.configuration.voters, writeMsMax),
+};
 
-class IgnoresDisksInChanges extends SometimesLegacy {
-  override handle(input: Input): void {
-    if (input.type === 'admin' && 'id' in input.request.command) this.isLegacy = true;
-    super.handle(input);
-  }
-}
+/** Between turns, when a transfer target is chosen, all peers seem to have just answered. */
+class ChoosesByMatchIndex extends HookedReplica {
+  #truths: [Progress, Partial<Progress>][] = [];
 
-class ChoosesByMatchIndex extends SometimesLegacy {
   override handle(input: Input): void {
-    this.isLegacy = false;
+    this.#restore();
     super.handle(input);
   }
 
   override takeEffects(): Effects {
-    this.isLegacy = false;
+    this.#restore();
     const effects = super.takeEffects();
-    this.isLegacy = true;
+    const { leadership, nowMs } = this.state;
+    for (const progress of leadership?.progress.values() ?? []) {
+      const { repliedAtMs, lostRound, ackedRound } = progress;
+      this.#truths.push([progress, { repliedAtMs, lostRound, ackedRound }]);
+      const latest = leadership?.rounds.latest;
+      Object.assign(progress, { repliedAtMs: nowMs, lostRound: -1, ackedRound: latest });
+    }
     return effects;
   }
-}
 
-class BlocksSnapshotsWithHungDisk extends SometimesLegacy {
-  override handle(input: Input): void {
-    this.isLegacy = input.type === 'diskWaited';
-    super.handle(input);
-    this.isLegacy = false;
+  #restore(): void {
+    for (const [progress, truth] of this.#truths.splice(0)) Object.assign(progress, truth);
   }
 }
 
@@ -61,15 +65,10 @@ export const healthMutants: readonly Mutant[] = [
     ChoosesByMatchIndex,
     'health',
   ),
-  plant(
+  plantAtStart(
     'changes the voters without first checking that their disks work',
-    IgnoresDisksInChanges,
+    (options, ...rest) => [{ ...options, requestPolicy: withoutDiskTest }, ...rest],
     'reachable-majority',
-  ),
-  plant(
-    'keeps leading while peers wait for a snapshot from its hung disk',
-    BlocksSnapshotsWithHungDisk,
-    'slow-disks',
   ),
   plant('resends snapshot chunks that are still in flight', RepeatsChunksInFlight, 'slow-links'),
 ];

@@ -36,6 +36,22 @@ class LeadsWithHungDisk extends HookedReplica {
   }
 }
 
+class NeverStepsDown extends HookedReplica {
+  override handle(input: Input): void {
+    const { stall } = this.state.durable.writing ?? {};
+    if (stall) Object.assign(stall, { sinceMs: Infinity });
+    super.handle(input);
+  }
+}
+
+class StepsDownAmongSlowDisks extends HookedReplica {
+  override handle(input: Input): void {
+    const { stall } = this.state.durable.writing ?? {};
+    if (stall) stall.testsPeers = true;
+    super.handle(input);
+  }
+}
+
 class TrustsAllDisks extends HookedReplica {
   override handle(input: Input): void {
     const { leadership } = this.state;
@@ -62,5 +78,12 @@ export const slowDiskMutants: readonly Mutant[] = [
     'election-safety',
   ),
   plant('keeps leading with a hung disk', LeadsWithHungDisk, 'slow-disks'),
+  plant(
+    'hands over when its disk hangs, but never steps down',
+    NeverStepsDown,
+    'healthy-majority',
+    'slow-disks',
+  ),
+  plant('steps down although all other disks hang too', StepsDownAmongSlowDisks, 'slow-disks'),
   plant('transfers leadership to a peer with a hung disk', TrustsAllDisks, 'slow-disks'),
 ];

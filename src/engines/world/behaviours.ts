@@ -1,0 +1,65 @@
+/**
+ * How a simulated cluster behaves in each version of a recipe. A recipe stores inputs only, so its outcome depends on the
+ * code that replays it. A change that alters the resulting terms, leaders, logs or keys therefore needs a new version
+ * here, and must be undone for the older ones. test/product/releases/world-links.test.ts detects such changes.
+ */
+
+import { assertPresent } from '../../core/base/index.js';
+import { bestTransferTarget } from '../../core/raft/index.js';
+import { defaultRequestPolicy, Replica, type RequestPolicy } from '../../core/replica/index.js';
+import { version4Policy, version5Policy } from './earlier-request-policies.js';
+import { Version1Replica } from './version-1-replica.js';
+import { longestLogTarget, Version4Replica } from './version-4-replica.js';
+import { Version5Replica } from './version-5-replica.js';
+
+export interface Behaviour {
+  readonly replicaClass: typeof Replica;
+  readonly requestPolicy: RequestPolicy;
+  /** Chooses the node to which a leader hands over when it is stopped. */
+  readonly transferTarget: typeof bestTransferTarget;
+  /** Whether the end of a slow disk or link takes effect at once. If not, work waits for the delays that have begun. */
+  readonly endsDelays: boolean;
+  /** Whether nodes are told that a write takes long. */
+  readonly reportsDiskWaits: boolean;
+  /** If false, every membership change is forced, one that timed out is sent once more, and none is followed up. */
+  readonly checksChanges: boolean;
+  /** Whether a lesson may have moved the clock forward while time was stopped. */
+  readonly passesStoppedTime: boolean;
+}
+
+const version6: Behaviour = {
+  replicaClass: Replica,
+  requestPolicy: defaultRequestPolicy,
+  transferTarget: bestTransferTarget,
+  endsDelays: true,
+  reportsDiskWaits: true,
+  checksChanges: true,
+  passesStoppedTime: true,
+};
+const version5: Behaviour = {
+  ...version6,
+  replicaClass: Version5Replica,
+  requestPolicy: version5Policy,
+  endsDelays: false,
+};
+const version4: Behaviour = {
+  ...version5,
+  replicaClass: Version4Replica,
+  requestPolicy: version4Policy,
+  transferTarget: longestLogTarget,
+};
+const version3: Behaviour = { ...version4, reportsDiskWaits: false, checksChanges: false };
+const version2: Behaviour = { ...version3, passesStoppedTime: false };
+const version1: Behaviour = { ...version2, replicaClass: Version1Replica };
+
+const behaviours = [version1, version2, version3, version4, version5, version6];
+
+/** The format version of a new recipe. */
+export const recipeVersion = behaviours.length;
+
+/** The first version that can record a clock that was moved while time was stopped. */
+export const passedTimeVersion = 1 + behaviours.findIndex((each) => each.passesStoppedTime);
+
+export function behaviourOf(version: number): Behaviour {
+  return assertPresent(behaviours[version - 1], 'a recipe of an unknown version');
+}

@@ -1,0 +1,86 @@
+/**
+ * Reproduces how a leader of release 0.4.0 left a hung disk, so that its simulations (recipe version 5) replay
+ * identically. That leader never stepped down. It only transferred leadership, and did so more readily while too many
+ * peers waited for a snapshot from its disk.
+ */
+
+import { encodeTime } from '../../core/kv/index.js';
+import {
+  appendToOwnLog,
+  hasSlowDisk,
+  hungWriteMs,
+  type Leadership,
+  majority,
+  peerHealthProblem,
+  type RaftState,
+  startTransfer,
+} from '../../core/raft/index.js';
+import { type Effects, type Input, Replica } from '../../core/replica/index.js';
+
+export class Version5Replica extends Replica {
+  override handle(input: Input): void {
+    const { leadership, durable, log } = this.state;
+    const { writing } = durable;
+    if (input.type !== 'diskWaited' || !leadership || !writing) {
+      super.handle(input);
+      return;
+    }
+    const waitedMs = writing.waitedMs + input.ms;
+    const { dueMs } = leadership.peerDisks;
+    // Raft is shown a write that has only just begun, so that it times its peers but decides nothing.
+    writing.waitedMs = 0;
+    super.handle({ type: 'diskWaited', ms: 0 });
+    writing.waitedMs = waitedMs;
+    const hasTimedPeers = leadership.peerDisks.dueMs !== dueMs;
+    if (hasTimedPeers && waitedMs >= hungWriteMs(this.state.options)) this.#handOver(leadership);
+    // An idle leader appends an entry, by which it can time its peers.
+    if (log.lastIndex === durable.lastIndex && !leadership.transfer && this.isBlockingSnapshots())
+      appendToOwnLog(this.state, 'command', encodeTime(this.logTimeMs));
+  }
+
+  /** Adds a TimeoutNow that does not wait for the entries that only the next leader can commit. */
+  override takeEffects(isOverdue?: () => boolean): Effects {
+    const { id: from, currentTerm: term, lastApplied, commitIndex, log, outbox } = this.state;
+    const queuedCount = outbox.length;
+    const effects = super.takeEffects(isOverdue);
+    const { leadership } = this.state;
+    const transfer = leadership?.transfer;
+    if (!transfer || transfer.timeoutNowIsSent || lastApplied !== commitIndex) return effects;
+    const hasAll = leadership.progress.get(transfer.target)?.matchIndex === log.lastIndex;
+    if (!hasAll || !this.isBlockingSnapshots()) return effects;
+    transfer.timeoutNowIsSent = true;
+    leadership.mayBeDeposed = true;
+    const messages = [...effects.messages];
+    messages.splice(queuedCount, 0, { type: 'TimeoutNow', from, to: transfer.target, term });
+    return { ...effects, messages };
+  }
+
+  protected get state(): RaftState {
+    return this.raftState as RaftState;
+  }
+
+  /** True when this leader's peers are a majority, but too many of them wait for a snapshot from its slow disk. */
+  protected isBlockingSnapshots(): boolean {
+    const { leadership, configuration, log } = this.state;
+    if (!leadership || !hasSlowDisk(this.state)) return false;
+    const reached = configuration.voters
+      .filter((voter) => peerHealthProblem(this.state, voter) !== 'outOfTouch')
+      .flatMap((voter) => leadership.progress.get(voter) ?? []);
+    const storing = reached.filter(({ nextIndex }) => nextIndex > log.base.index);
+    const quorum = majority(configuration.voters.length);
+    return reached.length >= quorum && storing.length < quorum;
+  }
+
+  #handOver({ peerDisks, progress }: Leadership): void {
+    const { configuration, commitIndex, durable, nowMs, options, prng } = this.state;
+    const isBlocking = this.isBlockingSnapshots();
+    const targets = configuration.voters.filter((voter) => {
+      const peer = peerDisks.quick.find((quick) => quick === progress.get(voter));
+      if (!peer || nowMs - peer.contactAtMs >= options.electionTimeoutMsMax) return false;
+      return (isBlocking ? peer.matchIndex : commitIndex) > durable.lastIndex;
+    });
+    if (targets.length < (isBlocking ? 1 : majority(configuration.voters.length))) return;
+    peerDisks.dueMs = nowMs + hungWriteMs(options);
+    startTransfer(this.state, prng.pick(targets), { type: 'diskHung' });
+  }
+}
