@@ -112,6 +112,8 @@ export interface Leadership {
   settledConfigurationIndex: LogIndex;
   /** Times the peers while this leader's disk is slow: those that store a new `index` by `dueMs` are `quick`. */
   readonly peerDisks: { index: LogIndex; isIndexNew: boolean; dueMs: number; quick: Progress[] };
+  /** @internal How long this node's last disk write before its election took. */
+  readonly voteWriteMs: number;
 }
 
 export interface Transfer {

@@ -14,8 +14,8 @@ import { leaderOf } from './workload.js';
 const share = 0.6;
 /** The time that docs/reference/guarantees.md states, in maximum election timeouts. */
 const commitTimeoutsMax = 40;
-/** How long a faulty disk takes for a write, in maximum election timeouts. The last one never completes it. */
-const writeTimeouts = [0.5, 3, 9, 14, 1e6, 1e6, 1e6];
+/** How long a faulty disk takes for a write, in maximum election timeouts. The last ones never complete it. */
+const writeTimeouts = [0.5, 3, 9, 10.5, 14, 1e6, 1e6, 1e6];
 /** How often a client sends its write again, in maximum election timeouts. */
 const retryTimeouts = 2;
 

@@ -44,6 +44,23 @@ async function beginAdd(cluster: LocalCluster, id: string) {
   return { failed };
 }
 
+test('an add() whose promotion is refused says that its node will be promoted, and it is', async (t) => {
+  const cluster = await createRunner(t).start();
+  await cluster.waitForReady();
+  const { nodes } = cluster.view();
+  const [dead = '', slow = ''] = nodes.flatMap(({ id, report }) =>
+    report?.role === 'leader' ? [] : id,
+  );
+  await cluster.kill(dead);
+  await cluster.disk(slow, { type: 'slow', delayMs: 7000 });
+  await assert.rejects(cluster.add(), {
+    code: 'LETO_NODE_STATE',
+    message: /^n4 was added, but only as a learner: .*; it will be promoted once they recover/,
+  });
+  await cluster.disk(slow, { type: 'ok' });
+  await untilListed(cluster, 'voters', 'n4');
+});
+
 for (const force of [false, true]) {
   test(`an add() that was interrupted by a ${force ? 'forced' : 'normal'} cluster shutdown is completed when the cluster starts again`, async (t) => {
     const { start, record } = createRunner(t);

@@ -43,17 +43,19 @@ for (const type of ['full', 'failing'] as const)
 test('a leader sends the snapshot that its slow disk was reading as soon as the disk is repaired', () => {
   const world = createWorld({ logTail: false });
   world.advance(2000);
-  const follower = world.view.nodes[0]?.report?.role === 'leader' ? 'n2' : 'n1';
+  const [leader = '', follower = ''] = ['leader', 'follower'].map(
+    (role) => world.view.nodes.find(({ report }) => report?.role === role)?.id,
+  );
   world.act({ type: 'kill', target: follower });
   world.request('leader', 'SET a 1');
   world.advance(200);
   world.act({ type: 'snapshot', target: 'leader' });
   world.advance(200);
-  world.act({ type: 'disk', target: 'leader', fault: hang });
+  world.act({ type: 'disk', target: leader, fault: hang });
   world.act({ type: 'restart', target: follower });
   world.advance(1000);
   assert.deepEqual(keysOf(world, follower), []);
-  world.act({ type: 'disk', target: 'leader', fault: { type: 'ok' } });
+  world.act({ type: 'disk', target: leader, fault: { type: 'ok' } });
   world.advance(200);
   assert.deepEqual(keysOf(world, follower), ['a']);
 });

@@ -92,14 +92,16 @@ for (const [why, delaysMs] of Object.entries({
   });
 }
 
-for (const [nodes, cutOff] of [
-  [3, ['n2']],
-  [4, ['n2']],
-  [5, ['n2', 'n3']],
+const cut = { type: 'link', oneWay: false, drop: 1, delayMs: 0, jitterMs: 0 } as const;
+
+for (const [nodes, cutOff, delayMs] of [
+  [3, ['n2'], 60_000],
+  [3, ['n2'], 6100],
+  [4, ['n2'], 60_000],
+  [5, ['n2', 'n3'], 60_000],
 ] as const)
-  test(`in a cluster of ${nodes}, a leader whose disk hangs steps down if it is cut off from ${cutOff.join(' and ')}`, () => {
-    const world = worldWithSlowDisks([60_000, ...Array(nodes - 1).fill(0)]);
-    const cut = { type: 'link', oneWay: false, drop: 1, delayMs: 0, jitterMs: 0 } as const;
+  test(`in a cluster of ${nodes}, a leader whose disk takes ${delayMs} ms steps down if it is cut off from ${cutOff.join(' and ')}`, () => {
+    const world = worldWithSlowDisks([delayMs, ...Array(nodes - 1).fill(0)]);
     for (const to of cutOff) world.act({ ...cut, from: 'n1', to });
     assert.equal(write(world, 8000), 'uncertain');
     assert.match(
@@ -123,6 +125,19 @@ test('if a majority needs a very slow disk, leadership moves to the fast one and
     write(world, 60_000);
     assert.deepEqual([statusOf(world).leader, statusOf(world).term], ['n2', term + 1]);
   }
+});
+
+test('a node with a very slow disk keeps leading and commits once it proves to be the only one that can be elected', () => {
+  const world = worldWithSlowDisks([8000, 0, 0, 0]);
+  world.act({ type: 'kill', target: 'n4' });
+  world.act({ ...cut, from: 'n2', to: 'n3' });
+  write(world, 120_000);
+  const { term, leader } = statusOf(world);
+  assert.equal(leader, 'n1');
+  write(world, 60_000);
+  assert.equal(statusOf(world).term, term);
+  const { pairs } = world.ask({ type: 'keys', node: 'n2', prefix: '', max: 1 });
+  assert.equal(pairs[0]?.value, '2');
 });
 
 test('replaying a simulation reproduces a leadership transfer caused by a hung disk', () => {

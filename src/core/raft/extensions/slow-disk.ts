@@ -69,17 +69,18 @@ export function resumeElection(state: RaftState): void {
  */
 export function maybeLeaveHungDisk(state: RaftState, writing: InflightWrite): void {
   const { leadership, nowMs, options } = state;
-  if (!leadership || leadership.transfer || nowMs < leadership.peerDisks.dueMs) return;
-  timePeerDisks(state, leadership);
-  const targets = writing.waitedMs >= hungWriteMs(options) ? quickVoters(state, leadership) : [];
+  if (!leadership || leadership.transfer) return;
+  const isDue = nowMs >= leadership.peerDisks.dueMs;
+  if (isDue) timePeerDisks(state, leadership);
+  const targets = quickVoters(state, leadership);
   // This node could not store a vote, so the others must be a majority without it.
   if (targets.length < majority(state.configuration.voters.length)) {
     maybeStepDown(state, leadership, writing);
-    return;
+  } else if (isDue && writing.waitedMs >= hungWriteMs(options)) {
+    // A transfer refuses writes, so one that fails is not repeated soon.
+    leadership.peerDisks.dueMs = nowMs + hungWriteMs(options);
+    startTransfer(state, state.prng.pick(targets), { type: 'diskHung' });
   }
-  // A transfer refuses writes, so one that fails is not repeated soon.
-  leadership.peerDisks.dueMs = nowMs + hungWriteMs(options);
-  startTransfer(state, state.prng.pick(targets), { type: 'diskHung' });
 }
 
 /** Notes which peers have stored the entries that were new an election timeout ago. */
@@ -107,20 +108,25 @@ function quickVoters(state: RaftState, { peerDisks, progress }: Leadership): Nod
  * Steps down when this leader has committed nothing for as long as a write takes to hang. Its heartbeats would otherwise
  * keep a healthy majority, which it may reach only in part, from electing another leader.
  *
- * It first waits until some voter completes a test write. If all disks are as slow as this one, no other leader would do
- * better, and each would step down before it had committed anything.
+ * Two conditions keep a slow cluster from replacing each leader before it has committed anything. Some voter must pass
+ * a disk test, because if all disks are as slow as this one, no other leader would do better. And a node that was
+ * elected in spite of a slow disk may be the only one that can be, so its usual delay does not count.
  */
 function maybeStepDown(state: RaftState, leadership: Leadership, writing: InflightWrite): void {
-  const { commitIndex, configuration, log, options } = state;
-  if (writing.stall?.commitIndex !== commitIndex)
-    writing.stall = { commitIndex, sinceMs: writing.waitedMs, testsPeers: false };
+  const { commitIndex, configuration, durable, log, options } = state;
+  if (writing.stall?.commitIndex !== commitIndex) {
+    const sinceMs = writing.waitedMs - diskWaitIntervalMs(options);
+    writing.stall = { commitIndex, sinceMs, testsPeers: false };
+  }
   const { stall } = writing;
-  if (writing.waitedMs - stall.sinceMs < hungWriteMs(options)) return;
-  if (!stall.testsPeers) {
+  const usualMs = Math.min(leadership.voteWriteMs, durable.lastWaitedMs);
+  const leftMs = stall.sinceMs + usualMs + hungWriteMs(options) - writing.waitedMs;
+  if (leftMs <= options.electionTimeoutMsMax && !stall.testsPeers) {
     stall.testsPeers = true;
     startRound(state);
     startPeerDiskTest(leadership);
   }
+  if (leftMs > 0) return;
   const working = configuration.voters.filter(
     (id) => id !== state.id && !awaitsDiskTest(state, id),
   );
