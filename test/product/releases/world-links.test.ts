@@ -1,7 +1,7 @@
 /**
  * A link to a run of the browser simulator contains a random seed and the user's actions, which the current code
  * replays. If a test here fails, a change has altered the state that every shared link leads to. Do not change the
- * fixture, and see src/engines/world/recipe.ts.
+ * fixture, and see src/engines/world/behaviours.ts.
  */
 
 import assert from 'node:assert/strict';
@@ -31,6 +31,8 @@ const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('fe0e424', 'world-links.json'),
   ...linksOf('e493eaf', 'world-links.json'),
   ...linksOf('4a2a7ad', 'world-links.json'),
+  ...linksOf('4896331', 'world-links.json'),
+  ...linksOf('74b7dfe', 'world-links.json'),
 };
 
 function linksOf(commit: string, file: string): typeof links {
