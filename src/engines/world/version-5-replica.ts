@@ -1,7 +1,7 @@
 /**
- * Reproduces how a leader of release 0.4.0 left a hung disk, so that its simulations (recipe version 5) replay
- * identically. That leader never stepped down. It only transferred leadership, and did so more readily while too many
- * peers waited for a snapshot from its disk.
+ * Reproduces how release 0.4.0 handled slow disks, so that its simulations (recipe version 5) replay identically. A
+ * leader with a hung disk never stepped down. It only transferred leadership, and did so more readily while too many
+ * peers waited for a snapshot from its disk. And a slow vote did not widen the range of the next election timeout.
  */
 
 import { encodeTime } from '../../core/kv/index.js';
@@ -19,13 +19,22 @@ import { type Effects, type Input, Replica } from '../../core/replica/index.js';
 
 export class Version5Replica extends Replica {
   override handle(input: Input): void {
-    const { leadership, durable, log } = this.state;
+    const { leadership, durable } = this.state;
     const { writing } = durable;
-    if (input.type !== 'diskWaited' || !leadership || !writing) {
+    if (input.type === 'persisted' && writing) {
+      // The write still counts as slow, but seems to have taken no time when Raft draws the timeout.
+      const { waitedMs } = writing;
+      durable.lastWaitedMs = Math.max(durable.lastWaitedMs, waitedMs);
+      writing.waitedMs = 0;
       super.handle(input);
-      return;
-    }
-    const waitedMs = writing.waitedMs + input.ms;
+      durable.lastWaitedMs = waitedMs;
+    } else if (input.type === 'diskWaited' && leadership && writing) {
+      this.#waitAsLeader(leadership, writing, writing.waitedMs + input.ms);
+    } else super.handle(input);
+  }
+
+  #waitAsLeader(leadership: Leadership, writing: { waitedMs: number }, waitedMs: number): void {
+    const { durable, log } = this.state;
     const { dueMs } = leadership.peerDisks;
     // Raft is shown a write that has only just begun, so that it times its peers but decides nothing.
     writing.waitedMs = 0;

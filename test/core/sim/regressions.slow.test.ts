@@ -194,6 +194,7 @@ const regressions: readonly Regression[] = [
     seed: 1231908754,
     reason: 'a leader tested no disks before it removed a learner that had just been promoted',
   },
+  { seed: 1232101067, reason: 'nodes with slow disks split the vote in the same rhythm for ever' },
 ];
 
 for (const { seed, reason } of regressions) {

@@ -8,7 +8,7 @@ import type { Message } from '../messages.js';
 import type { RaftOptions } from '../options.js';
 import { isHardStateDurable, send } from '../outbox.js';
 import { majority } from '../quorum.js';
-import { becomeFollower, resetElectionTimer } from '../roles.js';
+import { becomeFollower, startElectionTimer } from '../roles.js';
 import type { InflightWrite, Leadership, RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
 import { awaitsDiskTest, startPeerDiskTest } from './disk-test.js';
@@ -51,11 +51,14 @@ export function admitMessage(state: RaftState, message: Message): Message | null
 
 /** Gives the election a full timeout once a delayed vote can leave, and tells the voters to expect late votes. */
 export function resumeElection(state: RaftState): void {
-  const { id: from, currentTerm: term, outbox } = state;
+  const { id: from, currentTerm: term, outbox, durable, options, prng } = state;
   if (state.leaderId !== null || !isHardStateDurable(state)) return;
   // A PreVote that was granted early in the write would end the term that the vote is about to decide.
   outbox.push(...outbox.splice(0).filter(({ message }) => message.type !== 'PreVoteReply'));
-  resetElectionTimer(state);
+  // Timeouts must differ by about as much as a vote takes (3.9), or else slow nodes can split the vote again and again.
+  const spreadMs = Math.min(durable.lastWaitedMs, hungWriteMs(options));
+  const { electionTimeoutMsMin: min, electionTimeoutMsMax: max } = options;
+  startElectionTimer(state, prng.between(min, max + spreadMs));
   state.expectsLateVotes = true;
   for (const to of state.configuration.voters) {
     // Older releases can decode a LongTurn, and one of 0 ms asks nothing of them.

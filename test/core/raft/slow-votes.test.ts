@@ -1,0 +1,27 @@
+/** Tests the election timer of a node whose disk has delayed its vote. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Node } from './node.js';
+
+/** Returns the longest election timeout that 50 candidates draw after their vote has taken `writeMs`. */
+function timeoutMsMaxAfter(writeMs: number): number {
+  const timeoutsMs = Array.from({ length: 50 }, (_, prngSeed) => {
+    const node = new Node({ options: { preVote: false, prngSeed } });
+    node.raft.forceElectionTimeout();
+    node.take();
+    node.raft.diskWaited(writeMs);
+    node.sync();
+    return node.state.electionTimeoutMs;
+  });
+  return Math.max(...timeoutsMs);
+}
+
+test('a slow vote widens the range of the next election timeout by the time that it took', () => {
+  const timeoutMs = timeoutMsMaxAfter(2000);
+  assert.ok(timeoutMs > 2000 && timeoutMs < 2600, `${timeoutMs}`);
+});
+
+test('a vote that hung widens that range by at most ten election timeouts', () => {
+  assert.ok(timeoutMsMaxAfter(60_000) < 6600);
+});
