@@ -1,6 +1,6 @@
 /** Planted bugs in the handling of slow disks. */
 
-import type { Message } from '../../../../src/core/raft/index.js';
+import { type Message, peerHealthProblem } from '../../../../src/core/raft/index.js';
 import type { Input } from '../../../../src/core/replica/index.js';
 import { HookedReplica, type Mutant, plant } from './mutant.js';
 
@@ -36,10 +36,13 @@ class LeadsWithHungDisk extends HookedReplica {
   }
 }
 
-class NeverStepsDown extends HookedReplica {
+class StaysBehindCut extends HookedReplica {
   override handle(input: Input): void {
     const { stall } = this.state.durable.writing ?? {};
-    if (stall) Object.assign(stall, { sinceMs: Infinity });
+    const isCut = [...(this.state.leadership?.progress.keys() ?? [])].some(
+      (peer) => peerHealthProblem(this.state, peer) === 'outOfTouch',
+    );
+    if (stall && isCut) Object.assign(stall, { sinceMs: Infinity });
     super.handle(input);
   }
 }
@@ -79,10 +82,9 @@ export const slowDiskMutants: readonly Mutant[] = [
   ),
   plant('keeps leading with a hung disk', LeadsWithHungDisk, 'slow-disks'),
   plant(
-    'hands over when its disk hangs, but never steps down',
-    NeverStepsDown,
+    'does not step down with a hung disk while a peer is cut off',
+    StaysBehindCut,
     'healthy-majority',
-    'slow-disks',
   ),
   plant('steps down although all other disks hang too', StepsDownAmongSlowDisks, 'slow-disks'),
   plant('transfers leadership to a peer with a hung disk', TrustsAllDisks, 'slow-disks'),
