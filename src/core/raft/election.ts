@@ -161,7 +161,6 @@ function becomeLeader(state: RaftState, votes = state.votes): void {
     mayBeDeposed: false,
     settledConfigurationIndex: beforeLog,
     peerDisks: { index: beforeLog, isIndexNew: false, dueMs: nowMs, quick: [] },
-    voteWriteMs: state.durable.lastWaitedMs,
   };
   appendToOwnLog(state, 'noop', '');
   state.events.push({ type: 'becameLeader', term: state.currentTerm, reason });

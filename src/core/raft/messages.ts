@@ -144,6 +144,21 @@ export interface LongTurn extends Envelope {
   readonly forMs: number;
 }
 
+/**
+ * Asks whether `target` is alive. A leader that cannot reach it sends this through a follower. It changes no term. Not in
+ * the dissertation; see extensions/ping.ts.
+ */
+export interface Ping extends Envelope {
+  readonly type: 'Ping';
+  readonly target: NodeId;
+}
+
+/** The reply of `target`, which returns through the same follower. */
+export interface PingReply extends Envelope {
+  readonly type: 'PingReply';
+  readonly target: NodeId;
+}
+
 export type Message =
   | PreVote
   | PreVoteReply
@@ -156,4 +171,6 @@ export type Message =
   | InstallSnapshot
   | InstallSnapshotReply
   | TimeoutNow
-  | LongTurn;
+  | LongTurn
+  | Ping
+  | PingReply;

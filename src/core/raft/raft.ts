@@ -30,6 +30,7 @@ import {
   proposeAddresses,
   proposeChange,
 } from './extensions/membership.js';
+import { handlePing, handlePingReply } from './extensions/ping.js';
 import {
   handleReadIndex,
   handleReadIndexReply,
@@ -421,13 +422,15 @@ export class Raft {
 }
 
 /**
- * Adopts a higher term (3.3), with two exceptions. The term of a PreVote and of a granted PreVoteReply has not
- * begun yet (9.6). And while a leader is alive, only some messages may raise the term (4.2.3).
+ * Adopts a higher term (3.3), with three exceptions. The term of a PreVote and of a granted PreVoteReply has not
+ * begun yet (9.6). A ping must not disturb the nodes that it passes. And while a leader is alive, only some messages may
+ * raise the term (4.2.3).
  * @returns False when the message must be ignored.
  */
 function handleHigherTerm(state: RaftState, message: Message): boolean {
   if (message.type === 'PreVote') return true;
   if (message.type === 'PreVoteReply' && message.voteGranted) return true;
+  if (message.type === 'Ping' || message.type === 'PingReply') return true;
   const isFromLeader = message.type === 'AppendEntries' || message.type === 'InstallSnapshot';
   if (!isFromLeader && protectLiveLeader(state, message)) return false;
   const leaderId = isFromLeader ? message.from : null;
@@ -478,6 +481,12 @@ function dispatch(state: RaftState, message: Message): void {
       break;
     case 'TimeoutNow':
       handleTimeoutNow(state, message);
+      break;
+    case 'Ping':
+      handlePing(state, message);
+      break;
+    case 'PingReply':
+      handlePingReply(state, message);
       break;
     case 'LongTurn':
       if (message.forMs === 0) countLateVotes(state);

@@ -112,8 +112,6 @@ export interface Leadership {
   settledConfigurationIndex: LogIndex;
   /** Times the peers while this leader's disk is slow: those that store a new `index` by `dueMs` are `quick`. */
   readonly peerDisks: { index: LogIndex; isIndexNew: boolean; dueMs: number; quick: Progress[] };
-  /** @internal How long this node's last disk write before its election took. */
-  readonly voteWriteMs: number;
 }
 
 export interface Transfer {
@@ -208,8 +206,10 @@ export interface Stall {
   readonly commitIndex: LogIndex;
   /** The write's `waitedMs` when the period began. */
   readonly sinceMs: number;
-  /** True once the leader has asked its peers to test their disks. */
-  testsPeers: boolean;
+  /** When the leader last tested its peers. Null until it has. */
+  testedAtMs: number | null;
+  /** When each voter last answered a ping (ping.ts). */
+  readonly pingRepliedAtMs: Map<NodeId, number>;
 }
 
 /** A snapshot that is being written: this node's own, or one that its leader sends (chapter 5). */

@@ -42,6 +42,8 @@ function fieldsOf(message: Message): MessageFields {
     case 'ReadIndexReply':
     case 'TimeoutNow':
     case 'LongTurn':
+    case 'Ping':
+    case 'PingReply':
       return {};
     default:
       return unreachable(message);
@@ -82,6 +84,10 @@ function detailsOf(message: Message): string {
     case 'LongTurn':
       if (message.forMs === 0) return 'its votes are late, because its disk is slow';
       return `silent for up to ${message.forMs} ms, since a command takes long`;
+    case 'Ping':
+      return `is ${message.target} alive?`;
+    case 'PingReply':
+      return `${message.target} is alive`;
     default:
       return unreachable(message);
   }

@@ -46,12 +46,16 @@ export interface Hello extends HistoryClaim {
 export interface ReceivedHello extends Hello {
   /** True when the dialling node sent a nonce, so both ends must go on to prove that they know the shared secret. */
   readonly wantsProof: boolean;
+  /** The newest version of the protocol that the sender speaks. */
+  readonly versionMax: number;
 }
 
 const magic = 'leto-raft';
 /** The versions of the protocol that this node speaks: see docs/reference/formats.md. */
 const versionMin = 6;
-const versionMax = 7;
+const versionMax = 8;
+/** The first version with the messages Ping and PingReply. */
+export const pingVersion = 8;
 export const helloBytesMax = 1024;
 /** Allows only characters that are safe in the RESP lines and HTTP headers in which hosts are sent to clients. */
 const hostPattern = /^[A-Za-z0-9._:-]+$/;
@@ -102,20 +106,17 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     advertisedAddresses: readAdvertisedAddresses(reader),
     isBlank: reader.varint() === 1,
     isAwaitingClaim: reader.varint() === 1,
-    ruleSetMax: readRuleSetMax(reader),
+    ...readNewestVersions(reader),
   };
   if (hello.clusterId !== clusterId) throw new Refusal('cluster', 'a node of another cluster');
   if (hello.to !== self) throw new Refusal('node', `a node that looks for ${hello.to}`);
   return hello;
 }
 
-/** Reads the newest version of the command limits that a peer supports. Defaults to 1, as protocol 6 omits it. */
-function readRuleSetMax(reader: ByteReader): number {
-  if (reader.isAtEnd) return 1;
-  // Skip the peer's newest protocol version. It follows from the next field, the version of the command limits: version
-  // 2 of those came with protocol 7.
-  reader.varint();
-  return reader.varint();
+/** Reads the newest protocol version and rule set that a peer supports. Protocol 6 omits both. */
+function readNewestVersions(reader: ByteReader): Pick<ReceivedHello, 'versionMax' | 'ruleSetMax'> {
+  if (reader.isAtEnd) return { versionMax: 6, ruleSetMax: 1 };
+  return { versionMax: reader.varint(), ruleSetMax: reader.varint() };
 }
 
 function readNonce(reader: ByteReader): boolean {

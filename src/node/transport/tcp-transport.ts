@@ -12,7 +12,13 @@ import { ByteWriter } from '../codec/index.js';
 import { listen } from '../platform/index.js';
 import { withLeanReads } from './lean-reads.js';
 import type { PeerMessage } from './peer-message.js';
-import type { AdvertisedAddresses, Hello, HistoryClaim, ReceivedHello } from './tcp-hello.js';
+import {
+  type AdvertisedAddresses,
+  type Hello,
+  type HistoryClaim,
+  pingVersion,
+  type ReceivedHello,
+} from './tcp-hello.js';
 import { TcpInboundConnection } from './tcp-inbound-connection.js';
 import { TcpLink } from './tcp-link.js';
 import { PendingHandshakes } from './tcp-pending-handshakes.js';
@@ -66,6 +72,8 @@ export class TcpTransport implements Transport {
   readonly #pendingHandshakes = new PendingHandshakes();
   /** Each peer's inbound connection, once its handshake has succeeded. */
   readonly #inboundSockets = new Map<NodeId, Socket>();
+  /** The connected peers that can decode pings. An older release would close the connection. */
+  readonly #peersWithPings = new Set<NodeId>();
   readonly #writer = new ByteWriter();
   #port = 0;
 
@@ -150,8 +158,13 @@ export class TcpTransport implements Transport {
   }
 
   send(messages: readonly PeerMessage[]): void {
-    for (const [peer, link] of this.#links)
-      if (link.hasRoom) link.send(encodeFrames(this.#writer, messages, peer));
+    for (const [peer, link] of this.#links) {
+      if (!link.hasRoom) continue;
+      const known = this.#peersWithPings.has(peer)
+        ? messages
+        : messages.filter(({ type }) => type !== 'Ping' && type !== 'PingReply');
+      link.send(encodeFrames(this.#writer, known, peer));
+    }
   }
 
   async close(): Promise<void> {
@@ -183,9 +196,12 @@ export class TcpTransport implements Transport {
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);
+    if (hello.versionMax >= pingVersion) this.#peersWithPings.add(from);
+    else this.#peersWithPings.delete(from);
     socket.once('close', () => {
       if (this.#inboundSockets.get(from) !== socket) return;
       this.#inboundSockets.delete(from);
+      this.#peersWithPings.delete(from);
       if (advertisedAddresses) this.#handlers.onPeerDisconnected?.(from);
     });
     if (advertisedAddresses)

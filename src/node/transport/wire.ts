@@ -8,6 +8,7 @@ import { assert, type ByteString } from '../../core/base/index.js';
 import {
   type LogIndex,
   type NodeId,
+  nodeId,
   noTerm,
   type Rejection,
   type Term,
@@ -57,6 +58,8 @@ const typeNumbers: { readonly [T in Type]: number } = {
   Publish: 12,
   LongTurn: 13,
   Digests: 14,
+  Ping: 15,
+  PingReply: 16,
 };
 
 const typesByNumber = new Map(
@@ -192,6 +195,14 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
       writer.varint(forMs);
     },
     read: (reader, envelope) => ({ ...envelope, forMs: reader.varint() }),
+  },
+  Ping: {
+    write: (writer, { target }) => writer.bytes(target),
+    read: (reader, envelope) => ({ ...envelope, target: nodeId(reader.bytes()) }),
+  },
+  PingReply: {
+    write: (writer, { target }) => writer.bytes(target),
+    read: (reader, envelope) => ({ ...envelope, target: nodeId(reader.bytes()) }),
   },
   Publish: {
     write(writer, { isSharded, channel, text }) {

@@ -101,6 +101,9 @@ function describeBody(message: Message): string {
       return `${term} wants chunk ${message.nextChunk} of ..${message.snapshotIndex}`;
     case 'TimeoutNow':
       return term;
+    case 'Ping':
+    case 'PingReply':
+      return `${term} ${message.target}`;
     case 'LongTurn':
       return `${term} for ${message.forMs} ms`;
   }

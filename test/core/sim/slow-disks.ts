@@ -76,15 +76,21 @@ function handOverWithoutSnapshot(
 }
 
 /**
- * Checks that a leader whose disk hangs keeps its leadership when the disks of all other voters hang too, even
- * if those are slightly faster.
+ * Checks that a leader whose disk hangs keeps its leadership when no majority could replace it. Either too many voters
+ * are dead, or all their disks hang too, even if those are slightly faster.
  */
 function stay(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode[]): void {
-  for (const node of voters) slowDown(world, node, node === leader ? 16 : 12);
+  const others = voters.filter((node) => node !== leader);
+  slowDown(world, leader, 16);
+  if (world.prng.chance(0.5)) for (const node of others) slowDown(world, node, 12);
+  else for (const node of others.slice(majority(voters.length) - 1)) world.stop(node);
   world.send(leader, flush, 'linearizable');
   const leaves = () => leader.replica?.raftState.leadership?.transfer !== null;
   if (happensWithin(world, 16, leaves))
-    violate('slow-disks', `${leader.id} gives up its leadership although all disks are slow`);
+    violate(
+      'slow-disks',
+      `${leader.id} gives up its leadership although no majority can replace it`,
+    );
 }
 
 function slowDown({ settings }: DisturbedCluster, node: SimNode, timeouts: number): void {

@@ -82,6 +82,8 @@ test('a leader whose disk hangs keeps committing writes, and then transfers lead
 for (const [why, delaysMs] of Object.entries({
   'its disk is slow but does not hang': [5000, 0, 0],
   'all disks hang': [20_000, 8000, 9000],
+  'the nodes with fast disks are not a majority': [20_000, 0, 9000],
+  'it has only one follower': [20_000, 0],
   'it is the only node': [20_000],
 })) {
   test(`a leader with a slow disk keeps its leadership if ${why}`, () => {
@@ -117,27 +119,49 @@ test('a leader whose disk hangs stays while it commits through slow followers', 
   assert.deepEqual([handoversOf(world), statusOf(world).leader], [[], 'n1']);
 });
 
-test('if a majority needs a very slow disk, leadership moves to the fast one and stays there', () => {
-  for (let seed = 1; seed <= 5; seed += 1) {
-    const world = worldWithSlowDisks([9000, 0, 0], { seed });
-    const { term } = statusOf(world);
-    world.act({ type: 'kill', target: 'n3' });
-    write(world, 60_000);
-    assert.deepEqual([statusOf(world).leader, statusOf(world).term], ['n2', term + 1]);
-  }
+for (const [from, to] of [
+  ['n1', 'n2'],
+  ['n2', 'n1'],
+] as const)
+  for (const preVote of [true, false])
+    test(`with PreVote ${preVote ? 'on' : 'off'}, a leader whose disk hangs is replaced if only the messages from ${from} to ${to} are lost`, () => {
+      const world = worldWithSlowDisks([60_000, 0, 0], { preVote });
+      world.act({ ...cut, from, to, oneWay: true });
+      write(world, 10_000);
+      assert.equal(write(world, 100), 'done');
+    });
+
+for (const type of ['kill', 'pause', 'isolate'] as const)
+  test(`after ${type} n3, a leader whose disk hangs stays and serves reads, because no majority could replace it`, () => {
+    const world = worldWithSlowDisks([60_000, 0, 0]);
+    write(world, 2000);
+    world.act({ type, target: 'n3' });
+    write(world, 20_000);
+    assert.deepEqual([handoversOf(world), statusOf(world).leader], [[], 'n1']);
+    const read = world.request('n2', 'GET count');
+    world.advance(200);
+    assert.equal(read.state, 'done');
+  });
+
+test('a leader whose disk hangs steps down once a dead voter returns behind a cut', () => {
+  const world = worldWithSlowDisks([60_000, 0, 0]);
+  world.act({ type: 'kill', target: 'n3' });
+  write(world, 20_000);
+  world.act({ ...cut, from: 'n1', to: 'n3' });
+  world.act({ type: 'restart', target: 'n3' });
+  world.advance(2000);
+  assert.equal(write(world, 100), 'done');
 });
 
-test('a node with a very slow disk keeps leading and commits once it proves to be the only one that can be elected', () => {
+test('a leader with a very slow disk keeps leading and commits if it is the only node that could be elected', () => {
   const world = worldWithSlowDisks([8000, 0, 0, 0]);
+  const { term } = statusOf(world);
   world.act({ type: 'kill', target: 'n4' });
   world.act({ ...cut, from: 'n2', to: 'n3' });
-  write(world, 120_000);
-  const { term, leader } = statusOf(world);
-  assert.equal(leader, 'n1');
-  write(world, 60_000);
+  write(world, 20_000);
   assert.equal(statusOf(world).term, term);
   const { pairs } = world.ask({ type: 'keys', node: 'n2', prefix: '', max: 1 });
-  assert.equal(pairs[0]?.value, '2');
+  assert.equal(pairs[0]?.value, '1');
 });
 
 test('replaying a simulation reproduces a leadership transfer caused by a hung disk', () => {

@@ -5,11 +5,15 @@ import { test } from 'node:test';
 import { ByteWriter } from '../../../src/node/codec/index.js';
 import { TcpTransport } from '../../../src/node/transport/index.js';
 import { decodeHello, encodeHello } from '../../../src/node/transport/tcp-hello.js';
+import { until } from '../../helpers/leto.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender, vote } from './messages.js';
 import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
-import { clusterId, hasHistory, host, open } from './tcp-network.js';
+import { clusterId, firstRuleSet, hasHistory, host, open } from './tcp-network.js';
+
+const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
+const claims = { advertisedAddresses: null, protection: open, historyClaim: () => hasHistory };
 
 /**
  * Returns a handshake in the layout of protocol version 6 that claims to be `version`. The numbers in `added` are
@@ -26,21 +30,50 @@ function helloOf(version: number, ...added: number[]): Uint8Array {
 
 test('the handshake starts with the fields of protocol version 6, so older nodes can read it', () => {
   const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
-  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(6, 7, 3));
+  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(6, 8, 3));
 });
 
 test('handshakes from the previous and the next protocol version are accepted, and others are rejected', () => {
   const ruleSetMaxIn = (hello: Uint8Array) => decodeHello(hello, clusterId, receiver).ruleSetMax;
   assert.equal(ruleSetMaxIn(helloOf(6)), 1);
-  assert.equal(ruleSetMaxIn(helloOf(7, 8, 2, 99)), 2);
+  assert.equal(ruleSetMaxIn(helloOf(8, 9, 2, 99)), 2);
   assert.throws(() => ruleSetMaxIn(helloOf(5)), { reason: 'version' });
-  assert.throws(() => ruleSetMaxIn(helloOf(8, 9, 2)), { reason: 'version' });
+  assert.throws(() => ruleSetMaxIn(helloOf(9, 10, 2)), { reason: 'version' });
 });
+
+for (const [version, types] of [
+  [7, ['PreVoteReply']],
+  [8, ['Ping', 'PreVoteReply']],
+] as const)
+  test(`a peer that speaks protocol version ${version} is sent ${version < 8 ? 'no pings' : 'pings'}`, async (t) => {
+    const [near, far] = [new Endpoint(receiver), new Endpoint(sender)];
+    const transport = await endWithTest(
+      t,
+      TcpTransport.listen({ ...place, ...claims, ...firstRuleSet }, near),
+    );
+    const { port } = await endWithTest(
+      t,
+      TcpTransport.listen({ ...place, ...claims, ...firstRuleSet, id: sender }, far),
+    );
+    const peer = await RawClient.connect(t, transport.port);
+    peer.write(framed(helloOf(6, version, 1)), framed(frameOf(vote(1))));
+    await near.receivedTerm(1);
+    transport.link(sender, { host, port });
+    await until(() => transport.isLinked(sender));
+    const back = { from: receiver, to: sender };
+    transport.send([
+      { type: 'Ping', ...back, term: vote(1).term, target: sender },
+      { ...vote(2), ...back },
+    ]);
+    await far.receivedTerm(2);
+    assert.deepEqual(
+      far.messages.map(({ type }) => type),
+      types,
+    );
+  });
 
 test('a peer is disconnected when the cluster upgrades to a command set version that the peer does not support', async (t) => {
   const endpoint = new Endpoint(receiver);
-  const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
-  const claims = { advertisedAddresses: null, protection: open, historyClaim: () => hasHistory };
   let ruleSet = 1;
   const options = { ...place, ...claims, ruleSetMax: 2, currentRuleSet: () => ruleSet };
   const { port } = await endWithTest(t, TcpTransport.listen(options, endpoint));

@@ -258,7 +258,7 @@ const table = [
     group: 'break',
     summary: "breaks or repairs a node's disk",
     details:
-      'A leader with a slow disk commits through its followers, and hands over once a write has taken ten election timeouts (6 s by default). If it can neither commit nor hand over, it steps down. A full disk has no space and a failing disk returns I/O errors. Both crash the node at its next write: repair the disk with `ok`, then restart the node. A lying disk reports writes as synced and loses them at the next kill, to show what fsync is for.',
+      'A leader with a slow disk commits through its followers, and hands over once a write has taken ten election timeouts (6 s by default). If it commits nothing and a majority could replace it, it steps down. A full disk has no space and a failing disk returns I/O errors. Both crash the node at its next write: repair the disk with `ok`, then restart the node. A lying disk reports writes as synced and loses them at the next kill, to show what fsync is for.',
     fields: {
       target: required('node', 'a node', nodeName),
       fault: required('fault', `one of ${diskFaultTypes.join(', ')}`, oneOf(diskFaultTypes)),

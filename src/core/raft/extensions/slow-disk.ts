@@ -9,10 +9,11 @@ import type { RaftOptions } from '../options.js';
 import { isHardStateDurable, send } from '../outbox.js';
 import { majority } from '../quorum.js';
 import { becomeFollower, startElectionTimer } from '../roles.js';
-import type { InflightWrite, Leadership, RaftState } from '../state.js';
+import type { InflightWrite, Leadership, RaftState, Stall } from '../state.js';
 import type { NodeId } from '../types.js';
 import { awaitsDiskTest, startPeerDiskTest } from './disk-test.js';
-import { expectedWriteMs } from './health.js';
+import { expectedWriteMs, peerHealthProblem } from './health.js';
+import { answersPings, pingSilentVoters } from './ping.js';
 import { startRound } from './read-index.js';
 import { sendTimeoutNow, startTransfer } from './transfer.js';
 
@@ -111,31 +112,40 @@ function quickVoters(state: RaftState, { peerDisks, progress }: Leadership): Nod
  * Steps down when this leader has committed nothing for as long as a write takes to hang. Its heartbeats would otherwise
  * keep a healthy majority, which it may reach only in part, from electing another leader.
  *
- * Two conditions keep a slow cluster from replacing each leader before it has committed anything. Some voter must pass
- * a disk test, because if all disks are as slow as this one, no other leader would do better. And a node that was
- * elected in spite of a slow disk may be the only one that can be, so its usual delay does not count.
+ * It stays while the other voters could not replace it. It can still serve reads then, and among equally slow disks each
+ * leader would step down in turn.
  */
 function maybeStepDown(state: RaftState, leadership: Leadership, writing: InflightWrite): void {
-  const { commitIndex, configuration, durable, log, options } = state;
+  const { commitIndex, configuration, log, options } = state;
   if (writing.stall?.commitIndex !== commitIndex) {
     const sinceMs = writing.waitedMs - diskWaitIntervalMs(options);
-    writing.stall = { commitIndex, sinceMs, testsPeers: false };
+    writing.stall = { commitIndex, sinceMs, testedAtMs: null, pingRepliedAtMs: new Map() };
   }
-  const { stall } = writing;
-  const usualMs = Math.min(leadership.voteWriteMs, durable.lastWaitedMs);
-  const leftMs = stall.sinceMs + usualMs + hungWriteMs(options) - writing.waitedMs;
-  if (leftMs <= options.electionTimeoutMsMax && !stall.testsPeers) {
-    stall.testsPeers = true;
-    startRound(state);
-    startPeerDiskTest(leadership);
-  }
+  const leftMs = writing.stall.sinceMs + hungWriteMs(options) - writing.waitedMs;
+  if (leftMs <= options.electionTimeoutMsMax) testPeers(state, leadership, writing.stall);
   if (leftMs > 0) return;
-  const working = configuration.voters.filter(
-    (id) => id !== state.id && !awaitsDiskTest(state, id),
-  );
-  if (working.length === 0) return;
+  const working = configuration.voters.filter((id) => id !== state.id && isWorking(state, id));
+  if (working.length < majority(configuration.voters.length)) return;
   // A head start keeps this node from winning the next election too, once its write has completed.
-  const target = working.find((id) => leadership.progress.get(id)?.matchIndex === log.lastIndex);
+  const target = working.find(
+    (id) => !awaitsDiskTest(state, id) && leadership.progress.get(id)?.matchIndex === log.lastIndex,
+  );
   if (target) sendTimeoutNow(state, target);
   becomeFollower(state, state.currentTerm, null, { type: 'diskHung' });
+}
+
+/** Asks the peers for one test write, and pings the silent ones once per election timeout. */
+function testPeers(state: RaftState, leadership: Leadership, stall: Stall): void {
+  if (stall.testedAtMs === null) {
+    startRound(state);
+    startPeerDiskTest(leadership);
+  } else if (state.nowMs < stall.testedAtMs + state.options.electionTimeoutMsMax) return;
+  stall.testedAtMs = state.nowMs;
+  pingSilentVoters(state);
+}
+
+/** True when a peer has completed its test write. The disk of a peer behind a cut cannot be tested, so it is trusted. */
+function isWorking(state: RaftState, peer: NodeId): boolean {
+  const isSilent = peerHealthProblem(state, peer) === 'outOfTouch';
+  return isSilent ? answersPings(state, peer) : !awaitsDiskTest(state, peer);
 }

@@ -36,6 +36,8 @@ export function lessonKindOf({ type, details }: MessageNote): (typeof messageKin
     case 'ReadIndexReply':
     case 'TimeoutNow':
     case 'LongTurn':
+    case 'Ping':
+    case 'PingReply':
       return null;
     default:
       return unreachable(type);

@@ -50,7 +50,16 @@ class StaysBehindCut extends HookedReplica {
 class StepsDownAmongSlowDisks extends HookedReplica {
   override handle(input: Input): void {
     const { stall } = this.state.durable.writing ?? {};
-    if (stall) stall.testsPeers = true;
+    if (stall) stall.testedAtMs ??= this.state.nowMs;
+    super.handle(input);
+  }
+}
+
+class TrustsSilentVoters extends HookedReplica {
+  override handle(input: Input): void {
+    const { durable, configuration, nowMs } = this.state;
+    for (const voter of configuration.voters)
+      durable.writing?.stall?.pingRepliedAtMs.set(voter, nowMs);
     super.handle(input);
   }
 }
@@ -87,5 +96,10 @@ export const slowDiskMutants: readonly Mutant[] = [
     'healthy-majority',
   ),
   plant('steps down although all other disks hang too', StepsDownAmongSlowDisks, 'slow-disks'),
+  plant(
+    'steps down although too few voters are alive to replace it',
+    TrustsSilentVoters,
+    'slow-disks',
+  ),
   plant('transfers leadership to a peer with a hung disk', TrustsAllDisks, 'slow-disks'),
 ];
