@@ -20,6 +20,7 @@ export {
   hasSlowDisk,
   healthProblems,
   isCaughtUp,
+  isDiskBlockingCommits,
   ownHealthProblem,
   peerHealthProblem,
   readableUntilMs,

@@ -21,11 +21,16 @@ export class Version4Replica extends Version5Replica {
   }
 
   override takeEffects(isOverdue?: () => boolean): Effects {
-    const { leadership, configuration } = this.state;
+    const { leadership, configuration, commitIndex, log } = this.state;
     // Chunks are resent after each timeout, even if they are still on their way.
     for (const { sending } of leadership?.progress.values() ?? [])
       if (sending) Object.assign(sending, { sentRound: -1, timeoutCount: 0 });
+    // A transfer waits until all entries are committed, even if only the next leader could commit them.
+    const transfer = leadership?.transfer;
+    const isHeld = transfer?.timeoutNowIsSent === false && commitIndex < log.lastIndex;
+    if (isHeld) transfer.timeoutNowIsSent = true;
     const effects = super.takeEffects(isOverdue);
+    if (isHeld) transfer.timeoutNowIsSent = false;
     // Here a leader can lose its leadership only by completing its own removal.
     const to = this.state.leadership ? null : longestLogTarget({ leadership, configuration });
     if (to === null) return effects;

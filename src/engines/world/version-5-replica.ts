@@ -7,15 +7,14 @@
 import { encodeTime } from '../../core/kv/index.js';
 import {
   appendToOwnLog,
-  hasSlowDisk,
   hungWriteMs,
+  isDiskBlockingCommits,
   type Leadership,
   majority,
-  peerHealthProblem,
   type RaftState,
   startTransfer,
 } from '../../core/raft/index.js';
-import { type Effects, type Input, Replica } from '../../core/replica/index.js';
+import { type Input, Replica } from '../../core/replica/index.js';
 
 export class Version5Replica extends Replica {
   override handle(input: Input): void {
@@ -47,37 +46,12 @@ export class Version5Replica extends Replica {
       appendToOwnLog(this.state, 'command', encodeTime(this.logTimeMs));
   }
 
-  /** Adds a TimeoutNow that does not wait for the entries that only the next leader can commit. */
-  override takeEffects(isOverdue?: () => boolean): Effects {
-    const { id: from, currentTerm: term, lastApplied, commitIndex, log, outbox } = this.state;
-    const queuedCount = outbox.length;
-    const effects = super.takeEffects(isOverdue);
-    const { leadership } = this.state;
-    const transfer = leadership?.transfer;
-    if (!transfer || transfer.timeoutNowIsSent || lastApplied !== commitIndex) return effects;
-    const hasAll = leadership.progress.get(transfer.target)?.matchIndex === log.lastIndex;
-    if (!hasAll || !this.isBlockingSnapshots()) return effects;
-    transfer.timeoutNowIsSent = true;
-    leadership.mayBeDeposed = true;
-    const messages = [...effects.messages];
-    messages.splice(queuedCount, 0, { type: 'TimeoutNow', from, to: transfer.target, term });
-    return { ...effects, messages };
-  }
-
   protected get state(): RaftState {
     return this.raftState as RaftState;
   }
 
-  /** True when this leader's peers are a majority, but too many of them wait for a snapshot from its slow disk. */
   protected isBlockingSnapshots(): boolean {
-    const { leadership, configuration, log } = this.state;
-    if (!leadership || !hasSlowDisk(this.state)) return false;
-    const reached = configuration.voters
-      .filter((voter) => peerHealthProblem(this.state, voter) !== 'outOfTouch')
-      .flatMap((voter) => leadership.progress.get(voter) ?? []);
-    const storing = reached.filter(({ nextIndex }) => nextIndex > log.base.index);
-    const quorum = majority(configuration.voters.length);
-    return reached.length >= quorum && storing.length < quorum;
+    return isDiskBlockingCommits(this.state);
   }
 
   #handOver({ peerDisks, progress }: Leadership): void {

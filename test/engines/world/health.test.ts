@@ -194,6 +194,16 @@ test("with CheckQuorum off, the cluster's status reports ready: true even if fol
   assert.equal(statusOf(world).ready, true);
 });
 
+test('leadership can be transferred while a write waits for a snapshot from the slow disk of the leader', () => {
+  const world = withSnapshotForN3();
+  world.act(hang('n1'));
+  world.act({ type: 'restart', target: 'n3' });
+  assert.equal(ask(world, 'n1', 'SET a 1', 1500).state, 'pending');
+  world.act({ type: 'transfer', target: 'n2' });
+  world.advance(500);
+  assert.equal(statusOf(world).leader, 'n2');
+});
+
 test('an idle leader is replaced when its disk hangs and a follower needs a snapshot', () => {
   const world = withSnapshotForN3();
   ask(world, 'n1', 'SET a 1', 100);

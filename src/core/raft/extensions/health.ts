@@ -127,3 +127,18 @@ export function expectedWriteMs({ durable }: Readonly<RaftState>): number {
 export function hasSlowDisk(state: Readonly<RaftState>): boolean {
   return expectedWriteMs(state) >= state.options.electionTimeoutMsMax;
 }
+
+/**
+ * True when this leader's peers could elect another leader, but cannot commit without its slow disk, because too many
+ * of them wait for a snapshot from that disk.
+ */
+export function isDiskBlockingCommits(state: Readonly<RaftState>): boolean {
+  const { leadership, configuration } = state;
+  if (!leadership || !hasSlowDisk(state)) return false;
+  const reached = configuration.voters
+    .flatMap((voter) => leadership.progress.get(voter) ?? [])
+    .filter((progress) => isInTouch(state, progress));
+  const storing = reached.filter((progress) => !lacksCompactedEntries(state, progress));
+  const quorum = majority(configuration.voters.length);
+  return reached.length >= quorum && storing.length < quorum;
+}

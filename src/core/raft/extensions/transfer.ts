@@ -10,7 +10,7 @@ import { send } from '../outbox.js';
 import type { TransferReason } from '../reasons.js';
 import type { RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
-import { type HealthProblem, peerHealthProblem } from './health.js';
+import { type HealthProblem, isDiskBlockingCommits, peerHealthProblem } from './health.js';
 
 /**
  * Starts a leadership transfer (3.10):
@@ -29,13 +29,17 @@ export function startTransfer(state: RaftState, target: NodeId, reason?: Transfe
   return true;
 }
 
-/** During a leadership transfer, sends TimeoutNow once the target has the whole log and this node has applied it. */
+/**
+ * During a leadership transfer, sends TimeoutNow once the target has the whole log and this node has applied it. It
+ * does not wait for entries that only the next leader can commit.
+ */
 export function maybeSendTimeoutNow(state: RaftState): void {
   const { leadership, log, lastApplied } = state;
   const transfer = leadership?.transfer;
   if (!leadership || !transfer || transfer.timeoutNowIsSent) return;
   const hasAll = leadership.progress.get(transfer.target)?.matchIndex === log.lastIndex;
-  if (!hasAll || lastApplied !== log.lastIndex) return;
+  const lastAwaited = isDiskBlockingCommits(state) ? state.commitIndex : log.lastIndex;
+  if (!hasAll || lastApplied !== lastAwaited) return;
   transfer.timeoutNowIsSent = true;
   sendTimeoutNow(state, transfer.target);
 }
