@@ -51,6 +51,7 @@ export function createState(options: RaftOptions, durable: DurableState, nowMs: 
       lastIndex: log.lastIndex,
       writing: null,
       lastWaitedMs: 0,
+      writtenAtMs: Number.NEGATIVE_INFINITY,
       isTestDue: false,
     },
     snapshotReadAtMs: Number.NEGATIVE_INFINITY,

@@ -19,6 +19,7 @@ export {
   type HealthProblem,
   hasSlowDisk,
   healthProblems,
+  hungWriteMs,
   isCaughtUp,
   isDiskBlockingCommits,
   ownHealthProblem,
@@ -28,7 +29,7 @@ export {
 export type { MembershipChange, MembershipRefusal } from './extensions/membership.js';
 export { votersAfter } from './extensions/membership.js';
 export { hasLease, leaseShare } from './extensions/read-index.js';
-export { diskWaitIntervalMs, hungWriteMs } from './extensions/slow-disk.js';
+export { diskWaitIntervalMs } from './extensions/slow-disk.js';
 export { bestTransferTarget, startTransfer } from './extensions/transfer.js';
 export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.js';
 export type {

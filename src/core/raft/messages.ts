@@ -145,7 +145,7 @@ export interface LongTurn extends Envelope {
 }
 
 /**
- * Asks whether `target` is alive. A leader that cannot reach it sends this through a follower. It changes no term. Not in
+ * Asks whether `target` is alive and can write. Any other receiver forwards it to `target`. It changes no term. Not in
  * the dissertation; see extensions/ping.ts.
  */
 export interface Ping extends Envelope {
@@ -153,7 +153,7 @@ export interface Ping extends Envelope {
   readonly target: NodeId;
 }
 
-/** The reply of `target`, which returns through the same follower. */
+/** The reply of `target`, which returns by the way that the Ping came. */
 export interface PingReply extends Envelope {
   readonly type: 'PingReply';
   readonly target: NodeId;

@@ -107,6 +107,7 @@ export function recordPersisted(state: RaftState): void {
   state.durable.hardState = writing.hardState;
   state.durable.lastIndex = writing.lastIndex;
   state.durable.lastWaitedMs = writing.waitedMs;
+  state.durable.writtenAtMs = state.nowMs;
   state.durable.writing = null;
   if (writing.isTest && state.following) state.following.replyIsDue = true;
   recordChunkWritten(state, writing);

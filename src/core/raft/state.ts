@@ -183,6 +183,8 @@ export interface DiskProgress {
   writing: InflightWrite | null;
   /** The `waitedMs` of the previous write. */
   lastWaitedMs: number;
+  /** @internal When the previous write completed. */
+  writtenAtMs: number;
   /** @internal True when a write must begin even if nothing has changed (disk-test.ts). */
   isTestDue: boolean;
 }
@@ -206,8 +208,8 @@ export interface Stall {
   readonly commitIndex: LogIndex;
   /** The write's `waitedMs` when the period began. */
   readonly sinceMs: number;
-  /** When the leader last tested its peers. Null until it has. */
-  testedAtMs: number | null;
+  /** The earliest time for the leader's next pings. */
+  pingDueMs: number;
   /** When each voter last answered a ping (ping.ts). */
   readonly pingRepliedAtMs: Map<NodeId, number>;
 }

@@ -1,6 +1,6 @@
 /**
- * How long a replica lets requests wait, and which it refuses. Safety depends on none of these decisions, so a caller may
- * replace them.
+ * How long a replica lets requests wait, and which it refuses. Safety depends on none of these decisions, so a simulation
+ * may replace them.
  */
 
 import {

@@ -38,7 +38,7 @@ export class VoterPoll implements Poll {
   }
 
   get isOld(): boolean {
-    return this.#hasTaken(this.#state.options.electionTimeoutMsMax);
+    return this.#state.nowMs > this.#asked.atMs + this.#state.options.electionTimeoutMsMax;
   }
 
   resultFor(voters: readonly NodeId[]): 'passed' | 'waiting' | AdminOutcome {
@@ -49,7 +49,8 @@ export class VoterPoll implements Poll {
     const lagging = voters.filter((voter) => !silent.includes(voter) && this.#isLagging(voter));
     const missingMax = voters.length - majority(voters.length);
     if (silent.length + lagging.length <= missingMax) return 'passed';
-    const mayRecover = silent.length <= missingMax && !this.#hasTaken(this.#writeMsMax);
+    for (const voter of lagging) this.#allowForEarlierWrite(voter);
+    const mayRecover = silent.length <= missingMax && this.#state.nowMs <= this.#asked.deadlineMs;
     if (mayRecover || !this.isOld) return 'waiting';
     return { type: 'refused', reason: 'noQuorum', silent, ...(lagging.length > 0 && { lagging }) };
   }
@@ -59,11 +60,28 @@ export class VoterPoll implements Poll {
     const { log, commitIndex, nowMs: atMs } = this.#state;
     const testsDisks = voters.length !== log.configuration.voters.length;
     const round = this.#raft.startRound({ testsDisks });
-    return { round, testsDisks, atMs, commitIndex, configurationIndex: log.configurationIndex };
+    return {
+      round,
+      testsDisks,
+      atMs,
+      commitIndex,
+      configurationIndex: log.configurationIndex,
+      storedIndexes: new Map(voters.map((voter) => [voter, this.#storedIndexOf(voter)])),
+      deadlineMs: atMs + this.#writeMsMax,
+    };
   }
 
-  #hasTaken(ms: number): boolean {
-    return this.#state.nowMs > this.#asked.atMs + ms;
+  /** The test write waits behind any write that had already begun, so its time starts when that one has completed. */
+  #allowForEarlierWrite(voter: NodeId): void {
+    const { storedIndexes } = this.#asked;
+    if (this.#storedIndexOf(voter) <= (storedIndexes.get(voter) ?? Infinity)) return;
+    storedIndexes.delete(voter);
+    this.#asked.deadlineMs = this.#state.nowMs + this.#writeMsMax;
+  }
+
+  #storedIndexOf(voter: NodeId): number {
+    const { leadership, durable } = this.#state;
+    return leadership?.progress.get(voter)?.matchIndex ?? durable.lastIndex;
   }
 
   #isSilent(voter: NodeId): boolean {
@@ -88,4 +106,8 @@ interface Question {
   readonly atMs: number;
   readonly commitIndex: number;
   readonly configurationIndex: number;
+  /** The last index on each voter's disk, for the voters that have stored nothing since. */
+  readonly storedIndexes: Map<NodeId, number>;
+  /** When the voters must have completed their writes. */
+  deadlineMs: number;
 }

@@ -1,4 +1,4 @@
-/** When the nodes of recipe versions 4 and 5 refused reads and membership changes. Used only to replay those recipes. */
+/** When the nodes of recipe versions 1 to 5 refused reads and membership changes. Used only to replay those recipes. */
 
 import {
   type AdminOutcome,

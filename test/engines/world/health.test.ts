@@ -99,6 +99,8 @@ test("the cluster refuses to remove a follower while the leader's disk hangs", (
 for (const [delayMs, writeCount] of [
   [700, 1],
   [2000, 30],
+  [2600, 30],
+  [4000, 1],
   [4500, 0],
 ] as const)
   test(`a follower can be removed while the other follower takes ${delayMs} ms for a write`, () => {
@@ -106,10 +108,19 @@ for (const [delayMs, writeCount] of [
     world.act({ type: 'disk', target: 'n3', fault: { type: 'slow', delayMs } });
     for (let writes = 0; writes < writeCount; writes += 1) ask(world, 'n1', 'INCR count', 200);
     world.act({ type: 'remove', target: 'n2' });
-    world.advance(10_000);
+    world.advance(15_000);
     assert.deepEqual([votersOf(world), warningsOf(world)], [['n1', 'n3'], []]);
     assert.equal(ask(world, 'n1', 'SET a 1', 5000).state, 'done');
   });
+
+test('a removal is refused if a needed disk makes progress, but takes longer for a write than a request may', () => {
+  const world = worldLedByN1();
+  world.act({ type: 'disk', target: 'n3', fault: { type: 'slow', delayMs: 5500 } });
+  ask(world, 'n1', 'SET a 1', 3000);
+  world.act({ type: 'remove', target: 'n2' });
+  world.advance(15_000);
+  assert.match(warningsOf(world).join(), /n3 is behind or not completing writes/);
+});
 
 test('an add whose promotion is refused says that it has left a learner', () => {
   const world = worldLedByN1();

@@ -143,6 +143,22 @@ for (const type of ['kill', 'pause', 'isolate'] as const)
     assert.equal(read.state, 'done');
   });
 
+for (const delayMs of [8000, 60_000])
+  test(`a leader whose disk hangs stays if the voter behind a cut takes ${delayMs} ms for a write`, () => {
+    const world = worldWithSlowDisks([60_000, delayMs, 0]);
+    world.act({ ...cut, from: 'n1', to: 'n2' });
+    write(world, 50_000);
+    assert.deepEqual([handoversOf(world), statusOf(world).leader], [[], 'n1']);
+  });
+
+test('a leader whose disk hangs steps down if it needs a link that is too slow to commit anything', () => {
+  const world = worldWithSlowDisks([60_000, 0, 0]);
+  world.act({ ...cut, from: 'n1', to: 'n2', drop: 0, delayMs: 5000 });
+  world.advance(13_000);
+  write(world, 8000);
+  assert.equal(write(world, 100), 'done');
+});
+
 test('a leader whose disk hangs steps down once a dead voter returns behind a cut', () => {
   const world = worldWithSlowDisks([60_000, 0, 0]);
   world.act({ type: 'kill', target: 'n3' });

@@ -9,13 +9,8 @@ import type { FollowerState, Leadership, RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
 
 /** Starts a test of this leader's disk and of its peers' disks. Call it right after starting a heartbeat round. */
-export function startDiskTest(state: RaftState, leadership: Leadership): void {
+export function startDiskTest(state: RaftState, { progress, rounds }: Leadership): void {
   state.durable.isTestDue = true;
-  startPeerDiskTest(leadership);
-}
-
-/** Like `startDiskTest`, but leaves out this leader's own disk. */
-export function startPeerDiskTest({ progress, rounds }: Leadership): void {
   for (const peer of progress.values()) peer.diskTest = rounds.latest;
 }
 

@@ -5,6 +5,7 @@
 
 import { keepsUp, lagMsMax, updateCatchUp } from '../catch-up.js';
 import { isVoter } from '../configuration.js';
+import type { RaftOptions } from '../options.js';
 import { isHardStateDurable } from '../outbox.js';
 import type { Progress } from '../progress.js';
 import { majority } from '../quorum.js';
@@ -116,6 +117,11 @@ function isInTouch({ nowMs, options }: Readonly<RaftState>, progress: Progress):
 
 function lacksCompactedEntries({ log }: Readonly<RaftState>, { nextIndex }: Progress): boolean {
   return nextIndex <= log.base.index;
+}
+
+/** A write hangs once it has taken this long. Until then, the others usually commit without it (10.2.1). */
+export function hungWriteMs(options: Pick<RaftOptions, 'electionTimeoutMsMax'>): number {
+  return 10 * options.electionTimeoutMsMax;
 }
 
 /** How long the write in flight is likely to take: at least as long as the previous one. */

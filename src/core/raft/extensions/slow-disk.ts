@@ -9,18 +9,14 @@ import type { RaftOptions } from '../options.js';
 import { isHardStateDurable, send } from '../outbox.js';
 import { majority } from '../quorum.js';
 import { becomeFollower, startElectionTimer } from '../roles.js';
-import type { InflightWrite, Leadership, RaftState, Stall } from '../state.js';
+import type { InflightWrite, Leadership, RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
-import { awaitsDiskTest, startPeerDiskTest } from './disk-test.js';
-import { expectedWriteMs, peerHealthProblem } from './health.js';
-import { answersPings, pingSilentVoters } from './ping.js';
-import { startRound } from './read-index.js';
+import { expectedWriteMs, hungWriteMs } from './health.js';
+import { pingVoters } from './ping.js';
 import { sendTimeoutNow, startTransfer } from './transfer.js';
 
-/** A write hangs once it has taken this long. Until then, the others usually commit without it (10.2.1). */
-export function hungWriteMs(options: Pick<RaftOptions, 'electionTimeoutMsMax'>): number {
-  return 10 * options.electionTimeoutMsMax;
-}
+/** Pings start this many election timeouts before a leader would step down, because an idle voter skips the first. */
+const pingTimeouts = 2;
 
 /** How often to report a write in flight. It is slow from the second report on, so one stall of the thread is not. */
 export function diskWaitIntervalMs({ electionTimeoutMsMin }: RaftOptions): number {
@@ -97,7 +93,7 @@ function timePeerDisks({ log, nowMs, options }: RaftState, { peerDisks, progress
   peerDisks.dueMs = nowMs + options.electionTimeoutMsMax;
 }
 
-/** Returns the voters that are in contact and store entries quickly. Among others, leadership would go in circles. */
+/** Returns the voters that are in contact and store entries quickly. Among slower ones, leadership would go in circles. */
 function quickVoters(state: RaftState, { peerDisks, progress }: Leadership): NodeId[] {
   const { commitIndex, durable, nowMs, options } = state;
   // Peers prove nothing by holding entries that this disk has stored too.
@@ -116,36 +112,23 @@ function quickVoters(state: RaftState, { peerDisks, progress }: Leadership): Nod
  * leader would step down in turn.
  */
 function maybeStepDown(state: RaftState, leadership: Leadership, writing: InflightWrite): void {
-  const { commitIndex, configuration, log, options } = state;
+  const { commitIndex, configuration, log, nowMs, options } = state;
   if (writing.stall?.commitIndex !== commitIndex) {
     const sinceMs = writing.waitedMs - diskWaitIntervalMs(options);
-    writing.stall = { commitIndex, sinceMs, testedAtMs: null, pingRepliedAtMs: new Map() };
+    writing.stall = { commitIndex, sinceMs, pingDueMs: nowMs, pingRepliedAtMs: new Map() };
   }
-  const leftMs = writing.stall.sinceMs + hungWriteMs(options) - writing.waitedMs;
-  if (leftMs <= options.electionTimeoutMsMax) testPeers(state, leadership, writing.stall);
-  if (leftMs > 0) return;
-  const working = configuration.voters.filter((id) => id !== state.id && isWorking(state, id));
-  if (working.length < majority(configuration.voters.length)) return;
-  // A head start keeps this node from winning the next election too, once its write has completed.
-  const target = working.find(
-    (id) => !awaitsDiskTest(state, id) && leadership.progress.get(id)?.matchIndex === log.lastIndex,
+  const { stall } = writing;
+  const leftMs = stall.sinceMs + hungWriteMs(options) - writing.waitedMs;
+  if (leftMs <= pingTimeouts * options.electionTimeoutMsMax && nowMs >= stall.pingDueMs) {
+    stall.pingDueMs = nowMs + options.electionTimeoutMsMax;
+    pingVoters(state);
+  }
+  const working = configuration.voters.filter(
+    (voter) => nowMs - (stall.pingRepliedAtMs.get(voter) ?? -Infinity) < hungWriteMs(options),
   );
+  if (leftMs > 0 || working.length < majority(configuration.voters.length)) return;
+  // TimeoutNow gives a working voter a head start. Otherwise this node might finish its write, and be elected again.
+  const target = working.find((id) => leadership.progress.get(id)?.matchIndex === log.lastIndex);
   if (target) sendTimeoutNow(state, target);
   becomeFollower(state, state.currentTerm, null, { type: 'diskHung' });
-}
-
-/** Asks the peers for one test write, and pings the silent ones once per election timeout. */
-function testPeers(state: RaftState, leadership: Leadership, stall: Stall): void {
-  if (stall.testedAtMs === null) {
-    startRound(state);
-    startPeerDiskTest(leadership);
-  } else if (state.nowMs < stall.testedAtMs + state.options.electionTimeoutMsMax) return;
-  stall.testedAtMs = state.nowMs;
-  pingSilentVoters(state);
-}
-
-/** True when a peer has completed its test write. The disk of a peer behind a cut cannot be tested, so it is trusted. */
-function isWorking(state: RaftState, peer: NodeId): boolean {
-  const isSilent = peerHealthProblem(state, peer) === 'outOfTouch';
-  return isSilent ? answersPings(state, peer) : !awaitsDiskTest(state, peer);
 }

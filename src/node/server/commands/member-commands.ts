@@ -19,7 +19,7 @@ import type { Args, ServerCommand } from './server-command.js';
 type ParseAdminCommand = (node: NodeContext, args: Args) => AdminCommand | string;
 
 const changeReply =
-  '`OK` when the change is committed. Without `FORCE`, the error `NOQUORUM` if the healthy voters would be no majority.';
+  '`OK` when the change is committed. Without `FORCE`, the error `NOQUORUM` if no majority of the resulting voters could complete a write in time.';
 const invalidId = 'ERR a node id is 1 to 64 letters, digits, - and _';
 
 /**

@@ -53,7 +53,7 @@ export const flags = [
     argument: 'id',
     help:
       'run only in the cluster that -init gave this id, and never create one; a node that starts without ' +
-      'data or after its removal joins again through -join; after that, never start it on its old data',
+      'data or after its removal joins again through -join; after that, never start it on an older copy of its data',
   },
   {
     name: 'config',

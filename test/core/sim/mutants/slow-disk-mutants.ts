@@ -49,8 +49,8 @@ class StaysBehindCut extends HookedReplica {
 
 class StepsDownAmongSlowDisks extends HookedReplica {
   override handle(input: Input): void {
-    const { stall } = this.state.durable.writing ?? {};
-    if (stall) stall.testedAtMs ??= this.state.nowMs;
+    const isPing = input.type === 'message' && input.message.type === 'Ping';
+    if (isPing) this.state.durable.writtenAtMs = this.state.nowMs;
     super.handle(input);
   }
 }
