@@ -35,7 +35,8 @@ export function checkHealthyMajority(world: DisturbedCluster): void {
     for (const node of absent) world.revive(node);
   }
   const timeoutsMax = commitTimeoutsMax + catchUpMsOf(world) / electionTimeoutMsMax;
-  const isCut = breakAllBut(world, healthy);
+  breakOtherNodes(world, healthy);
+  const isCut = breakOtherLinks(world, healthy);
   const { lastIndex } = checkers.committed;
   const hasCommitted = () =>
     checkers.committed.lastIndex > lastIndex &&
@@ -53,9 +54,9 @@ export function checkHealthyMajority(world: DisturbedCluster): void {
 
 type IsCut = (one: SimNode, other: SimNode) => boolean;
 
-/** Kills the other nodes, slows their disks, and cuts their links. Returns which links are cut in some direction. */
-function breakAllBut(world: DisturbedCluster, healthy: readonly SimNode[]): IsCut {
-  const { prng, nodes, network, settings } = world;
+/** Kills some of the other nodes, and slows the disks of others. */
+function breakOtherNodes(world: DisturbedCluster, healthy: readonly SimNode[]): void {
+  const { prng, nodes, settings } = world;
   for (const node of nodes.filter((each) => !healthy.includes(each))) {
     const fault = prng.pick(['none', 'dead', 'disk', 'disk', 'disk']);
     if (fault === 'dead') world.stop(node);
@@ -64,11 +65,22 @@ function breakAllBut(world: DisturbedCluster, healthy: readonly SimNode[]): IsCu
     // A read waits behind a write that hangs.
     if (hangs(world, node)) node.readDelayMs = node.writeDelayMs;
   }
+}
+
+/** Cuts links of the other nodes, or makes them slow or lossy. Returns which links are cut in some direction. */
+function breakOtherLinks(world: DisturbedCluster, healthy: readonly SimNode[]): IsCut {
+  const { prng, nodes, network, settings } = world;
   const cutChance = prng.pick([0.1, 0.25, 0.5]);
+  const impairedChance = prng.pick([0, 0.3]);
   const cuts = new Set<string>();
   for (const from of nodes) {
     for (const to of nodes) {
-      if ((healthy.includes(from) && healthy.includes(to)) || !prng.chance(cutChance)) continue;
+      if (healthy.includes(from) && healthy.includes(to)) continue;
+      if (prng.chance(impairedChance)) {
+        const delayMs = prng.pick([0, 0.5, 2]) * settings.replica.electionTimeoutMsMax;
+        network.impair(from.index, to.index, { dropChance: prng.pick([0, 0.3]), delayMs });
+      }
+      if (!prng.chance(cutChance)) continue;
       network.cut(from.index, to.index);
       cuts.add(`${from.id} ${to.id}`).add(`${to.id} ${from.id}`);
     }

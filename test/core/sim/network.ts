@@ -7,6 +7,12 @@ import type { NetworkSettings } from './settings.js';
 /** The most messages in flight in the whole cluster. Further messages are dropped. */
 const inFlightMax = 600;
 
+/** A lasting fault of one link, in addition to the network's settings. */
+interface LinkFault {
+  readonly dropChance: number;
+  readonly delayMs: number;
+}
+
 /** Decides for each message whether and when it arrives. */
 export class Network {
   readonly #nodeCount: number;
@@ -15,6 +21,7 @@ export class Network {
   readonly #isCut: boolean[];
   readonly #cloggedUntilMs: number[];
   readonly #lastArrivalMs: number[];
+  readonly #faults = new Map<number, LinkFault>();
   #inFlight = 0;
   /** How long each snapshot chunk occupies its link. Later messages wait behind it. */
   chunkMs = 0;
@@ -37,7 +44,9 @@ export class Network {
     const link = from * this.#nodeCount + to;
     if (this.#isCut[link] || this.#inFlight >= inFlightMax) return null;
     if (dropChance > 0 && this.#prng.chance(dropChance)) return null;
-    let atMs = nowMs + delayMsMin + exponential(this.#prng, delayMsMean);
+    const fault = this.#faults.get(link);
+    if (fault && this.#prng.chance(fault.dropChance)) return null;
+    let atMs = nowMs + delayMsMin + exponential(this.#prng, delayMsMean) + (fault?.delayMs ?? 0);
     const isLate = lateChance > 0 && this.#prng.chance(lateChance);
     if (isLate) atMs += this.#prng.next() * lateMsMax;
     atMs = Math.max(atMs, this.#cloggedUntilMs[link] as number);
@@ -79,7 +88,12 @@ export class Network {
     this.#cloggedUntilMs[from * this.#nodeCount + to] = untilMs;
   }
 
+  impair(from: number, to: number, fault: LinkFault): void {
+    this.#faults.set(from * this.#nodeCount + to, fault);
+  }
+
   heal(): void {
+    this.#faults.clear();
     this.#isCut.fill(false);
     this.#cloggedUntilMs.fill(0);
   }
