@@ -1,6 +1,6 @@
 /** Planted bugs in the handling of slow disks. */
 
-import { type Message, peerHealthProblem } from '../../../../src/core/raft/index.js';
+import type { Message } from '../../../../src/core/raft/index.js';
 import type { Input } from '../../../../src/core/replica/index.js';
 import { HookedReplica, type Mutant, plant } from './mutant.js';
 
@@ -36,14 +36,10 @@ class LeadsWithHungDisk extends HookedReplica {
   }
 }
 
+/** Pings voters only directly, and so takes one behind a cut for dead. */
 class StaysBehindCut extends HookedReplica {
-  override handle(input: Input): void {
-    const { stall } = this.state.durable.writing ?? {};
-    const isCut = [...(this.state.leadership?.progress.keys() ?? [])].some(
-      (peer) => peerHealthProblem(this.state, peer) === 'outOfTouch',
-    );
-    if (stall && isCut) Object.assign(stall, { sinceMs: Infinity });
-    super.handle(input);
+  protected override sent(message: Message): Message[] {
+    return message.type === 'Ping' && message.to !== message.target ? [] : [message];
   }
 }
 
@@ -91,7 +87,7 @@ export const slowDiskMutants: readonly Mutant[] = [
   ),
   plant('keeps leading with a hung disk', LeadsWithHungDisk, 'slow-disks'),
   plant(
-    'does not step down with a hung disk while a peer is cut off',
+    'does not step down with a hung disk while a voter is cut off',
     StaysBehindCut,
     'healthy-majority',
   ),
