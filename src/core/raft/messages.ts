@@ -144,19 +144,15 @@ export interface LongTurn extends Envelope {
   readonly forMs: number;
 }
 
-/**
- * Asks whether `target` is alive and can write. Any other receiver forwards it to `target`. It changes no term. Not in
- * the dissertation; see extensions/ping.ts.
- */
+/** Asks whether the receiver is alive and can write. It changes no term. Not in the dissertation; see extensions/ping.ts. */
 export interface Ping extends Envelope {
   readonly type: 'Ping';
-  readonly target: NodeId;
 }
 
-/** The reply of `target`, which returns by the way that the Ping came. */
 export interface PingReply extends Envelope {
   readonly type: 'PingReply';
-  readonly target: NodeId;
+  /** The voter that can write: the sender, or a voter whose reply the sender forwards. */
+  readonly voter: NodeId;
 }
 
 export type Message =

@@ -85,9 +85,9 @@ function detailsOf(message: Message): string {
       if (message.forMs === 0) return 'its votes are late, because its disk is slow';
       return `silent for up to ${message.forMs} ms, since a command takes long`;
     case 'Ping':
-      return `can ${message.target} write?`;
+      return `can ${message.to} write?`;
     case 'PingReply':
-      return `${message.target} can write`;
+      return `${message.voter} can write`;
     default:
       return unreachable(message);
   }

@@ -196,13 +196,10 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
     },
     read: (reader, envelope) => ({ ...envelope, forMs: reader.varint() }),
   },
-  Ping: {
-    write: (writer, { target }) => writer.bytes(target),
-    read: (reader, envelope) => ({ ...envelope, target: nodeId(reader.bytes()) }),
-  },
+  Ping: { write() {}, read: (_, envelope) => envelope },
   PingReply: {
-    write: (writer, { target }) => writer.bytes(target),
-    read: (reader, envelope) => ({ ...envelope, target: nodeId(reader.bytes()) }),
+    write: (writer, { voter }) => writer.bytes(voter),
+    read: (reader, envelope) => ({ ...envelope, voter: nodeId(reader.bytes()) }),
   },
   Publish: {
     write(writer, { isSharded, channel, text }) {

@@ -100,10 +100,10 @@ function describeBody(message: Message): string {
     case 'InstallSnapshotReply':
       return `${term} wants chunk ${message.nextChunk} of ..${message.snapshotIndex}`;
     case 'TimeoutNow':
-      return term;
     case 'Ping':
+      return term;
     case 'PingReply':
-      return `${term} ${message.target}`;
+      return `${term} ${message.voter}`;
     case 'LongTurn':
       return `${term} for ${message.forMs} ms`;
   }

@@ -118,8 +118,8 @@ const arbitraries: { readonly [T in PeerMessage['type']]: fc.Arbitrary<PeerMessa
   // Exclude term 0. On the wire, a LongTurn of term 0 is not a message of its own, but carries extra fields for the
   // next message.
   LongTurn: message('LongTurn', fc.record({ forMs: fc.nat() })).filter(({ term }) => term > 0),
-  Ping: message('Ping', fc.record({ target: fc.constantFrom(sender, receiver) })),
-  PingReply: message('PingReply', fc.record({ target: fc.constantFrom(sender, receiver) })),
+  Ping: message('Ping', fc.record({})),
+  PingReply: message('PingReply', fc.record({ voter: fc.constantFrom(sender, receiver) })),
   Publish: message('Publish', fc.record({ isSharded: fc.boolean(), channel: data, text: data })),
   Digests: message(
     'Digests',

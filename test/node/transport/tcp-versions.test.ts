@@ -62,7 +62,7 @@ for (const [version, types] of [
     await until(() => transport.isLinked(sender));
     const back = { from: receiver, to: sender };
     transport.send([
-      { type: 'Ping', ...back, term: vote(1).term, target: sender },
+      { type: 'Ping', ...back, term: vote(1).term },
       { ...vote(2), ...back },
     ]);
     await far.receivedTerm(2);

@@ -179,12 +179,9 @@ const forms: readonly [PeerMessage, readonly number[]][] = [
     }),
     [6, 2, 1, 0, 2, 6, 4, 1],
   ],
+  [{ type: 'Ping', from: sender, to: receiver, term: 2 as Term }, [15, 2]],
   [
-    { type: 'Ping', from: sender, to: receiver, term: 2 as Term, target: nodeId('n3') },
-    [15, 2, 2, 0x6e, 0x33],
-  ],
-  [
-    { type: 'PingReply', from: sender, to: receiver, term: 2 as Term, target: nodeId('n3') },
+    { type: 'PingReply', from: sender, to: receiver, term: 2 as Term, voter: nodeId('n3') },
     [16, 2, 2, 0x6e, 0x33],
   ],
   [raft.readIndex(sender, receiver, 2, 70, 'round'), [7, 2, 70, 0]],

@@ -1,6 +1,6 @@
 /**
  * Lets a leader whose disk hangs find out which voters could replace it. A voter answers a ping only if its own disk works.
- * Pings also travel through the other voters, because the leader could not tell a dead voter from one behind a cut
+ * Followers repeat the ping to each other, because the leader could not tell a dead voter from one behind a cut
  * otherwise. Not in the dissertation, and safety does not depend on it.
  */
 
@@ -9,21 +9,20 @@ import { send } from '../outbox.js';
 import type { RaftState } from '../state.js';
 import { hungWriteMs } from './health.js';
 
-/** Pings each of the other voters, both directly and through each of the rest. */
+/** Pings all other voters except the leader. */
 export function pingVoters(state: RaftState): void {
-  const { id: from, currentTerm: term, configuration } = state;
-  const peers = configuration.voters.filter((voter) => voter !== from);
-  for (const to of peers) {
-    for (const target of peers) send(state, { type: 'Ping', from, to, term, target });
+  const { id: from, currentTerm: term, configuration, leaderId } = state;
+  for (const to of configuration.voters) {
+    if (to !== from && to !== leaderId) send(state, { type: 'Ping', from, to, term });
   }
 }
 
-/** An idle target does not know whether its disk works, so it makes a test write, and answers the next ping. */
-export function handlePing(state: RaftState, { from: sender, target }: Ping): void {
-  const { id: from, currentTerm: term, durable } = state;
-  if (target !== from) send(state, { type: 'Ping', from, to: target, term, target });
-  else if (hasJustWritten(state))
-    send(state, { type: 'PingReply', from, to: sender, term, target });
+/** An idle voter does not know whether its disk works, so it makes a test write, and answers a later ping. */
+export function handlePing(state: RaftState, { from: sender }: Ping): void {
+  const { id: from, currentTerm: term, leaderId, durable } = state;
+  if (sender === leaderId) pingVoters(state);
+  if (hasJustWritten(state))
+    send(state, { type: 'PingReply', from, to: sender, term, voter: from });
   else if (!durable.writing) durable.isTestDue = true;
 }
 
@@ -33,10 +32,10 @@ function hasJustWritten({ durable, nowMs, options }: RaftState): boolean {
   return isRecent && durable.lastWaitedMs < hungWriteMs(options);
 }
 
-/** A follower forwards the target's reply to its leader, which notes the time. */
-export function handlePingReply(state: RaftState, { from: sender, target }: PingReply): void {
+/** A follower forwards another voter's reply to its leader, which notes the time. */
+export function handlePingReply(state: RaftState, { from: sender, voter }: PingReply): void {
   const { id: from, currentTerm: term, leaderId, leadership, durable, nowMs } = state;
-  if (leadership) durable.writing?.stall?.pingRepliedAtMs.set(target, nowMs);
-  else if (leaderId !== null && sender === target)
-    send(state, { type: 'PingReply', from, to: leaderId, term, target });
+  if (leadership) durable.writing?.stall?.pingRepliedAtMs.set(voter, nowMs);
+  else if (leaderId !== null && sender === voter)
+    send(state, { type: 'PingReply', from, to: leaderId, term, voter });
 }

@@ -36,10 +36,10 @@ class LeadsWithHungDisk extends HookedReplica {
   }
 }
 
-/** Pings voters only directly, and so takes one behind a cut for dead. */
+/** Does not repeat its leader's pings, so the leader takes a voter behind a cut for dead. */
 class StaysBehindCut extends HookedReplica {
   protected override sent(message: Message): Message[] {
-    return message.type === 'Ping' && message.to !== message.target ? [] : [message];
+    return message.type === 'Ping' && this.state.role === 'follower' ? [] : [message];
   }
 }
 
