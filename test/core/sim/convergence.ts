@@ -146,7 +146,8 @@ export function limitOf(world: DisturbedCluster): number {
 
 /**
  * Returns how long it may take to send the longest log and the snapshot in the smallest pieces. It adds time for large
- * writes that are not logged yet, for pending operations of slow disks, and for each unapplied entry to be a slow command.
+ * writes that are not logged yet, for pending operations of slow disks, and for each unapplied entry and each
+ * queued write to be a slow command.
  */
 export function catchUpMsOf(world: DisturbedCluster): number {
   const { nowMs, nodes, settings } = world;
@@ -156,7 +157,7 @@ export function catchUpMsOf(world: DisturbedCluster): number {
   const sendMs = pieces * pieceMsOf(settings) + snapshotMsMax(world);
   const diskMs = Math.max(0, ...nodes.map(({ diskBusyUntilMs }) => diskBusyUntilMs - nowMs));
   const unapplied = Math.max(0, Math.max(...logs) - lastAppliedMin(world));
-  const applyMs = unapplied * longTurnMsMaxOf(settings.replica);
+  const applyMs = (unapplied + queuedWriteCount(nodes)) * longTurnMsMaxOf(settings.replica);
   return sendMs + diskMs + applyMs;
 }
 
@@ -196,6 +197,11 @@ function snapshotBytesMax(machine: StateMachine | undefined): number {
   for (const store of machine.keyspace.filled())
     for (const [, value] of entriesOf(store)) bytes += textOf(value)?.length ?? 0;
   return bytes;
+}
+
+function queuedWriteCount(nodes: readonly SimNode[]): number {
+  const open = nodes.flatMap(({ openOperations }) => [...openOperations]);
+  return open.filter(({ command, index }) => command.spec.kind === 'write' && index === 0).length;
 }
 
 function waitingBytes(nodes: readonly SimNode[]): number {

@@ -195,6 +195,10 @@ const regressions: readonly Regression[] = [
     reason: 'a leader tested no disks before it removed a learner that had just been promoted',
   },
   { seed: 1232101067, reason: 'nodes with slow disks split the vote in the same rhythm for ever' },
+  {
+    seed: 1233323498,
+    reason: 'the time allowed for recovery left out slow commands that were not logged yet',
+  },
 ];
 
 for (const { seed, reason } of regressions) {
