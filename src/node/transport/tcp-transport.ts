@@ -72,8 +72,8 @@ export class TcpTransport implements Transport {
   readonly #pendingHandshakes = new PendingHandshakes();
   /** Each peer's inbound connection, once its handshake has succeeded. */
   readonly #inboundSockets = new Map<NodeId, Socket>();
-  /** The connected peers that can decode pings. An older release would close the connection. */
-  readonly #peersWithPings = new Set<NodeId>();
+  /** The connected peers whose release cannot decode a ping, and would close the connection. */
+  readonly #peersWithoutPings = new Set<NodeId>();
   readonly #writer = new ByteWriter();
   #port = 0;
 
@@ -160,9 +160,9 @@ export class TcpTransport implements Transport {
   send(messages: readonly PeerMessage[]): void {
     for (const [peer, link] of this.#links) {
       if (!link.hasRoom) continue;
-      const known = this.#peersWithPings.has(peer)
-        ? messages
-        : messages.filter(({ type }) => type !== 'Ping' && type !== 'PingReply');
+      const known = this.#peersWithoutPings.has(peer)
+        ? messages.filter(({ type }) => type !== 'Ping' && type !== 'PingReply')
+        : messages;
       link.send(encodeFrames(this.#writer, known, peer));
     }
   }
@@ -196,12 +196,12 @@ export class TcpTransport implements Transport {
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);
-    if (hello.versionMax >= pingVersion) this.#peersWithPings.add(from);
-    else this.#peersWithPings.delete(from);
+    if (hello.versionMax < pingVersion) this.#peersWithoutPings.add(from);
+    else this.#peersWithoutPings.delete(from);
     socket.once('close', () => {
       if (this.#inboundSockets.get(from) !== socket) return;
       this.#inboundSockets.delete(from);
-      this.#peersWithPings.delete(from);
+      this.#peersWithoutPings.delete(from);
       if (advertisedAddresses) this.#handlers.onPeerDisconnected?.(from);
     });
     if (advertisedAddresses)
