@@ -97,7 +97,7 @@ test(
     const run = start(t, folder, ['--inspect-brk=0', 'e2e']);
     const { inspector, socket } = await Inspector.connect(t, (await run.printed(/ws:\S+/))[0]);
     const bundle = pathToFileURL(join(root, 'dist/app/node/node.cjs'));
-    const line = lineOf(election, 'function voteRefusal(') + 1;
+    const line = lineOf(election, 'return mayNotVoteFor(');
     const lineNumber = builtLineOf(new URL(`${bundle}.map`), election, line);
     const maps = new Set<string>();
     const stops = new EventEmitter();
