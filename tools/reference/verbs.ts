@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { assertPresent } from '../../src/core/base/index.js';
 import { usageOfVerb, type Verb, verbGroups, verbs } from '../../src/core/control/index.js';
 import { buildProgram } from '../../src/programs/cli/cluster/program.js';
+import { verbDetails } from '../../src/programs/cli/cluster/verb-details.js';
 import { exitCodesSection } from './exit-codes.js';
 import { codeBlock, plain, sentence, table } from './markdown.js';
 import { optionCells, ownOptionsOf, withoutDefault } from './option-rows.js';
@@ -65,7 +66,7 @@ function verbSection(verb: Verb, command: Command): string {
   return [
     `### ${verb.name}`,
     `\`${usage}\`${isShellOnly ? ' · *Shell only*' : ''}`,
-    [sentence(verb.summary), ...(verb.details ? [plain(verb.details)] : [])].join(' '),
+    [sentence(verb.summary), plain(verbDetails[verb.name] ?? '')].join(' ').trimEnd(),
     ...(verb.name === 'up' ? ['See [the options of `up`](up-options.md).'] : fieldTable(command)),
     codeBlock('text', verb.examples.map((example) => `leto-cluster ${example}`).join('\n')),
     ...command.commands.flatMap((inner) => innerSection(verb, inner)),

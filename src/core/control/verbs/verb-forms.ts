@@ -17,8 +17,6 @@ interface VerbHelp {
   readonly group: keyof typeof verbGroups;
   /** One line of `leto-cluster --help`, which has room for 67 characters. */
   readonly summary: string;
-  /** A longer description, for the subcommand's own `--help` and for docs/reference/verbs.md. */
-  readonly details?: string;
   /** Example command lines for `--help`, without the leading `leto-cluster`. */
   readonly examples: readonly string[];
 }

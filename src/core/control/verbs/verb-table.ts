@@ -48,7 +48,6 @@ const table = [
   shellVerb('up', {
     group: 'run',
     summary: 'starts a cluster and shows it in the terminal UI',
-    details: 'The cluster runs in the foreground until you quit, or in the background with `-d`.',
     examples: [
       'up',
       'up -n 5 --data-dir ./data',
@@ -61,8 +60,6 @@ const table = [
   shellVerb('down', {
     group: 'run',
     summary: 'stops the cluster and keeps its data',
-    details:
-      'A cluster that was started without `--data-dir` has temporary data, which is deleted.',
     examples: ['down', 'down --all'],
   }),
   shellVerb('destroy', {
@@ -74,8 +71,6 @@ const table = [
   shellVerb('send', {
     group: 'run',
     summary: 'sends Redis commands to a node, as redis-cli does',
-    details:
-      'Give the words of one command, or a whole line as one argument. In a line, quotes work as in redis-cli, `;` separates commands that share a connection, `<1000 bytes>` is a value of that size, and `\\u0024` is the character with that code. It prints one reply for each command, so it cannot follow SUBSCRIBE or MONITOR. The exit code is 1 if a reply is an error.',
     examples: [
       'send leader set greeting hello',
       'send n2 "raft reads local; get greeting"',
@@ -85,8 +80,6 @@ const table = [
   intentVerb('add', {
     group: 'run',
     summary: 'starts a new node and adds it to the cluster',
-    details:
-      'Membership changes go through Raft while clients are served. The node becomes a voter when it has caught up.',
     fields: {
       learner: flag('--learner', 'the node receives the log, but has no vote until it is promoted'),
       force,
@@ -102,7 +95,6 @@ const table = [
   intentVerb('remove', {
     group: 'run',
     summary: 'removes a node from the cluster',
-    details: 'The change goes through Raft. The node keeps its data, and `add` brings it back.',
     fields: { target: nodeOrLeader, force },
     examples: ['remove n4', 'remove leader'],
   }),
@@ -131,14 +123,11 @@ const table = [
   shellVerb('export', {
     group: 'run',
     summary: 'copies all data to a Redis server or to a file of commands',
-    details:
-      'The copy is of one moment, and clients are served meanwhile. A file suits `import` and `redis-cli --pipe`.',
     examples: ['export redis://localhost:6379', 'export data.resp --force'],
   }),
   shellVerb('import', {
     group: 'run',
     summary: 'copies all data from a Redis server or from an exported file',
-    details: 'For an exact copy of a server, stop the clients that write to it first.',
     examples: ['import redis://localhost:6379', 'import data.resp --join :5379'],
   }),
 
@@ -151,7 +140,6 @@ const table = [
   intentVerb('stop', {
     group: 'break',
     summary: 'stops a node gracefully',
-    details: 'A leader transfers its leadership first, so that no write is left uncertain.',
     fields: { target: nodeOrLeader },
     examples: ['stop leader', 'stop n2'],
   }),
@@ -164,7 +152,6 @@ const table = [
   intentVerb('pause', {
     group: 'break',
     summary: 'freezes a node, like a long garbage collection',
-    details: 'A paused node runs no timers, handles no messages and answers no clients.',
     fields: { target: nodeOrLeader },
     examples: ['pause leader', 'pause n2'],
   }),
@@ -177,7 +164,6 @@ const table = [
   intentVerb('cut', {
     group: 'break',
     summary: 'cuts the link between two nodes',
-    details: 'Messages are lost, but connections stay open.',
     fields: { ...linkEnds, oneWay: flag('--one-way', 'lose only what <a> sends to <b>') },
     check: checkLinkIntent,
     examples: ['cut n1 n2', 'cut n1 n2 --one-way'],
@@ -185,7 +171,6 @@ const table = [
   intentVerb('partition', {
     group: 'break',
     summary: 'splits the nodes into groups that cannot reach each other',
-    details: 'Links between groups are cut, and cut links within a group are restored.',
     fields: {
       groups: repeated(
         'groups',
@@ -205,8 +190,6 @@ const table = [
   intentVerb('link', {
     group: 'break',
     summary: 'makes a link lossy or slow',
-    details:
-      'Each call replaces the loss, delay and jitter of the link, so `link` without options clears them. A cut link stays cut.',
     fields: {
       ...linkEnds,
       oneWay: flag('--one-way', 'change only the direction from <a> to <b>'),
@@ -257,8 +240,6 @@ const table = [
   mappedVerb('disk', {
     group: 'break',
     summary: "breaks or repairs a node's disk",
-    details:
-      'A leader with a slow disk commits through its followers, and hands over once a write has taken ten election timeouts (6 s by default). If it commits nothing and a majority could replace it, it steps down. A full disk has no space and a failing disk returns I/O errors. Both crash the node at its next write: repair the disk with `ok`, then restart the node. A lying disk reports writes as synced and loses them at the next kill, to show what fsync is for.',
     fields: {
       target: required('node', 'a node', nodeName),
       fault: required('fault', `one of ${diskFaultTypes.join(', ')}`, oneOf(diskFaultTypes)),
@@ -282,8 +263,6 @@ const table = [
   intentVerb('undo', {
     group: 'break',
     summary: 'undoes the last fault that still has an effect',
-    details:
-      'This covers link and disk faults, `kill`, `stop`, `pause` and `align`, and also `heal`.',
     fields: {},
     examples: ['undo'],
   }),
@@ -291,8 +270,6 @@ const table = [
   intentVerb('speed', {
     group: 'time',
     summary: 'sets the speed of time: 1 is real time, 0 stops it',
-    details:
-      'At 0.1 time runs ten times slower on all nodes: election timers, heartbeats, link delays and request timeouts. At 0 no timer expires and messages wait at their destination. Clients and disks are not affected.',
     fields: { factor: required('factor', '0, or from 0.01 to 1; 10% is 0.1', ratio) },
     check: checkTimeIntent,
     examples: ['speed 0.1', 'speed 0', 'speed 1'],
@@ -300,8 +277,6 @@ const table = [
   intentVerb('step', {
     group: 'time',
     summary: 'while time is stopped: runs the next held message or timer',
-    details:
-      'Messages go first, in the order in which they arrived. When none is held, time advances to the next timer of any node, and that timer expires.',
     fields: { count: optional('count', 'how many to run, one after the other', anyNumber, 1) },
     check: checkTimeIntent,
     examples: ['step', 'step 10'],
@@ -333,15 +308,12 @@ const table = [
   intentVerb('timeout', {
     group: 'time',
     summary: "makes a node's election timer expire now",
-    details: 'With PreVote, the node first asks the others whether it could win.',
     fields: { target: required('node', 'a running node that is not the leader', nodeName) },
     examples: ['timeout n2'],
   }),
   intentVerb('align', {
     group: 'time',
     summary: 'splits a vote: all election timers expire at the same instant',
-    details:
-      "If there is a leader, the followers' timers expire when it is killed, paused or isolated. Otherwise they expire immediately.",
     fields: {},
     examples: ['align'],
   }),
@@ -354,43 +326,31 @@ const table = [
   shellVerb('attach', {
     group: 'look',
     summary: 'opens the terminal UI on a running cluster',
-    details:
-      'Quitting with `q` leaves the cluster running. With `--web` it serves the browser page instead and prints its address. With `--join` it shows a cluster of `leto` processes, as far as a Redis client can see it.',
     examples: ['attach', 'attach --watch', 'attach --web', 'attach --join :5379'],
   }),
   shellVerb('events', {
     group: 'look',
     summary: 'shows what happened in the cluster and why, oldest first',
-    details:
-      'Causes come before their effects. With `--json`, the field `reason` holds the rule that applied and its facts.',
     examples: ['events', 'events -f --json'],
   }),
   shellVerb('log', {
     group: 'look',
     summary: "shows the entries of a node's Raft log",
-    details:
-      'It shows the latest entries, 1000 at most, with index, term and command, and whether each is committed and applied. It also says which entries are in a snapshot.',
     examples: ['log n1', 'log n1 --from 10 --to 20', 'log n2 --json'],
   }),
   shellVerb('logs', {
     group: 'look',
     summary: "shows a node's log messages, oldest first",
-    details:
-      'They cover events, clients, peers and warnings, and never contain values. This works for dead nodes too.',
     examples: ['logs n1', 'logs n2 -f', 'logs n1 --json'],
   }),
   shellVerb('why', {
     group: 'look',
     summary: 'explains what happened to a log entry',
-    details:
-      'It shows who proposed the entry, who stored it, who committed or replaced it, and what reply the client got. Without an index, it shows which entries were dropped.',
     examples: ['why', 'why 57', 'why 57 --node n1', 'why 57 --json'],
   }),
   mappedVerb('record', {
     group: 'look',
     summary: 'records a running cluster, for `replay` and `report`',
-    details:
-      'Without a file, or with a relative path on the `:` line, the recording goes to the folder in which the cluster was started. `events` shows its path. The browser page cannot name a file.',
     fields: {
       file: optional('file', 'a new file', fileName),
       stop: flag('--stop', 'end the recording'),
@@ -406,7 +366,6 @@ const table = [
   shellVerb('replay', {
     group: 'look',
     summary: 'plays a recording in the terminal UI or the browser',
-    details: 'With `--json` it prints the recorded events, or the status at the time of `--at`.',
     examples: [
       'replay run.jsonl',
       'replay run.jsonl --at 1m30s',
@@ -427,8 +386,6 @@ const table = [
   shellVerb('lesson', {
     group: 'teach',
     summary: 'runs a guided lesson on a real cluster and checks each step',
-    details:
-      'A lesson starts a separate, empty cluster, named `lesson` unless you give `--name`. In a terminal it uses the default ports of `up` if they are free. Every verb works on it from another terminal, as in `leto-cluster --name lesson status`. With `--web` the lesson appears beside the cluster in the browser, and each lesson leads to the next until you press Ctrl-C.',
     examples: [
       'lesson list',
       'lesson election',
@@ -441,7 +398,6 @@ const table = [
   shellVerb('world', {
     group: 'teach',
     summary: 'shows a simulated cluster in the browser',
-    details: 'You can go back in time, and share any moment as a link.',
     examples: ['world', 'world --open', 'world --out world.html'],
   }),
   shellVerb('lab', {
@@ -469,8 +425,6 @@ const table = [
   shellVerb('stress', {
     group: 'measure',
     summary: 'inserts entries, then compares the logs and states of all nodes',
-    details:
-      'The nodes are compared after the inserts, after a restart of all nodes, and after a new node has replaced one that lost its disk. Everything must be committed, the logs must be equal and in order, and every key must be on every node. The exit code is 1 when anything differs.',
     examples: [
       'stress',
       'stress --entries 1000000 --clients 16 --batch 512',

@@ -26,6 +26,7 @@ import { defineReplay } from './show/replay-verb.js';
 import { defineReport } from './show/report-verb.js';
 import { defineWorld } from './show/world-verb.js';
 import { defineUp } from './up/up-verb.js';
+import { verbDetails } from './verb-details.js';
 import { defineBackup, defineRestore } from './verbs/backup-verbs.js';
 import {
   defineDestroy,
@@ -103,7 +104,8 @@ export function buildProgram(argv: readonly string[], act = carryOut): Command {
     });
 }
 
-function addVerb(program: Command, { name, summary, details, examples }: Verb): Command {
+function addVerb(program: Command, { name, summary, examples }: Verb): Command {
+  const details = verbDetails[name];
   const lines = examples.map((example) => `  leto-cluster ${example}`);
   return program
     .command(name)
