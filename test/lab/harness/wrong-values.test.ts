@@ -10,7 +10,7 @@ import {
   raftWithout,
   withWrongValues,
 } from '../../../src/lab/harness/index.js';
-import { requestsOf } from '../../../src/screens/web/page/stage/client-lines.js';
+import { requestsOf } from '../../../src/screens/web/page/motion/requests.js';
 import { shownKeys } from '../../../src/screens/web/page/stage/shown-keys.js';
 import { electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
 

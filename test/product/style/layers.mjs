@@ -139,6 +139,9 @@ export const subfolders = {
   ],
 };
 
+/** The folders that draw the picture of the browser page. None may import a later one. */
+const pictureFolders = ['motion', 'stage', 'logs', 'subjects'];
+
 const layers = Object.assign({}, ...Object.values(groups));
 
 function pathOf(folder) {
@@ -150,14 +153,17 @@ function within(...folders) {
   return `^(${folders.map(pathOf).join('|')})/`;
 }
 
-/** Returns rules that let each part of a folder import only the parts before it. */
-function inOrder(parent, parts) {
+/** Returns rules that let each part of a folder import only the parts before it, of those that match `among`. */
+function inOrder(parent, parts, among = '') {
   return parts.map((part, at) => ({
     name: `order-of-${parent}/${part}`,
     comment: `The order in ${parent} is ${parts.join(', ')}: move what both need to the earlier one.`,
     severity: 'error',
     from: { path: `^${parent}/${part}[/.]` },
-    to: { path: `^${parent}/`, pathNot: `^${parent}/(${parts.slice(0, at + 1).join('|')})[/.]` },
+    to: {
+      path: `^${parent}/${among}`,
+      pathNot: `^${parent}/(${parts.slice(0, at + 1).join('|')})[/.]`,
+    },
   }));
 }
 
@@ -241,6 +247,7 @@ const forbidden = [
   },
   ...inOrder('src', Object.keys(groups)),
   ...Object.entries(subfolders).flatMap(([folder, parts]) => inOrder(pathOf(folder), parts)),
+  ...inOrder(`${pathOf('web')}/page`, pictureFolders, `(${pictureFolders.join('|')})/`),
   ...Object.entries(layers).map(([layer, allowed]) => ({
     name: `layer-${layer}`,
     comment: `${pathOf(layer)} may import ${allowed.join(', ') || 'nothing'} of src: give it the value or a callback, or move the piece down.`,

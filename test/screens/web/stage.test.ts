@@ -18,17 +18,14 @@ import {
 } from '../../../src/screens/picture/index.js';
 import { blocksOf } from '../../../src/screens/web/page/logs/log-layout.js';
 import {
-  chooseLines,
-  requestsOf,
-  slideLines,
-} from '../../../src/screens/web/page/stage/client-lines.js';
-import { type Flight, flightsFor } from '../../../src/screens/web/page/stage/flights.js';
-import {
   boxesMeet,
   crossingShare,
   distanceToBox,
   sharesIn,
-} from '../../../src/screens/web/page/stage/geometry.js';
+} from '../../../src/screens/web/page/motion/geometry.js';
+import { requestsOf } from '../../../src/screens/web/page/motion/requests.js';
+import { chooseLines, slideLines } from '../../../src/screens/web/page/stage/client-lines.js';
+import { type Flight, flightsFor } from '../../../src/screens/web/page/stage/flights.js';
 import { spotsOf } from '../../../src/screens/web/page/stage/message-spots.js';
 import { seatsAfter } from '../../../src/screens/web/page/stage/seats.js';
 import { shownKeys } from '../../../src/screens/web/page/stage/shown-keys.js';

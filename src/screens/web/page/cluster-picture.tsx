@@ -19,13 +19,13 @@ import { boxesOf } from './logs/log-motion.js';
 import type { Drawn } from './motion/transition.js';
 import { useCut } from './motion/use-cut.js';
 import type { ShownCluster } from './sources/shown-cluster.js';
+import { hasRoomOnBands, MajorityKey } from './stage/majority-bands.js';
 import { hasRoomForSentences, sentencesOf } from './stage/node-label.js';
 import { NodeStage, type StageProps, showsClient, useStageLayout } from './stage/node-stage.js';
 import { Client, TravellingRequest, useLines } from './stage/stage-client.js';
 import { crowdMin, type PixelSize } from './stage/stage-layout.js';
 import { DiskFigure } from './subjects/disk-figure.js';
 import { LeaseFigure, leaseHeights } from './subjects/lease-figure.js';
-import { hasRoomOnBands, MajorityKey } from './subjects/majority-bands.js';
 import { useSize } from './use-size.js';
 import { variables } from './variables.js';
 

@@ -9,16 +9,16 @@ import {
   type Slide,
   slideCommand,
 } from '../../../picture/index.js';
+import type { Box } from '../motion/geometry.js';
 import type { Transition } from '../motion/transition.js';
 import { Traveller, translation } from '../motion/traveller.js';
 import { boxInPicture, useFlip } from '../motion/use-flip.js';
 import { prefersReducedMotion } from '../motion/use-paced-view.js';
 import { carriedCells } from '../stage/carried-cells.js';
-import type { Box } from '../stage/geometry.js';
+import { LogCell } from '../stage/log-cell.js';
 import { MessageMark } from '../stage/message-mark.js';
 import type { PixelSize } from '../stage/stage-layout.js';
 import { commandLines } from './command-lines.js';
-import { LogCell } from './log-cell.js';
 import type { LogLayout } from './log-layout.js';
 import { cellName } from './log-row.js';
 

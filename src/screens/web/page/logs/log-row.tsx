@@ -18,12 +18,12 @@ import {
   type SlideRow,
   slideCommand,
 } from '../../../picture/index.js';
-import { SnapshotCard } from '../subjects/snapshot-card.js';
+import { type CellState, LogCell } from '../stage/log-cell.js';
 import { variables } from '../variables.js';
 import { commandLines } from './command-lines.js';
-import { type CellState, LogCell } from './log-cell.js';
 import { blocksOf, type LogBlock, type LogLayout } from './log-layout.js';
 import { RowNotes } from './row-notes.js';
+import { SnapshotCard } from './snapshot-card.js';
 
 /** A snapshot of fewer entries has no room for its card. */
 const cardSpanMin = 4;

@@ -10,10 +10,10 @@ import {
   termColour,
 } from '../../../picture/index.js';
 import { MessageMark } from '../stage/message-mark.js';
+import { NodeFacts } from '../stage/node-facts.js';
 import { KeyValues } from '../stage/node-label.js';
 import { shownKeys } from '../stage/shown-keys.js';
 import { VoteDots } from '../stage/vote-dots.js';
-import { NodeFacts } from '../subjects/node-facts.js';
 
 const keyLinesMax = 2;
 

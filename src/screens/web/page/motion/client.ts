@@ -1,7 +1,7 @@
 /** The transitions of a client's request on its way to a node, and of the reply on its way back. */
 
 import type { ClusterView, RequestNote } from '../../../../core/control/index.js';
-import { requestsOf, type ShownRequest } from '../stage/client-lines.js';
+import { requestsOf, type ShownRequest } from './requests.js';
 import { durationsMs, type Progress, type Transition } from './transition.js';
 
 /**

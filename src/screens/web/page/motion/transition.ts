@@ -4,7 +4,7 @@
  */
 
 import type { ClusterView, MessageNote, NodeId } from '../../../../core/control/index.js';
-import type { ShownRequest } from '../stage/client-lines.js';
+import type { ShownRequest } from './requests.js';
 
 /** How long each kind of movement takes on the screen. */
 export const durationsMs = {

@@ -1,7 +1,7 @@
 /** Something that travels once across the picture, such as an entry on its way to a follower's log. */
 
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
-import { distance, type Point } from '../stage/geometry.js';
+import { distance, type Point } from './geometry.js';
 
 /** How a traveller's size changes. A copy is faint as it leaves its original, and small until it lands, to hide less. */
 const growths = {

@@ -4,7 +4,7 @@
  */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { Box } from '../stage/geometry.js';
+import type { Box } from './geometry.js';
 import { prefersReducedMotion } from './use-paced-view.js';
 
 const glide = { duration: 420, easing: 'ease-in-out', composite: 'add' } as const;

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { isSupported, type Supporting } from '../../../../core/control/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import { LogCell } from '../logs/log-cell.js';
+import { LogCell } from '../stage/log-cell.js';
 import { StageLegend } from '../stage/stage-legend.js';
 
 const logMarks = [

@@ -1,36 +1,12 @@
 /** Chooses which of the client requests reported by the nodes appear in the cluster drawing. */
 
-import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
+import { type ClusterView, isSupported } from '../../../../core/control/index.js';
 import { backgroundWriteName, numberedCommand, type Slide } from '../../../picture/index.js';
+import { requestsOf, type ShownRequest } from '../motion/requests.js';
 import { isDead } from './is-dead.js';
 import { shownKeys } from './shown-keys.js';
 
 const linesShownMax = 2;
-
-export interface ShownRequest extends RequestNote {
-  readonly node: string;
-  /** Identifies the request across all nodes: the node id and the request's number, such as `n1 7`. */
-  readonly name: string;
-  /** True if the node has already answered an earlier request with the same `subject` (command and key). */
-  readonly isRepeat: boolean;
-  readonly isWrong?: boolean;
-}
-
-export function requestsOf({ nodes }: ClusterView): ShownRequest[] {
-  return nodes.flatMap(({ id, requests, wrong }) => {
-    const notes = requests?.notes ?? [];
-    return notes.map((note) => ({
-      ...note,
-      node: id,
-      name: `${id} ${note.number}`,
-      isWrong: note.state === 'done' && note.command === wrong?.read,
-      isRepeat: notes.some(
-        ({ subject, state, number }) =>
-          subject === note.subject && state !== 'waiting' && number < note.number,
-      ),
-    }));
-  });
-}
 
 /**
  * Picks up to `linesMax` client requests to show. It prefers the latest, then the last acknowledged write if this

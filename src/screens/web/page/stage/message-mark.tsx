@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import type { MessageNote } from '../../../../core/control/index.js';
 import { type MessageKind, messageWords, termColour } from '../../../picture/index.js';
-import { LogCell } from '../logs/log-cell.js';
 import { carriedCells } from './carried-cells.js';
+import { LogCell } from './log-cell.js';
 
 const disc = (radius: number) => <circle r={radius} />;
 

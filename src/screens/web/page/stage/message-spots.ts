@@ -2,7 +2,6 @@
 
 import type { HeldEvent } from '../../../../core/control/index.js';
 import { messageWords } from '../../../picture/index.js';
-import { carriedCells } from './carried-cells.js';
 import {
   type Box,
   boxesMeet,
@@ -12,7 +11,8 @@ import {
   pointOn,
   sharesIn,
   shifted,
-} from './geometry.js';
+} from '../motion/geometry.js';
+import { carriedCells } from './carried-cells.js';
 import { laneBetween, type StageLayout } from './stage-layout.js';
 
 export type MessageOnHold = Extract<HeldEvent, { readonly type: 'message' }>;

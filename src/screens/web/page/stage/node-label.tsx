@@ -15,7 +15,7 @@ import {
   type Slide,
   type SlideRow,
 } from '../../../picture/index.js';
-import { NodeFacts } from '../subjects/node-facts.js';
+import { NodeFacts } from './node-facts.js';
 import { type ShownKeys, shownKeys } from './shown-keys.js';
 import type { StageLayout } from './stage-layout.js';
 import { shownPhase } from './stage-node.js';

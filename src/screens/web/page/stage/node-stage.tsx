@@ -4,7 +4,7 @@ import { type ReactNode, useMemo, useRef } from 'react';
 import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.js';
 import type { Slide } from '../../../picture/index.js';
 import type { Transition } from '../motion/transition.js';
-import { MajorityBands } from '../subjects/majority-bands.js';
+import { MajorityBands } from './majority-bands.js';
 import { NodeLabel } from './node-label.js';
 import { PartitionLine } from './partition-line.js';
 import { type Seats, seatsAfter } from './seats.js';

@@ -1,7 +1,7 @@
 /** Lets the user partition the cluster by dragging a line between the nodes. */
 
 import { type PointerEvent, type ReactNode, useState } from 'react';
-import { endsOf, type Point, type Segment } from './geometry.js';
+import { endsOf, type Point, type Segment } from '../motion/geometry.js';
 import type { StageLayout } from './stage-layout.js';
 
 interface PartitionLineProps {

@@ -3,10 +3,11 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
 import type { Slide } from '../../../picture/index.js';
+import { type Point, shifted, towards } from '../motion/geometry.js';
+import { requestsOf, type ShownRequest } from '../motion/requests.js';
 import type { Transition } from '../motion/transition.js';
 import { Traveller } from '../motion/traveller.js';
-import { latestLines, requestsOf, type ShownRequest, slideLines } from './client-lines.js';
-import { type Point, shifted, towards } from './geometry.js';
+import { latestLines, slideLines } from './client-lines.js';
 import { isDead } from './is-dead.js';
 import { clientWayTo, type StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';

@@ -17,7 +17,7 @@ import {
   sharesIn,
   shifted,
   towards,
-} from './geometry.js';
+} from '../motion/geometry.js';
 import type { Seats } from './seats.js';
 
 export interface PixelSize {

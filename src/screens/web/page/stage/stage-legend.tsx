@@ -8,7 +8,7 @@ import {
   type Supporting,
 } from '../../../../core/control/index.js';
 import { type NodePhase, termColour } from '../../../picture/index.js';
-import { LogCell } from '../logs/log-cell.js';
+import { LogCell } from './log-cell.js';
 import { MessageShape } from './message-mark.js';
 import { KeyValues } from './node-label.js';
 import { ClientReply } from './stage-client.js';

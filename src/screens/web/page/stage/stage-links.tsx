@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { ClusterView, LinkFault } from '../../../../core/control/index.js';
 import { phaseOf } from '../../../picture/index.js';
-import { bisector, endsOf, pointOn, type Segment, shifted, towards } from './geometry.js';
+import { bisector, endsOf, pointOn, type Segment, shifted, towards } from '../motion/geometry.js';
 import { pressable } from './pressable.js';
 import { laneBetween, linkBetween, type StageLayout } from './stage-layout.js';
 import { hasPair, type NodePair } from './walls.js';

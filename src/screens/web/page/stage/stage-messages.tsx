@@ -10,10 +10,6 @@ import {
 } from '../../../../core/control/index.js';
 import { messageWords, type Slide, termColour } from '../../../picture/index.js';
 import { useKeys } from '../input/use-keys.js';
-import type { Transition } from '../motion/transition.js';
-import { translation } from '../motion/traveller.js';
-import { prefersReducedMotion } from '../motion/use-paced-view.js';
-import { type Flight, isDetailed } from './flights.js';
 import {
   crossingShare,
   distance,
@@ -22,7 +18,11 @@ import {
   pointOn,
   type Segment,
   towards,
-} from './geometry.js';
+} from '../motion/geometry.js';
+import type { Transition } from '../motion/transition.js';
+import { translation } from '../motion/traveller.js';
+import { prefersReducedMotion } from '../motion/use-paced-view.js';
+import { type Flight, isDetailed } from './flights.js';
 import { isDead } from './is-dead.js';
 import { MessageCard } from './message-card.js';
 import { MessageMark } from './message-mark.js';

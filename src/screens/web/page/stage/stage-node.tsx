@@ -10,8 +10,8 @@ import {
   type SlideRow,
   termColour,
 } from '../../../picture/index.js';
+import type { Point } from '../motion/geometry.js';
 import { isDetailed } from './flights.js';
-import type { Point } from './geometry.js';
 import type { StageLayout } from './stage-layout.js';
 import { TimerArc } from './timer-arc.js';
 

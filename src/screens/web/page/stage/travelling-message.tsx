@@ -3,8 +3,8 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { MessageNote } from '../../../../core/control/index.js';
 import { messageTitle } from '../../../picture/index.js';
+import type { Segment } from '../motion/geometry.js';
 import { translation } from '../motion/traveller.js';
-import type { Segment } from './geometry.js';
 import { MessageMark, MessageShape } from './message-mark.js';
 import type { NumberedFlight } from './use-flights.js';
 

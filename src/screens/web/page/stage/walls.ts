@@ -16,7 +16,7 @@ import {
   type Segment,
   sharesIn,
   sharesWhere,
-} from './geometry.js';
+} from '../motion/geometry.js';
 import type { StageLayout } from './stage-layout.js';
 
 const wallWidth = 10;

@@ -12,7 +12,6 @@ import {
   type SlideRow,
   slideCommand,
 } from '../../../picture/index.js';
-import { type CellState, LogCell } from '../logs/log-cell.js';
 import { boxesOf } from '../logs/log-motion.js';
 import { RowNotes } from '../logs/row-notes.js';
 import { useEntryCommands } from '../logs/use-entry-commands.js';
@@ -20,6 +19,7 @@ import type { Transition } from '../motion/transition.js';
 import { Traveller } from '../motion/traveller.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 import { carriedCells } from '../stage/carried-cells.js';
+import { type CellState, LogCell } from '../stage/log-cell.js';
 import type { PixelSize } from '../stage/stage-layout.js';
 
 /** Only the latest entries are drawn. */

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { type Majority, type Slide, termColour } from '../../../picture/index.js';
-import { type Point, shifted, towards } from '../stage/geometry.js';
-import { hasRoomForSentences } from '../stage/node-label.js';
-import type { StageLayout } from '../stage/stage-layout.js';
+import { type Point, shifted, towards } from '../motion/geometry.js';
+import { hasRoomForSentences } from './node-label.js';
+import type { StageLayout } from './stage-layout.js';
 
 interface BandsProps {
   readonly slide: Slide;
