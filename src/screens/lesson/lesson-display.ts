@@ -95,7 +95,10 @@ export class LessonDisplay implements LessonUi {
   }
 
   direct(direction: Direction): void {
+    // At the start and the end of a step, the picture must wait for the event that changes the text.
+    const isMidStep = direction.moment === null && direction.start === this.#direction?.start;
     this.#direction = direction;
+    if (isMidStep) this.changed();
   }
 
   setActivity(activity: Activity): void {

@@ -63,6 +63,8 @@ export interface Step {
   readonly cues: { readonly before: Cue; readonly after: Cue } | null;
   /** The step's numbers in links of earlier versions, if the lesson has been renumbered since. */
   readonly formerNumbers: readonly FormerNumber[];
+  /** The earlier orders of the step's choices, oldest first. */
+  readonly formerChoices?: readonly FormerChoices[];
   /** The UI panel that this lesson step is about, which stays visible on a small screen. Null for none. */
   readonly look: Look | null;
   /** True for a lesson step that is only read or discussed: it has no actions and no conditions to wait for. */
@@ -105,9 +107,19 @@ export interface FormerNumber {
   readonly lesson: string | null;
 }
 
+export interface FormerChoices {
+  /** The last version of links that had this order. */
+  readonly version: number;
+  /** For each of the step's choices, its letter in those links. */
+  readonly letters: readonly string[];
+}
+
 /** A direction as the lesson file gives it, before words such as `leader` are resolved to nodes. */
 export interface Cue
-  extends Pick<Direction, 'subject' | 'layers' | 'title' | 'supposition' | 'loops'> {
+  extends Pick<
+    Direction,
+    'subject' | 'layers' | 'title' | 'supposition' | 'loops' | 'hidesCommitment'
+  > {
   readonly pointers: readonly StepPointer[];
 }
 

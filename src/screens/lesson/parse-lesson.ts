@@ -37,18 +37,20 @@ import {
   parseActionLine,
 } from './parse-actions.js';
 import { parseLayers, parsePointer } from './parse-direction.js';
-import { parseFormerNumbers } from './parse-former-numbers.js';
+import { parseFormerly } from './parse-formerly.js';
 import { parseClusterItem, parseNodesItem } from './parse-settings.js';
 import { expectedReply, replyCondition } from './replies.js';
 
 /** The latest version of the lesson file format. A file without a `version` item has version 1. */
-const lessonVersion = 4;
+const lessonVersion = 5;
 /** From this format version on, lessons keep the cluster's clock stopped and advance it themselves. */
 const controlledTimeVersion = 2;
 /** From this format version on, a lesson begins bare, and its steps say what is shown. */
 const directedVersion = 3;
 /** From this format version on, a step can be a title, begin with a fault, or suppose something. */
 const stagedVersion = 4;
+/** From this format version on, entries show whether they are committed only once a step has revealed that. */
+const plainEntriesVersion = 5;
 
 const headKeys = ['section', 'nodes', 'cluster', 'version', 'track', 'time'] as const;
 const cueKeys = ['reveal', 'hide', 'point', 'then reveal', 'then point'] as const;
@@ -270,7 +272,7 @@ class LessonParser {
       question: textOf(items, 'question'),
       ...choicesIn(items),
       look: look === 'title' ? null : look,
-      formerNumbers: this.#parseAll(items, 'formerly', parseFormerNumbers).flat(),
+      ...this.#formerlyIn(items),
       isDiscussion,
       isFrame: play !== null && play !== 'hidden' && !isDiscussion && !has('question', 'answer'),
       play,
@@ -293,6 +295,11 @@ class LessonParser {
     this.#checkQuestion(items);
     this.#checkChoices(items);
     return this.#withOpening(step, items);
+  }
+
+  #formerlyIn(items: readonly Item[]): Pick<Step, 'formerNumbers' | 'formerChoices'> {
+    const parse = (value: string) => parseFormerly(value, choiceItems(items).length);
+    return this.#parseAll(items, 'formerly', parse)[0] ?? { formerNumbers: [] };
   }
 
   /** Adds the actions that are performed before the step is shown. The step's preconditions then apply to those. */
@@ -345,7 +352,11 @@ class LessonParser {
       ...(supposition !== '' && { supposition }),
       ...(play === 'loop' && { loops: true }),
     };
-    return { before: { subject, layers, pointers, ...own }, after: { ...this.#cue, ...own } };
+    const completed = (cue: Cue): Cue => {
+      const isPlain = this.#version >= plainEntriesVersion && !cue.layers.includes('commits');
+      return { ...cue, ...own, ...(isPlain && { hidesCommitment: true }) };
+    };
+    return { before: completed({ subject, layers, pointers }), after: completed(this.#cue) };
   }
 
   #playOf(items: readonly Item[]): Play | null {

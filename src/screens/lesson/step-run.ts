@@ -5,7 +5,7 @@
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
 import { heldName } from '../../core/control/index.js';
-import { type Layer, momentOf, type StepStart, showsLayer, stepStartOf } from '../picture/index.js';
+import { type Direction, type Layer, momentOf, showsLayer, stepStartOf } from '../picture/index.js';
 import type { ActionRunner } from './action-runner.js';
 import { shellCommandOf } from './actions.js';
 import type { Action, Finding, Step } from './lesson.js';
@@ -54,7 +54,8 @@ export class StepRun {
   #deadlineMs: number | null = null;
   #requested: LessonRequest | null = null;
   #shownCommands = '';
-  #start: StepStart | null = null;
+  #direction: Direction | null = null;
+  #nodeCount = 0;
   /** The first of the lesson step's conditions on the cluster that was unmet when last checked, or null. */
   #obstacle: Finding | null = null;
   #reportedObstacle: string | null = null;
@@ -150,9 +151,17 @@ export class StepRun {
       return { ...target, nodes: names.flatMap((name) => idsCalled(scene, name)), label };
     });
     const moment = when === 'before' && this.#step.isFrame ? null : momentOf(view);
-    this.#start ??= stepStartOf(view);
-    const own = { pointers, moment, start: this.#start, past: this.#reader.past };
-    this.#ui.direct?.({ ...cue, ...own, isNewCluster: this.#step.newCluster !== undefined });
+    const start = this.#direction?.start ?? stepStartOf(view);
+    const own = { pointers, moment, start, past: this.#reader.past };
+    this.#direction = { ...cue, ...own, isNewCluster: this.#step.newCluster !== undefined };
+    this.#ui.direct?.(this.#direction);
+  }
+
+  /** The picture keeps the row of a removed node, and only the lesson still knows that node's last log. */
+  #followRemovals({ view }: LessonScene): void {
+    if (this.#direction && view.nodes.length < this.#nodeCount)
+      this.#ui.direct?.({ ...this.#direction, moment: null, past: this.#reader.past });
+    this.#nodeCount = view.nodes.length;
   }
 
   async #untilPossible(): Promise<LessonScene> {
@@ -196,6 +205,7 @@ export class StepRun {
     for (;;) {
       const hasActed = await this.#followStudent();
       const scene = await this.#read();
+      this.#followRemovals(scene);
       const spoiled = this.#whySpoiled(scene);
       if (this.#isComplete(scene) && this.#mayEnd()) return scene;
       if (spoiled || this.#spoiled) this.#suspend(spoiled);

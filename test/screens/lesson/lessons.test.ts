@@ -120,6 +120,18 @@ for (const tracks of [['core'], ['advanced'], ['core', 'advanced']]) {
   });
 }
 
+test('in no lesson is the same position right for more than two thirds of the questions', () => {
+  const lopsided = readLessons().filter(({ steps }) => {
+    const positions = steps.flatMap(({ correct }) => correct ?? []);
+    const countOf = (position: number) => positions.filter((one) => one === position).length;
+    return positions.some((position) => 3 * countOf(position) > 2 * positions.length);
+  });
+  assert.deepEqual(
+    lopsided.map(({ name }) => name),
+    [],
+  );
+});
+
 /**
  * The position of the right answer in each step of each lesson, as of release 0.2.0. Links from that release refer to
  * steps and choices by position, and must keep working. `2/3` means that the second of three choices is right, and `-`
@@ -171,9 +183,15 @@ const laterSteps = {
   'why-raft': '3/3 3/3 1/3 1/3 2/3 2/2 3/3',
 };
 
-for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
+/** The same as of release 0.4.0, whose links contain `v=3`, for the lessons whose choices have been reordered since. */
+const reorderedSteps = {
+  election: '- - 2/3 - 1/3 1/2 3/3 1/3 1/3 - 1/2',
+  'figure-8': '- 2/3 - 2/2 - - 2/3 1/2 - 2/3 2/2',
+};
+
+for (const [at, steps] of [releasedSteps, laterSteps, reorderedSteps].entries()) {
   const version = at + 1;
-  test(`old lesson links (v=${version}) still open, and each question's correct answer keeps its position among the choices`, () => {
+  test(`old lesson links (v=${version}) still open, and a right prediction in them is still right`, () => {
     const lessons = readLessons();
     const reached = new Set();
     for (const [name, released] of Object.entries(steps)) {
@@ -181,11 +199,18 @@ for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
         const link = `#lesson=${name}&step=${before + 1}&v=${version}`;
         const { bookmark, problem } = fromLessonLink(link, lessons) ?? assert.fail(link);
         const step = lessons.find((one) => one.name === bookmark.name)?.steps[bookmark.step - 1];
-        assert.ok(step && problem === null && bookmark.step > 1 && !reached.has(step), link);
+        assert.ok(step && problem === null && !reached.has(step), link);
+        // Title slides came with version 3.
+        assert.equal(bookmark.step === 1, version === 3 && before === 0, link);
         reached.add(step);
         if (old === '-') continue;
         const [position, count] = old.split('/');
-        assert.equal(step.correct, Number(position) - 1, link);
+        const predicted = `${link}&predictions=${before + 1}${'abcd'[Number(position) - 1]}`;
+        assert.deepEqual(
+          fromLessonLink(predicted, lessons)?.bookmark.predictions,
+          { [bookmark.step]: step.correct },
+          link,
+        );
         assert.ok(step.choices.length >= Number(count), link);
       }
     }

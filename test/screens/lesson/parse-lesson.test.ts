@@ -112,7 +112,7 @@ const mistakes: readonly (readonly [line: number, text: string, message: RegExp]
   [17, '- choice: Yes', /a step offers 2 to 5 choices/],
   [17, '- choice: Yes', /choices need an item question/],
   [17, '- look: up', /look can't be up; use logs, messages, events, keys, nodes/],
-  [17, '- play: slow', /play needs stopped time, and this under the title: - version: 4/],
+  [17, '- play: slow', /play needs stopped time, and this under the title: - version: 5/],
   [17, '- point: n1', /point needs this under the title: - version: 3/],
   [18, '- why not: It is not.', /put why not directly after the wrong choice/],
   [18, '- formerly: two', /write the number of a step/],

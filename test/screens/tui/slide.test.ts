@@ -121,13 +121,16 @@ test('on a slide, only committed log entries have a filled background, and a hig
   }
 });
 
-test('"reveal: commits" in a lesson file adds a legend for committed entries to the slide\'s heading, and changes no other row', async () => {
+test('a slide with hollow entries has their legend, and one that hides commitment draws all entries alike', async () => {
   const still = await stillOf('Write');
-  const [heading = '', ...rows] = linesOf(directed(still, { layers: ['commits'] }));
-  const [bareHeading = '', ...bareRows] = linesOf(directed(still, { layers: [] }));
+  const [heading = '', row = ''] = linesOf(directed(still, { layers: [] }));
   assert.match(heading, /\[ \] committed {2}\( \) maybe not yet$/);
+  assert.match(row, /\[ 1 \].\( 1 \)/);
+  const [bareHeading = '', bareRow = ''] = linesOf(
+    directed(still, { layers: [], hidesCommitment: true }),
+  );
   assert.doesNotMatch(bareHeading, /committed/);
-  assert.deepEqual(rows, bareRows);
+  assert.match(bareRow, /\| 1 \|.\| 1 \|/);
 });
 
 test('a lesson slide strikes through an entry that a node has removed from its log', async () => {

@@ -48,6 +48,8 @@ export interface Direction {
   /** The `momentOf` the cluster that the pointers are about. Null while the step plays. */
   readonly moment: string | null;
   readonly start: StepStart;
+  /** True if the entries make no claim about whether they are committed, as in the figures of the Raft paper. */
+  readonly hidesCommitment?: boolean;
   /** Takes the place of the picture. */
   readonly title?: string;
   /** What the step supposes, although it has not happened. */

@@ -5,6 +5,7 @@ import {
   diskFaultsOf,
   type NodeId,
   type NodeReport,
+  type NodeView,
 } from '../../../core/control/index.js';
 import { cut } from '../fit-text.js';
 import { reportedTerm } from '../log-facts.js';
@@ -12,6 +13,8 @@ import { type Leases, leasesAfter, noLeases } from './leases.js';
 
 export interface Past {
   readonly leases: Leases;
+  /** The last view of each node, including those that have been removed. */
+  readonly nodes: Readonly<Record<string, NodeView>>;
   /** For each node, what its disk held when it last told the truth. */
   readonly disks: Readonly<Record<NodeId, Stored>>;
   /** The state machine at each index that a node has applied last, or that its snapshot ends with. */
@@ -27,7 +30,7 @@ export interface AppliedState {
   readonly keys: readonly string[];
 }
 
-export const noPast: Past = { leases: noLeases, disks: {}, states: [] };
+export const noPast: Past = { leases: noLeases, nodes: {}, disks: {}, states: [] };
 
 const keysShownMax = 2;
 const keyCharsMax = 16;
@@ -55,6 +58,7 @@ export function pastAfter(
     );
   return {
     leases: leasesAfter(past.leases, view),
+    nodes: { ...past.nodes, ...Object.fromEntries(view.nodes.map((node) => [node.id, node])) },
     disks,
     states: [...states.values()].filter(isInUse),
   };

@@ -43,7 +43,7 @@ import {
   snapshotOf,
   storedOf,
 } from './node-details.js';
-import { type AppliedState, noPast, type Stored } from './past.js';
+import { type AppliedState, noPast, type Past, type Stored } from './past.js';
 
 /** A slide shows the latest entries of longer logs. */
 const columnsMax = 12;
@@ -56,6 +56,8 @@ export interface Slide extends Pick<Direction, 'subject' | 'start'> {
   readonly majorities: readonly Majority[];
   readonly leases: LeaseLine | null;
   readonly shows: (layer: Layer) => boolean;
+  /** True if the entries show whether their node knows them to be committed. They then need a legend. */
+  readonly showsCommitment: boolean;
   /** Whether a client's request still waits, or was answered during this step. */
   readonly isCurrent: (request: RequestNote) => boolean;
   readonly indexes: readonly number[];
@@ -77,6 +79,8 @@ interface Label {
 
 export interface SlideRow {
   readonly node: NodeView;
+  /** True for a node that has left the cluster during this step. Its row shows its last log. */
+  readonly isRemoved: boolean;
   readonly emphasis: Emphasis;
   /** One cell for each of the slide's indexes. */
   readonly cells: readonly SlideCell[];
@@ -124,13 +128,15 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
   );
   const last = Math.max(1, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const indexes = indexesUpTo(last);
+  const nodes = subject === 'logs' ? withRemovedNodes(view, start, past) : view.nodes;
   const found = pointers.map((pointer) => find(view, pointer));
   const majorities = pointers.flatMap((pointer) => majorityOf(view, pointer) ?? []);
   const pointed = { pointers, found, majorities, indexes };
   const moving = shows('messages') ? messagesInFlight(view) : [];
   return {
     ...{ subject, start, shows, indexes, supposition, majorities },
-    rows: view.nodes.map((node) => rowOf(view, node, direction, pointed)),
+    showsCommitment: !direction.hidesCommitment,
+    rows: nodes.map((node) => rowOf(view, node, direction, pointed)),
     leases: shows('leases') ? leaseLineOf(past.leases, view) : null,
     isCurrent: ({ state, order }) => state === 'waiting' || order > start.requestOrder,
     comparisons: found.flatMap((one) => one.comparisons),
@@ -138,6 +144,17 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
     isClientPointed: pointers.some(({ type }) => type === 'client'),
     labels: isStill ? found.flatMap(({ label }) => label ?? []) : [],
   };
+}
+
+/** A step that removes a node is about that node, so its row stays in place until the next step. */
+function withRemovedNodes(view: ClusterView, start: StepStart, past: Past): NodeView[] {
+  const nodes = [...view.nodes];
+  for (const [at, id] of Object.keys(start.reports).entries()) {
+    const last = past.nodes[id];
+    if (last && !nodes.some((node) => node.id === id))
+      nodes.splice(at, 0, { ...last, state: 'dead', store: null });
+  }
+  return nodes;
 }
 
 interface Pointed extends Pick<Slide, 'majorities' | 'indexes'> {
@@ -160,7 +177,8 @@ function rowOf(
   const isAllPointed = view.nodes.every((one) => isPointedAs('nodes', one.id));
   const isSingledOut = (isPointedAs('nodes', id) && !isAllPointed) || isShared(majorities, id);
   const involved = [...found, ...majorities].flatMap(({ nodes }) => nodes);
-  const isDimmed = involved.length > 0 && !involved.includes(id);
+  const isRemoved = !view.nodes.includes(node);
+  const isDimmed = involved.length > 0 && !involved.includes(id) && !isRemoved;
   const isCampaigning = shows('votes') && state === 'running' && report?.role === 'candidate';
   const isCompared = found.some(({ comparisons }) => comparisons.length > 0);
   const cells = found.flatMap(({ cells }) => cells);
@@ -176,6 +194,7 @@ function rowOf(
   });
   return {
     node,
+    isRemoved,
     emphasis: emphasisOf(isSingledOut, isDimmed),
     cells: indexes.map(cellAt),
     deleted: deletedFrom(view, node, start),

@@ -93,9 +93,9 @@ function reportFacts(report: NodeReport, view: Supporting): Fact[] {
   ];
 }
 
-function electionText({ term, votedFor, leader, votes }: NodeReport): string {
+function electionText({ term, votedFor, leader, votes, voters }: NodeReport): string {
   const own = votedFor === null ? 'no vote' : `voted for ${votedFor}`;
-  const vote = votes ? `${own}, has ${votes.granted} of ${votes.needed} votes` : own;
+  const vote = votes ? `${own}, has ${votes.granted} of ${voters.length} votes` : own;
   return `term ${term}, ${vote}, ${leader === null ? 'no leader' : `leader ${leader}`}`;
 }
 

@@ -7,12 +7,12 @@
  *                            ↑ a label                    the caption
  */
 
-import { commandsIn, type Slide, slideCommand } from '../../picture/index.js';
+import { commandsIn, type Slide, slideCommand, widthOf } from '../../picture/index.js';
 import type { Size } from '../layout/layout.js';
 import type { Scene } from '../scene.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
-import { entryLegend, filledLegend } from '../text/entry-look.js';
-import { firstThatFits, oneLine, quiet, spread, strong } from '../text/format.js';
+import { entryLegend, hollowLegend } from '../text/entry-look.js';
+import { oneLine, quiet, spread, strong } from '../text/format.js';
 import { annotate } from './annotations.js';
 import { arrowColumn } from './arrows.js';
 import { Blocks, blankLines, type Column } from './blocks.js';
@@ -65,10 +65,10 @@ export function figureLines(scene: Scene, slide: Slide, size: Size): Line[] {
 
   const notes = slide.rows.map((row) => notesOf(scene, slide, row, commandAt));
   const caption = annotate(blocks, slide, notes, { entryLefts, nameLine, columns: size.columns });
-  const hasLegend = slide.shows('logs') && slide.shows('commits') && !slide.shows('disks');
+  const hasLegend = slide.shows('logs') && slide.showsCommitment && !slide.leases;
   const all = [...supposed, heading, ...blocks.lines(), ...legend, ...caption];
-  const [first = [], ...others] = fitToHeight(all, size.rows);
-  return [hasLegend ? withLegend(first, size.columns) : first, ...others];
+  const lines = fitToHeight(all, size.rows);
+  return hasLegend ? withLegend(lines, size.columns) : lines;
 }
 
 /** Appends the leases, the disks or the logs. Returns their heading, and where the indexes of the logs start. */
@@ -84,11 +84,15 @@ function appendSubject(blocks: Blocks, slide: Slide, commandAt: CommandAt, size:
   return { heading: [], entryLefts: [] };
 }
 
-function withLegend(heading: Line, columns: number): Line {
-  const lines = [entryLegend, filledLegend].map((legend) =>
-    spread([...heading, quiet(' ')], legend, columns),
-  );
-  return firstThatFits([...lines, heading], columns);
+/** Puts the legend of the entries at the end of the first or the last line, shortened if need be. */
+function withLegend(lines: Line[], columns: number): Line[] {
+  for (const legend of [entryLegend, hollowLegend]) {
+    const joined = lines.map((line) => spread([...line, quiet(' ')], legend, columns));
+    // Beside a node's row, the legend could pass for a note about that node.
+    const at = [0, lines.length - 1].find((at) => widthOf(paintPlain(joined[at] ?? [])) <= columns);
+    if (at !== undefined) return lines.with(at, joined[at] ?? []);
+  }
+  return lines;
 }
 
 function heightsFor(nodeCount: number, rows: number): Heights {

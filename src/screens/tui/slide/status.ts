@@ -26,7 +26,8 @@ export function roleColumn({ view, ui }: Scene, slide: Slide, isTermBesideRole: 
   });
 }
 
-function roleOf(view: ClusterView, slide: Slide, { node, emphasis }: SlideRow): Line {
+function roleOf(view: ClusterView, slide: Slide, { node, emphasis, isRemoved }: SlideRow): Line {
+  if (isRemoved) return [alert('removed')];
   const phase = phaseOf(node);
   // Only the leader and faults keep their symbols, because the others could pass for votes.
   const text = phaseText(phase, view).replace(/^[●○▲△] /, '');

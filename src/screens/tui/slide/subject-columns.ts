@@ -77,16 +77,19 @@ export const diskHeading: Line = [
 ];
 
 /** A node's entries and commit index in memory, beside its entries, term and vote on disk. */
-export function diskColumn({ rows }: Slide): Column {
+export function diskColumn({ rows, showsCommitment }: Slide): Column {
   return rows.map((row) => {
     const { node, stored } = row;
     const isDead = node.state === 'dead';
     const memory: Line[] = isDead
       ? [[alert('✗ erased')], []]
-      : [entriesOf(row, 'memory'), [quiet(`commitIndex ${node.report?.commitIndex ?? 0}`)]];
+      : [
+          entriesOf(row, 'memory', showsCommitment),
+          [quiet(`commitIndex ${node.report?.commitIndex ?? 0}`)],
+        ];
     const isBehind = (stored?.lastLogIndex ?? 0) < (node.report?.lastLogIndex ?? 0);
     const disk: Line[] = [
-      entriesOf(row, 'disk'),
+      entriesOf(row, 'disk', false),
       [quiet(`term ${stored?.term ?? 0}, vote ${stored?.votedFor ?? '-'}`)],
       isBehind ? [alert(isDead ? '✗ cache lost' : '! only in cache')] : [],
     ];
@@ -97,13 +100,18 @@ export function diskColumn({ rows }: Slide): Column {
   });
 }
 
-function entriesOf({ cells, stored, node }: SlideRow, place: 'memory' | 'disk'): Line {
+function entriesOf(
+  { cells, stored, node }: SlideRow,
+  place: 'memory' | 'disk',
+  showsCommitment: boolean,
+): Line {
   return cells.slice(-diskEntriesMax).flatMap(({ index, term, isCommitted }): Line => {
     if (term === null) return [];
     const isCached = place === 'disk' && index > (stored?.lastLogIndex ?? 0);
     if (isCached) return [alert(node.state === 'dead' ? ' ✗  ' : `!${term}! `)];
-    const isFilled = place === 'disk' || isCommitted;
-    const text = isFilled ? `[${term}]` : `(${term})`;
+    const isFilled = showsCommitment && isCommitted;
+    const unfilled = showsCommitment ? `(${term})` : `|${term}|`;
+    const text = isFilled ? `[${term}]` : unfilled;
     return [{ ...entryLook(term, isFilled).style, text }, { text: ' ' }];
   });
 }

@@ -20,6 +20,7 @@ type Outline = Readonly<Record<'only' | 'top' | 'middle' | 'bottom', string>>;
 const sides = (ends: string): Outline => ({ only: ends, top: ends, middle: ends, bottom: ends });
 /** A tall tile's parentheses grow into a dashed box. */
 const hollow: Outline = { only: '( )', top: '╭╌╮', middle: '╎ ╎', bottom: '╰╌╯' };
+const plain: Outline = { only: '| |', top: '┌─┐', middle: '│ │', bottom: '└─┘' };
 const ring: Outline = { only: '[ ]', top: '┏━┓', middle: '┃ ┃', bottom: '┗━┛' };
 
 function tile(texts: Span[], { columns, rows }: Size, outline: Outline, edge: Partial<Span>) {
@@ -47,13 +48,20 @@ export function nameTile({ node, emphasis }: SlideRow, rows: number): Line[] {
   return tile([{ ...style, text: node.id }], size, outline, { ...style, standsForFill: true });
 }
 
-/** Only commitment decides between filled and hollow. A pointed cell looks like a plain one, and rings.ts marks it. */
-function cellTile(cell: SlideCell, texts: string[], size: Size): Line[] {
-  const { term, isCommitted } = cell;
+/** Only commitment decides between filled and hollow. A pointed cell looks like any other, and rings.ts marks it. */
+function cellTile(
+  { showsCommitment }: Slide,
+  cell: SlideCell,
+  texts: string[],
+  size: Size,
+): Line[] {
+  const { term } = cell;
+  const isCommitted = showsCommitment && cell.isCommitted;
   if (term === null)
     return Array(size.rows).fill([quiet((cell.endsSnapshot ? '▒' : ' ').repeat(size.columns))]);
   const { style, open } = entryLook(term, isCommitted);
-  const outline = isCommitted ? sides('[ ]') : hollow;
+  const unfilled = showsCommitment ? hollow : plain;
+  const outline = isCommitted ? sides('[ ]') : unfilled;
   if (cell.emphasis !== 'dimmed') {
     const labels = texts.map((text, at) => ({ ...style, ...(at === 0 ? strong(text) : { text }) }));
     return tile(labels, size, outline, open);
@@ -73,7 +81,7 @@ export function logColumns(slide: Slide, commandAt: CommandAt, size: Size, room:
       return size.rows > 1 ? texts : [texts.join(' ').trim()];
     };
     const columns = Math.max(size.columns, 2 + Math.max(...cells.flatMap(textsOf).map(widthOf)));
-    const tiles = cells.map((one) => cellTile(one, textsOf(one), { ...size, columns }));
+    const tiles = cells.map((one) => cellTile(slide, one, textsOf(one), { ...size, columns }));
     return { at, isPointed, columns, tiles };
   };
   const hasLongNotes = slide.rows.some(({ snapshot, configuration }) => snapshot ?? configuration);

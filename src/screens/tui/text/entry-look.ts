@@ -10,9 +10,11 @@ export function entryLook(term: number, isCommitted: boolean) {
   return { style, open: end(isCommitted ? '[' : '('), close: end(isCommitted ? ']' : ')') };
 }
 
-export const filledLegend: Line = [
+export const entryLegend: Line = [
   { text: '[ ]', tone: 'quiet', fill: 'solid', standsForFill: true },
   quiet(' committed'),
+  { text: '  ( )' },
+  quiet(' maybe not yet'),
 ];
 
-export const entryLegend: Line = [...filledLegend, { text: '  ( )' }, quiet(' maybe not yet')];
+export const hollowLegend: Line = [{ text: '( )' }, quiet(' maybe uncommitted')];

@@ -38,7 +38,12 @@ export function LogFigure(props: LogFigureProps): ReactNode {
   const { view, slide, transition, cluster, size } = props;
   const ref = useRef<HTMLElement>(null);
   const scroll = useLogScroll(ref);
-  const layout = logLayout(view, slide, size, scroll.focus);
+  const layout = logLayout(
+    { ...view, nodes: slide.rows.map(({ node }) => node) },
+    slide,
+    size,
+    scroll.focus,
+  );
   const { grid, kind, em, nameWidth, columnWidth, rowHeight, slots } = layout;
   useEffect(() => scroll.shown(grid));
   useEntryCommands(cluster, props.isOutdated ? null : grid);
@@ -74,7 +79,7 @@ export function LogFigure(props: LogFigureProps): ReactNode {
       ))}
       {kind !== 'small' && <Arrows slide={slide} />}
       <ColumnLabels slide={slide} layout={layout} />
-      {slide.shows('commits') && (
+      {slide.showsCommitment && (
         <LogKey {...{ slide, grid, commandOf, onOpen }} onFollow={scroll.follow} />
       )}
       <LogMotion key={props.course} {...{ slide, layout, transition, size }} figure={ref} />

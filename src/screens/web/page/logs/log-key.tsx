@@ -25,11 +25,8 @@ export function LogKey({ slide, grid, commandOf, onOpen, onFollow }: LogKeyProps
           Back to the newest
         </button>
       )}
-      <small>number: term</small>
-      <span className="committed">committed</span>
-      <span className="uncommitted" title="This node does not know that the entry is committed">
-        not yet
-      </span>
+      {isDashboard && <small>number: term</small>}
+      <CommitKey />
       {hasProgress && <span className="matchIndex">matchIndex</span>}
       {hasProgress && <span className="nextIndex">nextIndex</span>}
       {rows.some(({ cells }) =>
@@ -39,6 +36,16 @@ export function LogKey({ slide, grid, commandOf, onOpen, onFollow }: LogKeyProps
       {hasWrong && <span className="wrong">not what was committed</span>}
       {isDashboard && <LatestDrop {...{ grid, commandOf, onOpen }} />}
     </p>
+  );
+}
+
+/** A dashed entry may well be committed, without its node knowing it. */
+export function CommitKey(): ReactNode {
+  return (
+    <>
+      <span className="committed">committed</span>
+      <span className="uncommitted">not known to be committed</span>
+    </>
   );
 }
 

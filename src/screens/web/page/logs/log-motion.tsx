@@ -15,7 +15,7 @@ import { Traveller, translation } from '../motion/traveller.js';
 import { boxInPicture, useFlip } from '../motion/use-flip.js';
 import { prefersReducedMotion } from '../motion/use-paced-view.js';
 import { carriedCells } from '../stage/carried-cells.js';
-import { LogCell } from '../stage/log-cell.js';
+import { commitState, LogCell } from '../stage/log-cell.js';
 import { MessageMark } from '../stage/message-mark.js';
 import type { PixelSize } from '../stage/stage-layout.js';
 import { commandLines } from './command-lines.js';
@@ -79,12 +79,12 @@ function keyOf({ messages, entry, only }: Transition): string {
 }
 
 function Travellers(props: LogMotionProps & { readonly transition: Transition }): ReactNode {
-  const { layout, transition } = props;
+  const { slide, layout, transition } = props;
   const { messages = [], entry, durationMs, only } = transition;
   const isSmall = layout.kind === 'small';
   return (
     <>
-      {entry && <NewEntry {...{ entry, layout, durationMs }} />}
+      {entry && <NewEntry {...{ entry, slide, layout, durationMs }} />}
       {messages.flatMap(({ note }, at) => {
         const cells =
           note.isLost || only === 'network' ? [] : carriedCells(note, travellingCellsMax);
@@ -97,7 +97,7 @@ function Travellers(props: LogMotionProps & { readonly transition: Transition })
               [note.from, note.to].flatMap((node) => slotOf(picture, layout, node, index))
             }
           >
-            <LogCell term={term} state={isCommitted ? 'committed' : 'uncommitted'} />
+            <LogCell term={term} state={commitState(slide, isCommitted)} />
           </Traveller>
         ));
         if (cells.length > 0 || note.isLost || isSmall || only === 'logs') return travelling;
@@ -127,12 +127,13 @@ function slotOf(picture: Element, { grid }: LogLayout, node: string, index: numb
 
 interface NewEntryProps {
   readonly entry: NonNullable<Transition['entry']>;
+  readonly slide: Slide;
   readonly layout: LogLayout;
   readonly durationMs: number;
 }
 
 /** A new entry grows in the leader's row, and on the leader too. Flying from there, it would look like a message. */
-function NewEntry({ entry, layout, durationMs }: NewEntryProps): ReactNode {
+function NewEntry({ entry, slide, layout, durationMs }: NewEntryProps): ReactNode {
   const inRow = (picture: Element) => slotOf(picture, layout, entry.node, entry.index);
   const onNode = (picture: Element) =>
     boxesOf(picture, `[data-node="${entry.node}"]`).flatMap(({ x, y }) =>
@@ -146,7 +147,7 @@ function NewEntry({ entry, layout, durationMs }: NewEntryProps): ReactNode {
       durationMs={durationMs}
       way={(picture) => place(picture).flatMap((box) => [box, box])}
     >
-      <LogCell term={entry.term} state="uncommitted" command={command} />
+      <LogCell term={entry.term} state={commitState(slide, false)} command={command} />
     </Traveller>
   ));
 }

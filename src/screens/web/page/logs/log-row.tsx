@@ -18,7 +18,7 @@ import {
   type SlideRow,
   slideCommand,
 } from '../../../picture/index.js';
-import { type CellState, LogCell } from '../stage/log-cell.js';
+import { type CellState, commitState, LogCell } from '../stage/log-cell.js';
 import { variables } from '../variables.js';
 import { commandLines } from './command-lines.js';
 import { blocksOf, type LogBlock, type LogLayout } from './log-layout.js';
@@ -71,7 +71,7 @@ export function LogTableRow(props: RowProps): ReactNode {
   );
 }
 
-function RowName({ view, slide, layout, row: { node } }: RowProps): ReactNode {
+function RowName({ view, slide, layout, slideRow: { node, isRemoved } }: RowProps): ReactNode {
   const { id, state, report } = node;
   const phase = phaseOf(node);
   const hasRole = state !== 'running' || slide.shows('roles');
@@ -80,7 +80,7 @@ function RowName({ view, slide, layout, row: { node } }: RowProps): ReactNode {
   const isPlain = phase === 'follower' || (isSmall && phase === 'preCandidate');
   const [short, long] = isPlain
     ? ['', phaseName(phase)]
-    : [phaseGlyphs[phase], phaseText(phase, view)];
+    : [phaseGlyphs[phase], isRemoved ? 'removed' : phaseText(phase, view)];
   return (
     <th scope="row" className="row-name" data-row={id} data-phase={phase} data-flip={id}>
       <b>{id}</b> {hasRole && <span className="role">{isSmall ? short : long}</span>}{' '}
@@ -110,7 +110,7 @@ function Slot(props: RowProps & LogBlock): ReactNode {
     <td
       className="slot"
       colSpan={span}
-      title={`${titleOf(cell, column)}${command ? `: ${command}` : ''}`}
+      title={`${titleOf(slide, cell, column)}${command ? `: ${command}` : ''}`}
       data-slot={`${row.node.id} ${column.from}`}
       data-emphasis={emphasis}
       data-diverges={isDashboard && isInRange(grid.divergence, column)}
@@ -167,7 +167,7 @@ function Entry(props: EntryProps): ReactNode {
     );
   }
   const { term } = cell;
-  const state = stateOf(row, cell, column);
+  const state = stateOf(props, cell, column);
   const shared = { term, state, emphasis };
   return (
     <>
@@ -205,11 +205,11 @@ function isWrong({ node }: LogRow, column: IndexRange): boolean {
   return node.wrong?.indexes.some((index) => isInRange(index, column)) ?? false;
 }
 
-function stateOf(row: LogRow, cell: HeldCell, column: IndexRange): CellState {
+function stateOf({ slide, row }: RowProps, cell: HeldCell, column: IndexRange): CellState {
   if (isWrong(row, column)) return 'wrong';
   if (cell.isInSnapshot) return 'in-snapshot';
   if (cell.isCommitted === null) return 'mixed';
-  return cell.isCommitted ? 'committed' : 'uncommitted';
+  return commitState(slide, cell.isCommitted);
 }
 
 const stateWords: Readonly<Record<CellState, string>> = {
@@ -218,16 +218,16 @@ const stateWords: Readonly<Record<CellState, string>> = {
   mixed: 'several entries',
   'in-snapshot': 'committed, and in the snapshot',
   deleted: 'deleted',
-  stored: 'on disk',
+  plain: '',
   wrong: 'not what was committed',
 };
 
-function titleOf(cell: GridCell, { from, to }: IndexRange): string {
+function titleOf(slide: Slide, cell: GridCell, { from, to }: IndexRange): string {
   const last = cell.type === 'held' ? cell.lastIndex : to;
   const what = from < last ? `entries ${from} to ${last}` : `entry ${from}`;
   if (cell.type !== 'held')
     return `${what}: ${cell.type === 'missing' ? 'none' : 'only in the snapshot'}`;
   const term = cell.term === null ? '' : `, term ${cell.term}`;
-  const state = cell.isCommitted ? stateWords.committed : stateWords.uncommitted;
-  return `${what}${term}${cell.isCommitted === null ? '' : `, ${state}`}`;
+  const state = cell.isCommitted === null ? '' : stateWords[commitState(slide, cell.isCommitted)];
+  return `${what}${term}${state && `, ${state}`}`;
 }

@@ -1,13 +1,14 @@
 /**
  * Encodes a position in a lesson as a URL fragment, which can also be written by hand:
- * `#lesson=election&step=3&predictions=1b-2a&v=3`. In earlier versions, of which 1 is the default, steps have their former numbers.
+ * `#lesson=election&step=3&predictions=1b-2a&v=4`. In earlier versions, of which 1 is the default, steps have their former
+ * numbers, and choices their former letters.
  */
 
 import { badOption, checkFormatVersion, shortened } from '../../../../core/base/index.js';
 import { type DeskState, type Lesson, workshop, workshopIn } from '../../../lesson/index.js';
 import { fieldsOfLink } from '../../../picture/index.js';
 
-const lessonLinkVersion = 3;
+const lessonLinkVersion = 4;
 const shownLengthMax = 60;
 /** A link encodes multiple-choice answers as letters, to set them apart from step numbers: `1b` is step 1, choice 2. */
 const firstLetter = 'a'.charCodeAt(0);
@@ -60,7 +61,7 @@ export function fromLessonLink(fragment: string, lessons: readonly Lesson[]): Li
   const hasStep = lesson.steps[step - 1] !== undefined;
   const marks = (fields.get('predictions') ?? '').split('-', lesson.steps.length).filter(Boolean);
   const pairs = marks.flatMap((mark) =>
-    predictionOf(mark, lesson, (text) => numberIn(lesson, text)),
+    predictionOf(mark, lesson, version, (text) => numberIn(lesson, text)),
   );
   const problems = [
     !hasStep && noStepText(stepText),
@@ -114,10 +115,12 @@ function stepNumberOf(text: string, lesson: Lesson, named: Lesson, version: numb
 function predictionOf(
   mark: string,
   lesson: Lesson,
+  version: number,
   numberOf: (text: string) => number,
 ): [number, number][] {
   const [, number = '', letter = ''] = /^(\d+)([a-z])$/.exec(mark) ?? [];
-  const choice = letter.charCodeAt(0) - firstLetter;
   const step = numberOf(number);
+  const former = lesson.steps[step - 1]?.formerChoices?.find((one) => version <= one.version);
+  const choice = former ? former.letters.indexOf(letter) : letter.charCodeAt(0) - firstLetter;
   return lesson.steps[step - 1]?.choices[choice] === undefined ? [] : [[step, choice]];
 }

@@ -1,11 +1,11 @@
 /** One log entry, as it looks in a log, in a message and in the legend. */
 
 import type { ReactNode } from 'react';
-import { type Emphasis, termColour } from '../../../picture/index.js';
+import { type Emphasis, type Slide, termColour } from '../../../picture/index.js';
 
 /**
- * `mixed` is for a range of entries, of which only some are committed. `wrong` contradicts an earlier commit. `stored`
- * is for a disk, which does not record what is committed.
+ * `mixed` is for a range of entries, of which only some are committed. `wrong` contradicts an earlier commit. `plain`
+ * makes no claim about commitment, as on a disk or in a message.
  */
 export type CellState =
   | 'committed'
@@ -14,7 +14,12 @@ export type CellState =
   | 'in-snapshot'
   | 'deleted'
   | 'wrong'
-  | 'stored';
+  | 'plain';
+
+export function commitState({ showsCommitment }: Slide, isCommitted: boolean): CellState {
+  if (!showsCommitment) return 'plain';
+  return isCommitted ? 'committed' : 'uncommitted';
+}
 
 interface LogCellProps {
   readonly term: number | null;

@@ -60,8 +60,8 @@ export function MessageMark({ note, label, hasTerm, isDecoration }: MessageMarkP
       data-term={termColour(note.term)}
     >
       {cells.length === 0 && <MessageShape kind={kind} />}
-      {cells.map(({ index, term, isCommitted }) => (
-        <LogCell key={index} term={term} state={isCommitted ? 'committed' : 'uncommitted'} />
+      {cells.map(({ index, term }) => (
+        <LogCell key={index} term={term} state="plain" />
       ))}
       {label === '' && moreCount > 0 && <small>…</small>}
       {label === '' && isNumbered && cells.length === 0 && <small>{note.term}</small>}

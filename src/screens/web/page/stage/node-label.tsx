@@ -159,8 +159,8 @@ function votesText(view: ClusterView, node: NodeView, isShort: boolean): string 
   const { id, state, report } = node;
   if (state !== 'running' || !report) return null;
   if (!isSupported(view, 'raft')) return `offset ${report.lastLogIndex}`;
-  const { votes, role, leader, votedFor } = report;
-  const count = `${votes?.granted} of ${votes?.needed}`;
+  const { votes, role, leader, votedFor, voters } = report;
+  const count = `${votes?.granted} of ${voters.length}`;
   if (votes && role === 'candidate') return isShort ? count : `${count} votes`;
   // A pre-candidate's count is left out while time runs, as are its messages.
   if (votes) return view.speed === 0 && !isShort ? `${count} pre-votes` : null;

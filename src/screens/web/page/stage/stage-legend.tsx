@@ -43,7 +43,7 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
   ['dead', node('dead')],
   ['election timer', <TimerArc key="" timer={{ leftMs: 2, timeoutMs: 3 }} />, 'messages'],
   ['heartbeat', <MessageShape key="" kind="heartbeat" />, 'messages'],
-  ['AppendEntries', <LogCell key="" term={1} state="uncommitted" />, 'messages'],
+  ['AppendEntries', <LogCell key="" term={1} state="plain" />, 'messages'],
   ['RequestVote', <MessageShape key="" kind="vote" />, 'messages'],
   ['ack, or a vote', <MessageShape key="" kind="yes" />, 'messages'],
   ['rejected, or no vote', <MessageShape key="" kind="no" />, 'messages'],

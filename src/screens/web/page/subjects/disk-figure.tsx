@@ -12,6 +12,7 @@ import {
   type SlideRow,
   slideCommand,
 } from '../../../picture/index.js';
+import { CommitKey } from '../logs/log-key.js';
 import { boxesOf } from '../logs/log-motion.js';
 import { RowNotes } from '../logs/row-notes.js';
 import { useEntryCommands } from '../logs/use-entry-commands.js';
@@ -19,7 +20,7 @@ import type { Transition } from '../motion/transition.js';
 import { Traveller } from '../motion/traveller.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 import { carriedCells } from '../stage/carried-cells.js';
-import { type CellState, LogCell } from '../stage/log-cell.js';
+import { type CellState, commitState, LogCell } from '../stage/log-cell.js';
 import type { PixelSize } from '../stage/stage-layout.js';
 
 /** Only the latest entries are drawn. */
@@ -64,6 +65,11 @@ export function DiskFigure(props: DiskFigureProps): ReactNode {
           ))}
         </p>
       ))}
+      {slide.showsCommitment && (
+        <p className="log-key">
+          <CommitKey />
+        </p>
+      )}
       {slide.rows.map((row) => (
         <Machine key={row.node.id} {...{ view, slide, row, textOf }} />
       ))}
@@ -74,7 +80,7 @@ export function DiskFigure(props: DiskFigureProps): ReactNode {
           durationMs={transition?.durationMs ?? 0}
           way={(picture) => ends.flatMap((id) => boxesOf(picture, `[data-slot="${id} ${index}"]`))}
         >
-          <LogCell term={term} state="uncommitted" />
+          <LogCell term={term} state={commitState(slide, false)} />
         </Traveller>
       ))}
     </section>
@@ -98,7 +104,6 @@ function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
     term !== null && index > (stored?.lastLogIndex ?? 0);
   const known = slide.start.reports[node.id]?.lastLogIndex ?? 0;
   const cachedTerm = !isDead && node.report?.term !== stored?.term && node.report?.term;
-  const cachedState = isDead ? 'deleted' : 'uncommitted';
   return (
     <>
       <b className="machine-name" data-row={node.id}>
@@ -115,7 +120,7 @@ function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
             name={`${node.id} ${cell.index}`}
             isNew={cell.index > known}
           >
-            {!isDead && cellOf(cell, cell.isCommitted ? 'committed' : 'uncommitted')}
+            {!isDead && cellOf(cell, commitState(slide, cell.isCommitted))}
           </MemorySlot>
         ))}
       </div>
@@ -130,7 +135,7 @@ function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
         </p>
         {cells.map((cell) => (
           <span key={cell.index} data-cached={isCached(cell)}>
-            {cellOf(cell, isCached(cell) ? cachedState : 'stored')}
+            {cellOf(cell, isCached(cell) && isDead ? 'deleted' : 'plain')}
             {isCached(cell) && <small>{isDead ? 'lost' : 'cache'}</small>}
           </span>
         ))}
