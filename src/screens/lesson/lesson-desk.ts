@@ -31,6 +31,8 @@ export interface DeskState {
   readonly isOver: boolean;
   /** True if the current lesson chooses what each step shows. Otherwise it has the whole dashboard. */
   readonly isDirected?: boolean;
+  /** The number of characters that the lesson's longest step shows at once. The page keeps room for that many. */
+  readonly textLengthMax?: number;
   /** The content of the lesson panel. Null when no lesson is open. */
   readonly card: LessonCard | null;
   /** The speaker notes for the current step. Sent only to the presenter, because they reveal the answer. */
@@ -237,12 +239,20 @@ export class LessonDesk {
       predictions: display.transcript.predictions.counted,
       isOver,
       isDirected: lesson.steps.some(({ cues }) => cues),
+      textLengthMax: Math.max(...lesson.steps.map(textLengthOf)),
       isWorkshop,
       card: display.card,
       notes,
       report: isOver ? renderLessonReport(display.events) : null,
     };
   }
+}
+
+/** Even a short choice takes a line of its own, and so the room of this many characters. */
+const choiceLength = 90;
+
+function textLengthOf({ instructions, question, answer, choices }: Step): number {
+  return Math.max((instructions + question + answer).length, choices.length * choiceLength);
 }
 
 interface PresenterNote {

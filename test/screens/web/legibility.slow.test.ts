@@ -25,7 +25,10 @@ const scope = fileScope();
 let browser: Promise<Browser> | null = null;
 
 const phone = { width: 390, height: 664 };
-const screens = [phone, { width: 1024, height: 768 }, { width: 1280, height: 720 }];
+const projector = { width: 1280, height: 720 };
+const screens = [phone, { width: 1024, height: 768 }, projector];
+/** What the last row needs on that projector. Only a picture of up to three nodes has room for it everywhere. */
+const lastRow = { pixelsMin: 20, nodesMax: 3 };
 const lessons = readWorldLessonTexts();
 
 async function open(t: TestContext, address: string): Promise<Page> {
@@ -47,6 +50,24 @@ async function faultsOnAllScreens(page: Page, place: string): Promise<string[]> 
     await page.setViewportSize(screen);
     await untilFitted(page);
     faults.push(...(await illegibleTexts(page)).map((one) => `${place}, ${screen.width}: ${one}`));
+  }
+  return faults;
+}
+
+/** On projectors, a lesson is checked in the theme Projector, whose text needs the most room. */
+async function faultsOfStep(page: Page, place: string): Promise<string[]> {
+  const faults = [];
+  const isFew = (await page.locator('.node').count()) <= lastRow.nodesMax;
+  for (const screen of screens) {
+    const theme = screen === phone ? 'system' : 'projector';
+    await page.evaluate(`document.documentElement.dataset.theme = '${theme}'`);
+    await page.setViewportSize(screen);
+    await untilFitted(page);
+    const found = await illegibleTexts(
+      page,
+      screen === projector && isFew ? lastRow.pixelsMin : undefined,
+    );
+    faults.push(...found.map((one) => `${place}, ${screen.width}: ${one}`));
   }
   return faults;
 }
@@ -87,6 +108,24 @@ test(
   },
 );
 
+test(
+  'the illegibleTexts helper detects text outside its box, a label on a node and a crowded tick',
+  options,
+  async (t) => {
+    const page = await open(t, 'about:blank');
+    await page.setContent(`<style>b::after { content: ""; display: inline-block; height: 9px }</style>
+    <p class="snapshot-card" style="height: 5px">high</p>
+    <p class="node-shape" style="width: 70px; height: 70px">n1</p>
+    <p class="majority-label" style="margin-top: -45px">voters</p>
+    <div class="slot"><p class="log-cell" style="width: 22px"><b>1</b></p></div>`);
+    assert.deepEqual(await illegibleTexts(page), [
+      '"high" spills out of its box',
+      '"voters" covers "n1"',
+      'a tick crowds "1"',
+    ]);
+  },
+);
+
 for (const name of Object.keys(lessons)) {
   test(
     `each step of the lesson ${name} is legible on a phone and on projectors`,
@@ -94,13 +133,20 @@ for (const name of Object.keys(lessons)) {
     async (t) => {
       const page = await openDocument(t, `#lesson=${name}`);
       const faults = [];
+      const textTops = new Set<number>();
       for (let place = await nextRest(page, ''); ; place = await nextRest(page, place)) {
-        faults.push(...(await faultsOnAllScreens(page, place)));
+        faults.push(...(await faultsOfStep(page, place)));
+        textTops.add((await page.locator('.lesson').boundingBox())?.y ?? 0);
         if (place.endsWith('ended')) break;
         if (await page.locator('.choice:enabled').count()) await page.keyboard.press('1');
         await page.locator('.lesson .go').click();
       }
       assert.deepEqual(faults, []);
+      assert.equal(textTops.size, 1, 'the picture keeps its height from step to step');
+      assert.ok(
+        Math.min(...textTops) >= 0.7 * projector.height,
+        'the picture has most of the height',
+      );
     },
   );
 }

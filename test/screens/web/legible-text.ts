@@ -1,4 +1,4 @@
-/** Finds the text on a page that cannot be read: too small, cut off, or under other text. */
+/** Finds the text on a page that cannot be read: too small, cut off, outside its box, or under or over something else. */
 
 import type { Page } from 'playwright-core';
 
@@ -13,7 +13,7 @@ const scrolling =
  * This is a string because it runs in the browser, and the tests have no DOM types. If a dialog or
  * a message card is open, only its text is checked, because it covers the rest.
  */
-const findFaults = `(pixelsMin, scrolling) => {
+const findFaults = `(pixelsMin, picturePixelsMin, scrolling) => {
   const root = document.querySelector('dialog[open], .message-card') ?? document.body;
   const faults = [];
   const lines = [];
@@ -29,7 +29,8 @@ const findFaults = `(pixelsMin, scrolling) => {
     const around = ancestorsOf(node.parentElement).map((element) => [element, getComputedStyle(element)]);
     if (around.some(([, style]) => style.clipPath === 'inset(50%)')) continue;
     const pixels = parseFloat(around[0][1].fontSize);
-    if (pixels < pixelsMin - 0.05) faults.push(\`"\${text}" has \${pixels.toFixed(1)} px\`);
+    const least = node.parentElement.closest('.picture') ? picturePixelsMin : pixelsMin;
+    if (pixels < least - 0.05) faults.push(\`"\${text}" has \${pixels.toFixed(1)} px\`);
     const range = document.createRange();
     range.selectNodeContents(node);
     for (const { left, right, top, bottom, height } of range.getClientRects()) {
@@ -44,6 +45,8 @@ const findFaults = `(pixelsMin, scrolling) => {
       if (clipping?.matches(scrolling) && !isSideways) continue;
       if (clipping || left < 0 || right > innerWidth) faults.push(\`"\${text}" is cut off\`);
       else lines.push(line);
+      const frame = node.parentElement.closest('.log-cell, .snapshot-card, .client, .node, .memory, .disk, .lease-track > p');
+      if (frame && leaves(frame.getBoundingClientRect())) faults.push(\`"\${text}" spills out of its box\`);
     }
   }
   for (const [at, one] of lines.entries()) {
@@ -53,9 +56,30 @@ const findFaults = `(pixelsMin, scrolling) => {
       if (one.node !== other.node && width > 1 && height > 1) faults.push(\`"\${one.text}" overlaps "\${other.text}"\`);
     }
   }
+  const seen = (selector) => [...root.querySelectorAll(selector)].filter((one) => !isUnseen(one));
+  for (const label of seen('.majority-label, .slide-label, .node-label > *, .row-notes > *, .row-name span, .log-key > *, .client')) {
+    const box = label.getBoundingClientRect();
+    for (const shape of seen('.node-shape, .slot > .log-cell')) {
+      const { left, right, top, bottom, width } = shape.getBoundingClientRect();
+      // A node is round, so the corners of its box do not count.
+      const inset = shape.matches('.node-shape') ? width / 7 : 1;
+      if (box.left < right - inset && box.right > left + inset && box.top < bottom - inset && box.bottom > top + inset)
+        faults.push(\`"\${label.textContent}" covers "\${shape.textContent.trim()}"\`);
+    }
+  }
+  // A tick is no text, so its place cannot be measured. Beside a centred term, it needs a cell over three times as wide as it is high.
+  for (const cell of seen('.slot > .log-cell:has(b)')) {
+    const tick = [cell, cell.querySelector('b')].map((one) => getComputedStyle(one, '::after')).find(({ content }) => content !== 'none');
+    if (tick && cell.offsetWidth < 3.3 * parseFloat(tick.height)) faults.push(\`a tick crowds "\${cell.textContent.trim()}"\`);
+  }
   return [...new Set(faults)];
 }`;
 
-export function illegibleTexts(page: Page): Promise<string[]> {
-  return page.evaluate(`(${findFaults})(${fontPixelsMin}, ${JSON.stringify(scrolling)})`);
+export function illegibleTexts(
+  page: Pick<Page, 'evaluate'>,
+  picturePixelsMin = fontPixelsMin,
+): Promise<string[]> {
+  return page.evaluate(
+    `(${findFaults})(${fontPixelsMin}, ${picturePixelsMin}, ${JSON.stringify(scrolling)})`,
+  );
 }

@@ -129,7 +129,7 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
   const last = Math.max(1, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const indexes = indexesUpTo(last);
   const nodes = subject === 'logs' ? withRemovedNodes(view, start, past) : view.nodes;
-  const found = pointers.map((pointer) => find(view, pointer));
+  const found = pointers.map((pointer) => find({ ...view, nodes }, pointer));
   const majorities = pointers.flatMap((pointer) => majorityOf(view, pointer) ?? []);
   const pointed = { pointers, found, majorities, indexes };
   const moving = shows('messages') ? messagesInFlight(view) : [];
@@ -178,7 +178,7 @@ function rowOf(
   const isSingledOut = (isPointedAs('nodes', id) && !isAllPointed) || isShared(majorities, id);
   const involved = [...found, ...majorities].flatMap(({ nodes }) => nodes);
   const isRemoved = !view.nodes.includes(node);
-  const isDimmed = involved.length > 0 && !involved.includes(id) && !isRemoved;
+  const isDimmed = involved.length > 0 && !involved.includes(id);
   const isCampaigning = shows('votes') && state === 'running' && report?.role === 'candidate';
   const isCompared = found.some(({ comparisons }) => comparisons.length > 0);
   const cells = found.flatMap(({ cells }) => cells);

@@ -33,7 +33,13 @@ import { variables } from './variables.js';
 const besideRatioMin = 1.5;
 const besideWidthMin = 640;
 /** The stage's share of the width beside the logs, and of the height above them. */
-const stageShares = { width: 0.55, widthOfMany: 0.6, widthBesideLeases: 0.5, height: 0.6 } as const;
+const stageShares = {
+  width: 0.55,
+  widthOfMany: 0.6,
+  widthInLesson: 0.62,
+  widthBesideLeases: 0.53,
+  height: 0.6,
+} as const;
 const gap = 12;
 
 type Layers = Pick<Direction, 'subject' | 'layers'>;
@@ -84,7 +90,7 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
     isLesson ? `${props.course} ${slide.subject} ${hasSecondPane(slide)}` : null,
   );
   const panes = panesOf(size, slide, Boolean(props.diagram));
-  const layout = useStageLayout(view, slide, panes.stage);
+  const layout = useStageLayout(view, slide, panes.stage, size.width);
   const isStage = slide.subject === 'stage';
   const hasRoom = !isStage || hasRoomForSentences(layout) || slide.shows('dashboard');
   return (
@@ -136,12 +142,15 @@ function panesOf(size: PixelSize, slide: Slide, hasDiagram: boolean) {
     return { stage: half, logs: half };
   }
   if (isBeside) {
-    const ofLogs = slide.rows.length > crowdMin ? stageShares.widthOfMany : stageShares.width;
+    const ofDashboard = slide.rows.length > crowdMin ? stageShares.widthOfMany : stageShares.width;
+    const ofLogs = slide.shows('dashboard') ? ofDashboard : stageShares.widthInLesson;
     const share = slide.leases ? stageShares.widthBesideLeases : ofLogs;
     const stage = { width: Math.round(width * share), height };
     return { stage, logs: { width: width - stage.width - gap, height } };
   }
-  const [least, most] = (slide.leases ? leaseHeights : smallLogsHeights)(slide.rows.length, width);
+  const [least, most] = slide.leases
+    ? leaseHeights(slide.rows.length, width)
+    : smallLogsHeights(slide, width);
   const share = (1 - stageShares.height) * height;
   const logs = { width, height: Math.round(Math.max(least, Math.min(most, share))) };
   return { stage: { width, height: height - logs.height }, logs };

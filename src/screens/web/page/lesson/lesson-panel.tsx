@@ -6,6 +6,7 @@ import type { CardAction, DeskState, LessonCard } from '../../../lesson/index.js
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { useKeys } from '../input/use-keys.js';
 import type { TeachingCluster } from '../sources/shown-cluster.js';
+import { variables } from '../variables.js';
 import { CardView } from './card-view.js';
 import { ChoiceList, hasOtherRebuttals } from './choice-list.js';
 import { ClassBar } from './class-bar.js';
@@ -51,6 +52,7 @@ function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingClus
     <section
       className="lesson"
       aria-label="Lesson"
+      style={variables({ 'text-length': lessons.textLengthMax ?? 0 })}
       data-phase={card?.phase}
       data-voting={vote && card?.isOpen ? '' : undefined}
     >

@@ -6,6 +6,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { type ClusterView, isSupported } from '../../../../core/control/index.js';
 import { commandsIn, type IndexRange, isFold, type Slide } from '../../../picture/index.js';
+import { fontOf } from '../font-size.js';
 import { useLogScroll } from '../input/use-log-scroll.js';
 import type { Transition } from '../motion/transition.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
@@ -19,6 +20,8 @@ import { useEntryCommands } from './use-entry-commands.js';
 
 /** A cell this high and wide has room for the word "term". */
 const roomyEmsMin = 4;
+/** A narrower column has no room for a tick beside the term. */
+const tickEmsMin = 2.7;
 
 interface LogFigureProps {
   readonly view: ClusterView;
@@ -51,6 +54,7 @@ export function LogFigure(props: LogFigureProps): ReactNode {
   const commandOf = commandsIn(view, cluster.commands);
   const onOpen = (isDashboard && isSupported(view, 'why') && props.onOpen) || null;
   const onUnfold = isDashboard ? scroll.unfold : null;
+  const isRoomy = Math.min(rowHeight, columnWidth) >= roomyEmsMin;
   const sizes = { name: nameWidth, column: columnWidth, height: rowHeight, slots };
   return (
     <section
@@ -58,9 +62,9 @@ export function LogFigure(props: LogFigureProps): ReactNode {
       className="logs"
       aria-label="Logs"
       data-kind={kind}
-      data-roomy={kind === 'large' && Math.min(rowHeight, columnWidth) >= roomyEmsMin}
-      data-commits={slide.shows('commits') && !isDashboard}
-      style={{ fontSize: em, ...variables({ ...sizes, em, rows: grid.rows.length }) }}
+      data-roomy={isRoomy}
+      data-ticks={slide.shows('commits') && !isDashboard && columnWidth >= tickEmsMin}
+      style={{ ...fontOf(em), ...variables({ ...sizes, rows: grid.rows.length }) }}
     >
       <table>
         <thead>
@@ -82,7 +86,11 @@ export function LogFigure(props: LogFigureProps): ReactNode {
       {slide.showsCommitment && (
         <LogKey {...{ slide, grid, commandOf, onOpen }} onFollow={scroll.follow} />
       )}
-      <LogMotion key={props.course} {...{ slide, layout, transition, size }} figure={ref} />
+      <LogMotion
+        key={props.course}
+        {...{ slide, layout, transition, size, commandOf }}
+        figure={ref}
+      />
     </section>
   );
 }

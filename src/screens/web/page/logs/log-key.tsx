@@ -2,7 +2,13 @@
 
 import type { ReactNode } from 'react';
 import { joinNames } from '../../../../core/base/index.js';
-import { type CommandOf, type LogGrid, type Slide, slideCommand } from '../../../picture/index.js';
+import {
+  type CommandOf,
+  type LogGrid,
+  type Slide,
+  slideCommand,
+  termColour,
+} from '../../../picture/index.js';
 
 interface LogKeyProps {
   readonly slide: Slide;
@@ -43,8 +49,12 @@ export function LogKey({ slide, grid, commandOf, onOpen, onFollow }: LogKeyProps
 export function CommitKey(): ReactNode {
   return (
     <>
-      <span className="committed">committed</span>
-      <span className="uncommitted">not known to be committed</span>
+      <span className="committed" data-term={termColour(1)}>
+        committed
+      </span>
+      <span className="uncommitted" data-term={termColour(1)}>
+        not known to be committed
+      </span>
     </>
   );
 }

@@ -2,6 +2,7 @@
 
 import { type ClusterView, lastIndexOf } from '../../../../core/control/index.js';
 import { type LogGrid, type LogRow, logGrid, type Slide } from '../../../picture/index.js';
+import { slideWidthEms } from '../font-size.js';
 import type { PixelSize } from '../stage/stage-layout.js';
 
 export interface LogLayout {
@@ -23,17 +24,19 @@ const narrowWidthMax = 720;
 /** A lesson folds longer logs. */
 const lessonColumnsMax = 13;
 /** A lesson keeps room for one of these numbers of columns, so that they seldom change their width. */
-const lessonSlots = { wide: [6, 9], narrow: [4, 6, 9] } as const;
+const lessonSlots = { wide: [6, 7, 9], narrow: [4, 6, 7, 9] } as const;
 const dashboardSlotsMin = 6;
 /** The narrowest column of the dashboard, which still holds a short command. */
 const columnPixelsMin = 42;
 /** The font of small logs is scaled so that they are this many em wide. */
 const smallWidthEms = 30;
+/** The same for the logs beside the stage of a lesson, which have few columns, and the height of their rows. */
+const lessonEms = { width: 19.6, row: 4.4, rowMin: 3, outside: 5.6 } as const;
 
 /** Lengths in em. `outside` is the height of the lines above and below the rows. They must match logs.css. */
 const ems = {
   small: { name: 3, beside: 0, column: 2.7, columnMax: 4.4, rowMin: 1.45, row: 3.2, outside: 3.8 },
-  large: { name: 9, beside: 21, columnMax: 5.6, row: 4.6, outside: 3.6 },
+  large: { name: 7.6, beside: 18.4, columnMax: 5.6, row: 5.2, outside: 3.9 },
   narrow: { name: 6.3, beside: 1.4, columnMax: 5.5, row: 4, outside: 5.2, notes: 2.1 },
   char: 0.62,
 } as const;
@@ -45,9 +48,10 @@ export function logLayout(
   focus: number | null,
 ): LogLayout {
   const rows = Math.max(1, view.nodes.length);
+  const isLesson = !slide.shows('dashboard');
   const kind = kindOf(slide, size);
-  const em = Math.max(emMin, fontSizeOf(kind, size, rows));
-  const own = ems[kind];
+  const em = Math.max(emMin, fontSizeOf(kind, size, rows, isLesson));
+  const own = { ...ems[kind], ...(isLesson && kind === 'small' && lessonEms) };
   const idChars = Math.max(0, ...view.nodes.map(({ id }) => id.length - 2));
   const nameWidth = own.name + idChars * ems.char;
   const room = size.width / em - nameWidth - own.beside;
@@ -55,7 +59,7 @@ export function logLayout(
   const fitting = (size.height / em - own.outside) / rows - notes;
   const rowHeight = Math.max(ems.small.rowMin, Math.min(own.row, fitting));
   const sizes = { kind, em, nameWidth, rowHeight };
-  if (slide.shows('dashboard')) {
+  if (!isLesson) {
     const indexWidth = String(lastIndexOf(view) + 1).length * ems.char;
     const slots = Math.max(
       dashboardSlotsMin,
@@ -76,16 +80,25 @@ function kindOf({ subject }: Slide, { width }: PixelSize): LogLayout['kind'] {
   return width > narrowWidthMax ? 'large' : 'narrow';
 }
 
-function fontSizeOf(kind: LogLayout['kind'], { width, height }: PixelSize, rows: number): number {
-  if (kind === 'large') return Math.min(width / 60, height / (3.8 * rows));
+function fontSizeOf(
+  kind: LogLayout['kind'],
+  { width, height }: PixelSize,
+  rows: number,
+  isLesson: boolean,
+): number {
+  if (kind === 'large')
+    return Math.min(width / slideWidthEms, height / (3.1 * rows + ems.large.outside));
   if (kind === 'narrow') return Math.min(width / 28, height / 23);
-  return Math.min(width / smallWidthEms, height / (ems.small.rowMin * rows + ems.small.outside));
+  const own = isLesson ? lessonEms : { ...ems.small, width: smallWidthEms };
+  return Math.min(width / own.width, height / (own.rowMin * rows + own.outside));
 }
 
 /** Returns the least and the most height in pixels that logs below the stage can use. */
-export function smallLogsHeights(rows: number, width: number): readonly [number, number] {
+export function smallLogsHeights(slide: Slide, width: number): readonly [number, number] {
   const em = Math.max(emMin, width / smallWidthEms);
-  const { rowMin, row, outside } = ems.small;
+  const { rowMin, row } = ems.small;
+  const { outside } = slide.shows('dashboard') ? ems.small : lessonEms;
+  const rows = slide.rows.length;
   return [emMin * (rows * rowMin + outside), em * (rows * row + outside)];
 }
 

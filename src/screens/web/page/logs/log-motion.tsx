@@ -2,6 +2,7 @@
 
 import { type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import {
+  type CommandOf,
   isFold,
   isInRange,
   type LogGrid,
@@ -18,9 +19,9 @@ import { carriedCells } from '../stage/carried-cells.js';
 import { commitState, LogCell } from '../stage/log-cell.js';
 import { MessageMark } from '../stage/message-mark.js';
 import type { PixelSize } from '../stage/stage-layout.js';
-import { commandLines } from './command-lines.js';
+import { fitCommand } from './fit-command.js';
 import type { LogLayout } from './log-layout.js';
-import { cellName } from './log-row.js';
+import { cellName, commandText } from './log-row.js';
 
 const travellingCellsMax = 8;
 const leavingMs = 900;
@@ -31,6 +32,7 @@ interface LogMotionProps {
   readonly layout: LogLayout;
   readonly transition: Transition | null;
   readonly size: PixelSize;
+  readonly commandOf: CommandOf;
 }
 
 export function LogMotion(props: LogMotionProps): ReactNode {
@@ -88,6 +90,7 @@ function Travellers(props: LogMotionProps & { readonly transition: Transition })
       {messages.flatMap(({ note }, at) => {
         const cells =
           note.isLost || only === 'network' ? [] : carriedCells(note, travellingCellsMax);
+        const sender = layout.grid.rows.find(({ node }) => node.id === note.from);
         const travelling = cells.map(({ index, term, isCommitted }) => (
           <Traveller
             key={`${String(at)} ${index}`}
@@ -97,7 +100,11 @@ function Travellers(props: LogMotionProps & { readonly transition: Transition })
               [note.from, note.to].flatMap((node) => slotOf(picture, layout, node, index))
             }
           >
-            <LogCell term={term} state={commitState(slide, isCommitted)} />
+            <LogCell
+              term={term}
+              state={commitState(slide, isCommitted)}
+              command={commandText({ ...props, row: sender }, index, term)}
+            />
           </Traveller>
         ));
         if (cells.length > 0 || note.isLost || isSmall || only === 'logs') return travelling;
@@ -139,7 +146,7 @@ function NewEntry({ entry, slide, layout, durationMs }: NewEntryProps): ReactNod
     boxesOf(picture, `[data-node="${entry.node}"]`).flatMap(({ x, y }) =>
       inRow(picture).map((slot) => ({ ...slot, x, y })),
     );
-  const command = commandLines(slideCommand(entry.command), layout, false);
+  const command = fitCommand(slideCommand(entry.command), layout, slide.shows('dashboard'));
   return (layout.kind === 'small' ? [inRow, onNode] : [inRow]).map((place, at) => (
     <Traveller
       key={String(at)}

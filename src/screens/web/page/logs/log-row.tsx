@@ -11,22 +11,18 @@ import {
   isInRange,
   type LogRow,
   phaseGlyphs,
-  phaseName,
   phaseOf,
-  phaseText,
   type Slide,
   type SlideRow,
   slideCommand,
 } from '../../../picture/index.js';
-import { type CellState, commitState, LogCell } from '../stage/log-cell.js';
+import { type CellState, commitState, type FittedCommand, LogCell } from '../stage/log-cell.js';
+import { roleName } from '../stage/node-label.js';
 import { variables } from '../variables.js';
-import { commandLines } from './command-lines.js';
+import { fitCommand } from './fit-command.js';
 import { blocksOf, type LogBlock, type LogLayout } from './log-layout.js';
 import { RowNotes } from './row-notes.js';
-import { SnapshotCard } from './snapshot-card.js';
-
-/** A snapshot of fewer entries has no room for its card. */
-const cardSpanMin = 4;
+import { hasRoomForCard, SnapshotCard } from './snapshot-card.js';
 
 interface RowProps {
   readonly view: ClusterView;
@@ -77,10 +73,9 @@ function RowName({ view, slide, layout, slideRow: { node, isRemoved } }: RowProp
   const hasRole = state !== 'running' || slide.shows('roles');
   const isSmall = layout.kind === 'small';
   const hasTerm = !isSmall && state !== 'dead' && slide.shows('terms');
-  const isPlain = phase === 'follower' || (isSmall && phase === 'preCandidate');
-  const [short, long] = isPlain
-    ? ['', phaseName(phase)]
-    : [phaseGlyphs[phase], isRemoved ? 'removed' : phaseText(phase, view)];
+  const isPlain = phase === 'follower' || phase === 'preCandidate';
+  const short = isPlain ? '' : phaseGlyphs[phase];
+  const long = isRemoved ? 'removed' : roleName(phase, view);
   return (
     <th scope="row" className="row-name" data-row={id} data-phase={phase} data-flip={id}>
       <b>{id}</b> {hasRole && <span className="role">{isSmall ? short : long}</span>}{' '}
@@ -158,8 +153,9 @@ function Entry(props: EntryProps): ReactNode {
   }
   if (cell.type !== 'held') {
     const { snapshot } = props.slideRow;
-    if (snapshot && isNamed && span >= cardSpanMin) return <SnapshotCard {...snapshot} />;
-    const end = layout.kind !== 'small' && span > 1 ? ` up to ${report?.snapshotIndex}` : '';
+    if (snapshot && isNamed && hasRoomForCard(layout, span)) return <SnapshotCard {...snapshot} />;
+    const end =
+      (layout.kind !== 'small' || snapshot) && span > 1 ? ` up to ${report?.snapshotIndex}` : '';
     return (
       <LogCell term={null} state="in-snapshot" emphasis={emphasis}>
         <span className={isNamed ? 'snapshot' : 'spoken'}>snapshot{end}</span>
@@ -192,11 +188,19 @@ export function cellName(node: string, index: number, term: number | null): stri
   return `${node} ${index} ${term}`;
 }
 
-function commandText(props: RowProps, index: number, term: number | null): string {
+type CommandSource = Pick<RowProps, 'slide' | 'layout' | 'commandOf'> & {
+  readonly row?: LogRow | undefined;
+};
+
+export function commandText(
+  props: CommandSource,
+  index: number,
+  term: number | null,
+): FittedCommand | null {
   const { slide, layout, row, commandOf } = props;
-  const command = slide.shows('commands') && term && commandOf(index, term, row.node);
-  if (!command || isBackgroundWrite(command)) return '';
-  return commandLines(slideCommand(command), layout, slide.shows('dashboard'));
+  const command = slide.shows('commands') && term && commandOf(index, term, row?.node);
+  if (!command || isBackgroundWrite(command)) return null;
+  return fitCommand(slideCommand(command), layout, slide.shows('dashboard'));
 }
 
 type HeldCell = Extract<GridCell, { type: 'held' }>;

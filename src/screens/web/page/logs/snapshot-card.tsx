@@ -2,6 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { type AppliedState, termColour } from '../../../picture/index.js';
+import type { LogLayout } from './log-layout.js';
+
+/** The room in em that the two lines of a card need. */
+const cardEms = { width: 13, height: 2.7 } as const;
+
+export function hasRoomForCard({ columnWidth, rowHeight }: LogLayout, span: number): boolean {
+  return span * columnWidth >= cardEms.width && rowHeight >= cardEms.height;
+}
 
 export function SnapshotCard({ index, term, keys }: AppliedState): ReactNode {
   return (

@@ -25,6 +25,12 @@ export function pointOn({ from, to }: Segment, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
+export function nearestOn(line: Segment, { x, y }: Point): Point {
+  const { from, to } = line;
+  const along = (x - from.x) * (to.x - from.x) + (y - from.y) * (to.y - from.y);
+  return pointOn(line, Math.max(0, Math.min(1, along / (distance(from, to) ** 2 || 1))));
+}
+
 export function towards(from: Point, to: Point, length: number): Point {
   return pointOn({ from, to }, length / (distance(from, to) || 1));
 }

@@ -3,10 +3,10 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { distance, type Point } from './geometry.js';
 
-/** How a traveller's size changes. A copy is faint as it leaves its original, and small until it lands, to hide less. */
+/** How a traveller's size changes. A copy is faint as it leaves its original, and a little smaller until it lands, to hide less. */
 const growths = {
   onLanding: {
-    scale: ['0.5', '0.5', '0.5', '0.5', '1'],
+    scale: ['0.85', '0.85', '0.85', '0.85', '1'],
     opacity: [0, 0, 1, 1, 1],
     offset: [0, 0.2, 0.35, 0.75, 1],
   },

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { type Emphasis, type Slide, termColour } from '../../../picture/index.js';
+import { variables } from '../variables.js';
 
 /**
  * `mixed` is for a range of entries, of which only some are committed. `wrong` contradicts an earlier commit. `plain`
@@ -21,10 +22,16 @@ export function commitState({ showsCommitment }: Slide, isCommitted: boolean): C
   return isCommitted ? 'committed' : 'uncommitted';
 }
 
+export interface FittedCommand {
+  readonly text: string;
+  /** The largest font in which the text stays inside its cell. */
+  readonly pixelsMax: number;
+}
+
 interface LogCellProps {
   readonly term: number | null;
   readonly state: CellState;
-  readonly command?: string;
+  readonly command?: FittedCommand | null;
   readonly emphasis?: Emphasis | undefined;
   /** The name under which the cell glides when the layout changes. */
   readonly flip?: string;
@@ -54,7 +61,9 @@ export function LogCell({
           {term ?? '?'}
         </b>
       )}{' '}
-      {command && <code>{command}</code>}
+      {command?.text && (
+        <code style={variables({ fitting: command.pixelsMax })}>{command.text}</code>
+      )}
     </span>
   );
 }

@@ -2,9 +2,12 @@
 
 import type { ReactNode } from 'react';
 import { type Majority, type Slide, termColour } from '../../../picture/index.js';
-import { type Point, shifted, towards } from '../motion/geometry.js';
+import { distanceToBox, type Point, shifted, towards } from '../motion/geometry.js';
 import { hasRoomForSentences } from './node-label.js';
 import type { StageLayout } from './stage-layout.js';
+
+/** The size of a label on a band, which must match subjects.css, and how far it is from the band's middle. */
+const labelEms = { width: 9, height: 2.6, outwards: 0.8 } as const;
 
 interface BandsProps {
   readonly slide: Slide;
@@ -20,7 +23,7 @@ export function MajorityBands({ slide, layout }: BandsProps): ReactNode {
     if (corners.length === 0) return null;
     const radius = layout.reach + (0.25 - 0.2 * (at % 2)) * layout.em;
     // A label makes way for the cross.
-    const { x, y } = placeIn(corners, layout, majority.isImpossible ? 3 : 0.8);
+    const { x, y } = placeIn(corners, layout, majority.isImpossible ? 3 : labelEms.outwards);
     return (
       <div key={`${majority.nodes} ${majority.term}`} className="majority" {...lookOf(majority)}>
         <svg {...layout.size} role="img" aria-label={`A majority: ${majority.nodes.join(', ')}`}>
@@ -40,7 +43,17 @@ export function MajorityBands({ slide, layout }: BandsProps): ReactNode {
 }
 
 export function hasRoomOnBands(layout: StageLayout): boolean {
-  return hasRoomForSentences(layout) && layout.places.size <= 3;
+  const places = [...layout.places.values()];
+  const [width, height] = [labelEms.width * layout.em, labelEms.height * layout.em];
+  const isFree = (from: Point, at: number) => {
+    const label = {
+      ...placeIn([from, places.at(at - 1) ?? from], layout, labelEms.outwards),
+      width,
+      height,
+    };
+    return places.every((place) => distanceToBox(place, label) > layout.reach);
+  };
+  return hasRoomForSentences(layout) && places.length <= 3 && places.every(isFree);
 }
 
 /** Names the majorities in the caption, where their bands have no room for that. */

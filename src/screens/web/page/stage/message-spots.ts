@@ -29,12 +29,12 @@ const sideways = [0, 0.8, -0.8, -1.2, 1.5, -2.2, 2.4];
 const arrowEms = 0.5;
 /** The dimensions of a message icon, in em. Must match messages.css. */
 const markEms = {
-  char: 0.47,
+  char: 0.53,
   labelled: 1.2,
-  cell: 1.75,
+  cell: 2.05,
   termChars: 6,
   bare: 1.6,
-  height: 2.2,
+  height: 2.3,
 } as const;
 
 /** Returns the positions by message number. Messages that have a position in `before` keep it. */

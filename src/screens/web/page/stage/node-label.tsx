@@ -71,7 +71,6 @@ export function NodeLabel(props: NodeLabelProps): ReactNode {
   );
 }
 
-/** The usual roles have no glyph, so that the others stand out. */
 function roleText(
   view: ClusterView,
   { id }: NodeView,
@@ -80,6 +79,11 @@ function roleText(
 ): string {
   if (phase === 'preCandidate' && (view.speed > 0 || layout.isCramped))
     return isLinkCut(view, id, leaderOf(view)?.id ?? id) ? 'cut off' : 'no leader';
+  return roleName(phase, view);
+}
+
+/** The usual roles have no glyph, so that the others stand out. */
+export function roleName(phase: NodePhase, view: ClusterView): string {
   const hasGlyph = phase === 'leader' || phase === 'dead' || phase === 'paused';
   return `${hasGlyph ? `${phaseGlyphs[phase]} ` : ''}${phaseName(phase, view)}`;
 }
@@ -122,7 +126,7 @@ function LessonFacts({ view, slide, row, layout }: NodeLabelProps): ReactNode {
       )}
       {verdict && <b data-yes={verdict.isYes}>{verdict.text}</b>}
       {keys && <KeyValues {...keys} hasMoreLine={true} />}
-      {isRoomy && <NodeFacts {...{ slide, row }} />}
+      {hasRoomForFacts(slide, row, layout) && <NodeFacts {...{ slide, row }} />}
       {isRoomy &&
         sentencesOf(slide, row).map(({ kind, text }) => (
           <p key={text} className={kind}>
@@ -131,6 +135,12 @@ function LessonFacts({ view, slide, row, layout }: NodeLabelProps): ReactNode {
         ))}
     </>
   );
+}
+
+/** An index takes one line. A configuration or a session takes as much room as a sentence. */
+function hasRoomForFacts(slide: Slide, row: SlideRow, layout: StageLayout): boolean {
+  if (row.configuration || slide.shows('sessions')) return hasRoomForSentences(layout);
+  return !layout.isCramped && row.progress.length <= layout.labelLines;
 }
 
 function verdictOf({ comparisons }: Slide, { id }: NodeView) {

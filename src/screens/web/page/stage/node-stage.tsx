@@ -3,6 +3,7 @@
 import { type ReactNode, useMemo, useRef } from 'react';
 import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.js';
 import type { Slide } from '../../../picture/index.js';
+import { fontOf, slideWidthEms } from '../font-size.js';
 import type { Transition } from '../motion/transition.js';
 import { MajorityBands } from './majority-bands.js';
 import { NodeLabel } from './node-label.js';
@@ -31,7 +32,12 @@ export interface StageProps {
 /** The lines that a node's label may need below its role. */
 const labelLines = { crowded: 0, plain: 1, withKeys: 3, lesson: 5 } as const;
 
-export function useStageLayout(view: ClusterView, slide: Slide, size: PixelSize): StageLayout {
+export function useStageLayout(
+  view: ClusterView,
+  slide: Slide,
+  size: PixelSize,
+  pictureWidth: number,
+): StageLayout {
   const seated = useRef<Seats>([]);
   const seats = seatsAfter(
     seated.current,
@@ -40,12 +46,28 @@ export function useStageLayout(view: ClusterView, slide: Slide, size: PixelSize)
   seated.current = seats;
   const withoutKeys = seats.length > crowdMin ? labelLines.crowded : labelLines.plain;
   const ofDashboard = slide.shows('keys') ? labelLines.withKeys : withoutKeys;
-  const lines = slide.shows('dashboard') ? ofDashboard : labelLines.lesson;
+  const lines = slide.shows('dashboard') ? ofDashboard : lessonLinesOf(slide);
   const hasClient = showsClient(slide);
+  const emWanted = slide.shows('dashboard') ? 0 : pictureWidth / slideWidthEms;
   const { width, height } = size;
   return useMemo(
-    () => layoutStage(seats, { width, height }, { hasClient, labelLines: lines }),
-    [seats, width, height, hasClient, lines],
+    () => layoutStage(seats, { width, height }, { hasClient, labelLines: lines, emWanted }),
+    [seats, width, height, hasClient, lines, emWanted],
+  );
+}
+
+/** Beside the logs or the leases, labels get only the lines that they need, which leaves room for the messages. */
+function lessonLinesOf({ shows, leases, rows, comparisons }: Slide): number {
+  const hasFacts =
+    shows('sessions') || rows.some((row) => row.configuration || row.votes.length > 0);
+  if (hasFacts || !(shows('logs') || leases)) return labelLines.lesson;
+  const numbers = (
+    ['nextIndex', 'matchIndex', 'commitIndex', 'lastApplied', 'timers'] as const
+  ).filter(shows);
+  const keys = shows('keys') ? Math.max(1, ...rows.map(({ node }) => node.store?.count ?? 0)) : 0;
+  return Math.max(
+    1,
+    numbers.length + Math.min(keys, labelLines.withKeys) + Math.sign(comparisons.length),
   );
 }
 
@@ -64,7 +86,7 @@ export function NodeStage(props: StageProps & { readonly layout: StageLayout }):
       className={`stage ${slide.shows('terms') ? '' : 'termless'} ${view.speed > 0 ? 'running' : ''}`}
       aria-label="Nodes and messages"
       inert={isAway}
-      style={{ ...size, fontSize: em }}
+      style={{ ...size, ...fontOf(em) }}
     >
       {!isAway && <MajorityBands {...{ slide, layout }} />}
       {!isAway && <Network {...props} />}

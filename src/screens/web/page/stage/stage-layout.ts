@@ -12,6 +12,7 @@ import {
   grown,
   isInside,
   movedInto,
+  nearestOn,
   type Point,
   type Segment,
   sharesIn,
@@ -51,9 +52,11 @@ interface StageNeeds {
   readonly hasClient: boolean;
   /** The most lines that a label needs below the node's role. */
   readonly labelLines: number;
+  /** A font size that the stage keeps even if it is narrow, as long as it is high enough. */
+  readonly emWanted?: number;
 }
 
-const emRange = { min: 13, max: 34 } as const;
+const emRange = { min: 13, max: 48 } as const;
 /** The font is scaled so that the drawing measures at least this many em. Each node adds to the height. */
 const stageEms = { width: 35, height: 13, heightPerNode: 1.6 } as const;
 const radiusEms = { min: 1.25, max: 2.6 } as const;
@@ -114,7 +117,8 @@ interface Ring {
 export function layoutStage(seats: Seats, size: PixelSize, needs: StageNeeds): StageLayout {
   const count = seats.length;
   const heightEms = stageEms.height + stageEms.heightPerNode * count;
-  const fitting = Math.min(size.width / stageEms.width, size.height / heightEms);
+  const byWidth = Math.max(size.width / stageEms.width, needs.emWanted ?? 0);
+  const fitting = Math.min(byWidth, size.height / heightEms);
   const em = Math.max(emRange.min, Math.min(emRange.max, fitting));
   const ratioMax = size.width < upright.phoneWidthMax ? upright.phoneRatioMax : upright.ratioMax;
   const isUpright = size.width < ratioMax * size.height;
@@ -126,7 +130,7 @@ export function layoutStage(seats: Seats, size: PixelSize, needs: StageNeeds): S
   const { radius, reach, middle, points } = ring;
   return {
     ...{ size, em, radius, reach, middle, isUpright },
-    client: isUpright ? clientBelow(whole, em) : clientBeside(whole, em, ring),
+    client: isUpright ? clientBelow(whole, em) : clientBeside(room, em, ring),
     places: bySeat(points),
     labels: bySeat(boxes),
     labelLines: label.lines,
@@ -149,11 +153,11 @@ function clientBelow(whole: Box, em: number): Box {
   return { x: whole.x, y: whole.y + (whole.height - height) / 2, width, height };
 }
 
-function clientBeside(whole: Box, em: number, ring: Ring): Box {
+function clientBeside(room: Box, em: number, ring: Ring): Box {
   const width = clientEms.width * em;
   const left = Math.min(...ring.points.map(({ x }) => x - ring.reach));
   const x = Math.max(edge + width / 2, left - clientEms.distanceMax * em - width / 2);
-  return { x, y: ring.middle.y, width, height: Math.min(whole.height, clientEms.height * em) };
+  return { x, y: ring.middle.y, width, height: Math.min(room.height, clientEms.height * em) };
 }
 
 /** Lays out `count` nodes in `room`: picks the largest node labels that fit, then the largest ring of nodes. */
@@ -176,6 +180,7 @@ function arrange(count: number, room: Box, em: number, isUpright: boolean, needs
           .map((turn) =>
             boxBeside(point, ring.reach + 0.4 * em, outwards + (turn * Math.PI) / 180, size),
           )
+          .map((box) => movedInto(box, room))
           .filter((box) => ways.every((way) => !sharesIn(way, grown(box, 0.3 * em))));
       });
       if (boxes) return { ring, boxes, label };
@@ -185,14 +190,11 @@ function arrange(count: number, room: Box, em: number, isUpright: boolean, needs
 }
 
 /** Returns the lines that the client's arrows need: into the ring, and straight to the two nodes beside the gap. */
-function clientWays(
-  { middle, points }: Ring,
-  room: Box,
-  em: number,
-  isUpright: boolean,
-): Segment[] {
+function clientWays(ring: Ring, room: Box, em: number, isUpright: boolean): Segment[] {
+  const { middle, points } = ring;
   if (isUpright) return [{ from: middle, to: { ...middle, y: room.y + room.height } }];
-  const from = { ...middle, x: room.x - room.width / 2 - clientEms.gap * em };
+  const client = clientBeside(room, em, ring);
+  const from = { x: client.x + client.width / 2, y: client.y };
   return [middle, ...points.slice(0, 1), ...points.slice(-1)].map((to) => ({ from, to }));
 }
 
@@ -277,9 +279,7 @@ function labelsAround(ring: Ring, room: Box, em: number, choices: (point: Point)
       boxes.every((other) => !boxesMeet(grown(box, 2), other)) &&
       points.every((other) => other === point || distanceToBox(other, box) > reach + em / 2) &&
       ways.every((way) => !sharesIn(way, grown(box, 0.6 * em)));
-    const box = choices(point)
-      .map((one) => movedInto(one, room))
-      .find(isFree);
+    const box = choices(point).find(isFree);
     if (!box) return null;
     boxes.push(box);
   }
@@ -314,7 +314,7 @@ export function laneBetween(layout: StageLayout, from: string, to: string): Segm
   return link && shifted(link, 0.35 * layout.em);
 }
 
-/** Returns the points of the client's arrow to a node. It bends in the ring's middle if something is in the way. */
+/** Returns the points of the client's arrow to a node. If something is in the way, it bends on its way to the ring's middle, and never beyond the node. */
 export function clientWayTo(layout: StageLayout, node: string): Point[] {
   const { client, places, labels, middle, reach } = layout;
   const from = layout.isUpright
@@ -325,5 +325,7 @@ export function clientWayTo(layout: StageLayout, node: string): Point[] {
   const others = [...places.values()].filter((other) => other !== to);
   const nodes = others.map((other) => grown({ ...other, width: 0, height: 0 }, 0.9 * reach));
   const isClear = [...nodes, ...labels.values()].every((box) => !sharesIn({ from, to }, box));
-  return [from, ...(isClear ? [] : [middle]), towards(to, isClear ? from : middle, reach + 4)];
+  if (isClear) return [from, towards(to, from, reach + 4)];
+  const bend = nearestOn({ from, to: middle }, to);
+  return [from, bend, towards(to, bend, reach + 4)];
 }

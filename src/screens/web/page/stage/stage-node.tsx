@@ -27,12 +27,15 @@ interface StageNodeProps {
 
 /** The smallest node radius, in pixels, at which the word "term" fits inside the node. */
 const wordRadiusMin = 26;
-const idPixelsMin = 12;
+/** A lesson has larger text, so there the radius must also be this many em. */
+const wordRadiusEmsMin = 1.7;
 
 export function StageNode(props: StageNodeProps): ReactNode {
   const { view, slide, row, place, layout, isSelected, onSelect } = props;
   const { node, emphasis } = row;
-  const { radius, reach } = layout;
+  const { radius, reach, em } = layout;
+  const isLesson = !slide.shows('dashboard');
+  const hasWord = radius >= Math.max(wordRadiusMin, isLesson ? wordRadiusEmsMin * em : 0);
   const phase = shownPhase(node, slide);
   // PreVotes are left out while time runs, so a diamond always means a candidate.
   const shape = phase === 'preCandidate' && view.speed > 0 ? null : phase;
@@ -41,7 +44,7 @@ export function StageNode(props: StageNodeProps): ReactNode {
   // A node that is cut off tries again several times a second, which would only make its timer flicker.
   const hasTimer = slide.shows('timers') && !(phase === 'preCandidate' && !isDetailed(view.speed));
   const timer = hasTimer && node.state === 'running' && node.report?.electionTimer;
-  const idSize = Math.max(idPixelsMin, Math.min(0.56, 2.4 / node.id.length) * radius);
+  const idSize = `max(var(--text-min), ${Math.min(0.56, 2.4 / node.id.length) * radius}px)`;
   const size = { width: 2 * reach, height: 2 * reach, padding: reach - radius };
   return (
     <button
@@ -59,9 +62,7 @@ export function StageNode(props: StageNodeProps): ReactNode {
         <b className="node-id">{node.id}</b>{' '}
         {hasTerm && (
           <small>
-            <span className={radius < wordRadiusMin ? 'spoken' : undefined}>
-              {inEngineWords(view, 'term')}{' '}
-            </span>
+            <span className={hasWord ? undefined : 'spoken'}>{inEngineWords(view, 'term')} </span>
             {term}
           </small>
         )}

@@ -12,6 +12,8 @@ import {
   type SlideRow,
   slideCommand,
 } from '../../../picture/index.js';
+import { fontOf, slideWidthEms } from '../font-size.js';
+import { fitCommand } from '../logs/fit-command.js';
 import { CommitKey } from '../logs/log-key.js';
 import { boxesOf } from '../logs/log-motion.js';
 import { RowNotes } from '../logs/row-notes.js';
@@ -20,11 +22,13 @@ import type { Transition } from '../motion/transition.js';
 import { Traveller } from '../motion/traveller.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 import { carriedCells } from '../stage/carried-cells.js';
-import { type CellState, commitState, LogCell } from '../stage/log-cell.js';
+import { type CellState, commitState, type FittedCommand, LogCell } from '../stage/log-cell.js';
 import type { PixelSize } from '../stage/stage-layout.js';
 
 /** Only the latest entries are drawn. */
 const slots = 4;
+/** The size of a cell, with the gaps around it. It must match subjects.css. */
+const cellEms = { columnWidth: 4.8, rowHeight: 3.9 } as const;
 const fontPixelsMin = 12;
 /** A narrower figure has no room for commands, and has its notes below the rows. */
 const wideWidthMin = 720;
@@ -44,19 +48,20 @@ export function DiskFigure(props: DiskFigureProps): ReactNode {
   useEntryCommands(cluster, props.isOutdated ? null : grid);
   const isWide = size.width >= wideWidthMin;
   const commandOf = commandsIn(view, cluster.commands);
-  const textOf = ({ index, term }: SlideCell) =>
-    isWide && slide.shows('commands') ? slideCommand(commandOf(index, term ?? 0) ?? '') : '';
-  const fitting = Math.min(size.width / 66, size.height / (5.7 * slide.rows.length + 2.6));
+  const fitting = Math.min(
+    size.width / slideWidthEms,
+    size.height / (5.5 * slide.rows.length + 2.3),
+  );
+  const em = Math.max(fontPixelsMin, fitting);
+  const textOf = ({ index, term }: Pick<SlideCell, 'index' | 'term'>) => {
+    const command = isWide && slide.shows('commands') && commandOf(index, term ?? 0);
+    return command ? fitCommand(slideCommand(command), { em, ...cellEms }, false) : null;
+  };
   const carried = (transition?.messages ?? []).flatMap(({ note }) =>
     note.isLost ? [] : carriedCells(note).map((cell) => ({ ...cell, ends: [note.from, note.to] })),
   );
   return (
-    <section
-      className="disks"
-      aria-label="Memory and disks"
-      data-wide={isWide}
-      style={{ fontSize: Math.max(fontPixelsMin, fitting) }}
-    >
+    <section className="disks" aria-label="Memory and disks" data-wide={isWide} style={fontOf(em)}>
       {['memory', 'disk'].map((name) => (
         <p key={name} className={`${name}-name`}>
           <b>{name}</b>
@@ -80,7 +85,11 @@ export function DiskFigure(props: DiskFigureProps): ReactNode {
           durationMs={transition?.durationMs ?? 0}
           way={(picture) => ends.flatMap((id) => boxesOf(picture, `[data-slot="${id} ${index}"]`))}
         >
-          <LogCell term={term} state={commitState(slide, false)} />
+          <LogCell
+            term={term}
+            state={commitState(slide, false)}
+            command={textOf({ index, term })}
+          />
         </Traveller>
       ))}
     </section>
@@ -89,7 +98,7 @@ export function DiskFigure(props: DiskFigureProps): ReactNode {
 
 interface MachineProps extends Pick<DiskFigureProps, 'view' | 'slide'> {
   readonly row: SlideRow;
-  readonly textOf: (cell: SlideCell) => string;
+  readonly textOf: (cell: SlideCell) => FittedCommand | null;
 }
 
 function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {

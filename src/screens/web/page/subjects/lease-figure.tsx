@@ -2,13 +2,15 @@
 
 import type { ReactNode } from 'react';
 import { type LeaseLine, type LeaseRow, termColour } from '../../../picture/index.js';
+import { fontOf } from '../font-size.js';
 import type { PixelSize } from '../stage/stage-layout.js';
 import { variables } from '../variables.js';
 
 const fontPixelsMin = 12;
+const widthEms = 24;
 const ticks = 5;
 /** The heights in em of a row, and of the lines above and below the rows. They must match subjects.css. */
-const ems = { full: { row: 5.2, outside: 3 }, flat: { row: 3.4, outside: 1.4 } } as const;
+const ems = { full: { row: 4.9, outside: 2.6 }, flat: { row: 3.4, outside: 1.4 } } as const;
 
 function heightOf(rows: number, { row, outside }: { row: number; outside: number }): number {
   return fontPixelsMin * (rows * row + outside);
@@ -22,7 +24,7 @@ export function leaseHeights(rows: number, width: number): readonly [number, num
 export function LeaseFigure({ line, size }: { line: LeaseLine; size: PixelSize }): ReactNode {
   const { lengthMs, nowMs, rows } = line;
   const fitting = Math.min(
-    size.width / 32,
+    size.width / widthEms,
     size.height / (ems.full.row * rows.length + ems.full.outside),
   );
   return (
@@ -32,7 +34,7 @@ export function LeaseFigure({ line, size }: { line: LeaseLine; size: PixelSize }
       aria-label="Leases"
       data-flat={size.height < heightOf(rows.length, ems.full)}
       style={{
-        fontSize: Math.max(fontPixelsMin, fitting),
+        ...fontOf(Math.max(fontPixelsMin, fitting)),
         ...variables({ length: lengthMs, now: nowMs }),
       }}
     >
@@ -68,7 +70,7 @@ function Row({ node, clockMs, spans }: LeaseRow): ReactNode {
             data-skipped={skippedMs > 0}
             style={variables({ from: startMs, to: endMs, lane: at })}
           >
-            {kind === 'lease' ? 'lease' : skippedMs > 0 ? 'clock jumped' : 'no vote'}
+            {kind === 'lease' ? 'lease' : skippedMs > 0 ? 'skipped' : 'no vote'}
           </p>
         ))}
         <i className="lease-clock" data-fast={isFast} />

@@ -1,0 +1,45 @@
+/** Fits the command of an entry into its cell. */
+
+import { cut, widthOf } from '../../../picture/index.js';
+import type { FittedCommand } from '../stage/log-cell.js';
+import type { LogLayout } from './log-layout.js';
+
+/** The width of a character and the height of a line as shares of the font size, and other sizes of logs.css. */
+const text = { pixelsMin: 12, charShare: 0.57, lineShare: 1.1, termEms: 1.4 } as const;
+/** No theme draws a command larger than this, so one that fits at this size stays on one line. */
+const commandEms = { lesson: 0.88, dashboard: 0.68 } as const;
+
+type CellSize = Pick<LogLayout, 'em' | 'columnWidth' | 'rowHeight'>;
+
+/**
+ * Returns the command on one or two lines, broken after `=` or at a space. One that is too long even in the smallest
+ * font is shortened on the dashboard, and left out in a lesson.
+ */
+export function fitCommand(
+  command: string,
+  size: CellSize,
+  isDashboard: boolean,
+): FittedCommand | null {
+  const { em, columnWidth, rowHeight } = size;
+  const gap = Math.min(0.4, rowHeight / 8);
+  const [width, height] = [(columnWidth - gap) * em - 1, (rowHeight - text.termEms - gap) * em];
+  const wanted = Math.max(text.pixelsMin, commandEms[isDashboard ? 'dashboard' : 'lesson'] * em);
+  const fitted = (lines: readonly string[]) => {
+    const byWidth = width / (text.charShare * Math.max('no-op'.length, ...lines.map(widthOf)));
+    const pixelsMax = Math.min(wanted, byWidth, height / (text.lineShare * lines.length));
+    return { text: lines.join('\n'), pixelsMax };
+  };
+  const whole = fitted([command]);
+  const broken = fitted(
+    /^(.*?=|\S+ )(.+)$/
+      .exec(command)
+      ?.slice(1)
+      .map((line) => line.trim()) ?? [command],
+  );
+  const charsMax = Math.floor(width / (text.charShare * text.pixelsMin));
+  const forms = [
+    broken.pixelsMax > whole.pixelsMax ? broken : whole,
+    ...(isDashboard ? [fitted([cut(command, charsMax)])] : []),
+  ];
+  return forms.find(({ pixelsMax }) => pixelsMax >= text.pixelsMin) ?? null;
+}
