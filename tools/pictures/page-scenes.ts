@@ -36,7 +36,7 @@ function linkAfter(nodes: number, work: (world: World) => void): string {
 }
 
 function writeTwice(world: World): void {
-  for (const command of ['SET a 1', 'SET b 2']) {
+  for (const command of ['SET a 10', 'SET b 20']) {
     world.request('leader', command);
     world.advance(1500);
   }
@@ -45,9 +45,9 @@ function writeTwice(world: World): void {
 function writeToBothSides(world: World): void {
   writeTwice(world);
   world.act({ type: 'partition', groups: [['n1', 'n2']] });
-  world.request('n1', 'SET x 1');
+  world.request('n1', 'SET x 10');
   world.advance(1500);
-  world.request('leader', 'SET x 2');
+  world.request('leader', 'SET x 20');
   world.advance(520);
 }
 

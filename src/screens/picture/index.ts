@@ -22,7 +22,13 @@ export {
   type LogRow,
   logGrid,
 } from './log-grid.js';
-export { type CommandOf, isBackgroundWrite, logLabels, slideCommand } from './log-labels.js';
+export {
+  type CommandOf,
+  isBackgroundWrite,
+  isMemberChange,
+  logLabels,
+  slideCommand,
+} from './log-labels.js';
 export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
 export { type NodePhase, phaseGlyphs, phaseName, phaseOf, phaseText } from './node-phase.js';
 export { onTermFill, palettes, termColour, termFills } from './palette.js';

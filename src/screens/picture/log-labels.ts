@@ -25,7 +25,7 @@ export function isBackgroundWrite(command: string): boolean {
   return backgroundWrite.test(command);
 }
 
-const isMemberChange = (command: string) => /^[+-]\w/.test(command);
+export const isMemberChange = (command: string) => /^[+-]\w/.test(command);
 
 /** Returns a command's label, without the session prefix and "(forwarded)" suffix that `leto-cluster why` shows. */
 function longForm(command: string): string {

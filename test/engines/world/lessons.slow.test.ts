@@ -50,6 +50,7 @@ for (const [version, commit, name = 'figure-8'] of [
   [3, '37d78a9', 'election'],
   [4, '34d4d37', 'one-at-a-time'],
   [4, '1bd065a'],
+  [5, '1d61c19', 'log-repair'],
 ] as const) {
   test(`an old lesson file still runs to completion (format version ${version}, from Git commit ${commit})`, async ({
     signal,

@@ -116,6 +116,7 @@ const mistakes: readonly (readonly [line: number, text: string, message: RegExp]
   [17, '- point: n1', /point needs this under the title: - version: 3/],
   [18, '- why not: It is not.', /put why not directly after the wrong choice/],
   [18, '- formerly: two', /write the number of a step/],
+  [18, '- formerly: v3 choices b a', /write the former letter of each choice/],
   [17, '- question:', /question is empty/],
   [18, '- do: kil leader', /unknown command 'kil' \(Did you mean kill\?\)/],
   [18, '- do: link n1 n2 --dorp 0.3', /unknown option '--dorp' \(Did you mean --drop\?\)/],
@@ -198,4 +199,14 @@ test('an old-format lesson file keeps "- point at the leader" as plain text, alt
   const list = '- point at the leader\n- time the election';
   const [step] = parseLesson(`# Title\n\nTeaches.\n\n## Step\n\n${list}`, 'x.md', 'x').steps;
   assert.deepEqual([step?.instructions, step?.cues], [list, null]);
+});
+
+test('only a lesson of version 5 or later hides commitment until it reveals commits', () => {
+  const hiddenIn = (version: number) => {
+    const text = `# T\n\nT.\n\n- version: ${version}\n\n## S\n\nS.\n\n- then reveal: commits`;
+    const cues = parseLesson(text, 'x.md', 'x').steps[0]?.cues ?? assert.fail();
+    return [cues.before, cues.after].map((cue) => cue.hidesCommitment === true);
+  };
+  assert.deepEqual(hiddenIn(4), [false, false]);
+  assert.deepEqual(hiddenIn(5), [true, false]);
 });

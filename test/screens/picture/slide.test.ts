@@ -202,3 +202,26 @@ test("a slide shows a node's log entry as committed only if that node has commit
     ],
   );
 });
+
+test('the step that removes a leader keeps its row, with the entry that removes it, and the next step does not', async ({
+  signal,
+}) => {
+  const { slide } = await run(
+    signal,
+    [
+      'look: logs',
+      'do: remove n1',
+      'until: there is a new leader',
+      'until: no message is on its way',
+    ],
+    ['look: logs'],
+  );
+  const rowsOf = ({ rows }: Slide) =>
+    rows.map(({ node, isRemoved, cells }) => [node.id, isRemoved, cells[1]?.term]);
+  const others = [
+    ['n2', false, 1],
+    ['n3', false, 1],
+  ];
+  assert.deepEqual(rowsOf(slide(0)), [['n1', true, 1], ...others]);
+  assert.deepEqual(rowsOf(slide(-1)), others);
+});

@@ -171,6 +171,20 @@ test('a lesson draws the partition line around an isolated node without crossing
   }
 });
 
+test("the client's arrow never passes its node and turns back", () => {
+  for (const size of [desk, phone, { width: 1216, height: 380 }, ...slideSizes]) {
+    for (const count of [2, 3, 4, 5]) {
+      const layout = layoutStage(idsOf(count), size, onSlide);
+      for (const id of idsOf(count)) {
+        const [from, bend, to = bend] = clientWayTo(layout, id);
+        assert.ok(from && bend && to);
+        const onwards = (bend.x - from.x) * (to.x - bend.x) + (bend.y - from.y) * (to.y - bend.y);
+        assert.ok(onwards > -0.01, `${id} of ${count} in ${size.width}x${size.height}`);
+      }
+    }
+  }
+});
+
 test('reconnecting one isolated node leaves another isolated node cut off', () => {
   const world = createWorld({ nodes: 5 });
   for (const target of ['n1', 'n2']) world.act({ type: 'isolate', target });

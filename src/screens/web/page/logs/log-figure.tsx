@@ -20,8 +20,8 @@ import { useEntryCommands } from './use-entry-commands.js';
 
 /** A cell this high and wide has room for the word "term". */
 const roomyEmsMin = 4;
-/** A narrower column has no room for a tick beside the term. */
-const tickEmsMin = 2.7;
+/** A narrower column has no room for a tick beside the term. A phone needs none, because it shows fills well. */
+const tickEmsMin = 2.9;
 
 interface LogFigureProps {
   readonly view: ClusterView;
@@ -63,7 +63,9 @@ export function LogFigure(props: LogFigureProps): ReactNode {
       aria-label="Logs"
       data-kind={kind}
       data-roomy={isRoomy}
-      data-ticks={slide.shows('commits') && !isDashboard && columnWidth >= tickEmsMin}
+      data-ticks={
+        slide.shows('commits') && !isDashboard && columnWidth >= tickEmsMin && kind !== 'narrow'
+      }
       style={{ ...fontOf(em), ...variables({ ...sizes, rows: grid.rows.length }) }}
     >
       <table>

@@ -31,7 +31,7 @@ const columnPixelsMin = 42;
 /** The font of small logs is scaled so that they are this many em wide. */
 const smallWidthEms = 30;
 /** The same for the logs beside the stage of a lesson, which have few columns, and the height of their rows. */
-const lessonEms = { width: 19.6, row: 4.4, rowMin: 3, outside: 5.6 } as const;
+const lessonEms = { width: 19.6, columnMax: 5.6, row: 4.4, rowMin: 3, outside: 5.2 } as const;
 
 /** Lengths in em. `outside` is the height of the lines above and below the rows. They must match logs.css. */
 const ems = {
@@ -56,7 +56,8 @@ export function logLayout(
   const nameWidth = own.name + idChars * ems.char;
   const room = size.width / em - nameWidth - own.beside;
   const notes = kind === 'narrow' ? ems.narrow.notes : 0;
-  const fitting = (size.height / em - own.outside) / rows - notes;
+  const fitting =
+    (size.height / em - (kind === 'small' ? outsideOf(slide) : own.outside)) / rows - notes;
   const rowHeight = Math.max(ems.small.rowMin, Math.min(own.row, fitting));
   const sizes = { kind, em, nameWidth, rowHeight };
   if (!isLesson) {
@@ -73,6 +74,11 @@ export function logLayout(
   const choices = lessonSlots[kind === 'large' ? 'wide' : 'narrow'];
   const slots = choices.find((count) => count >= length) ?? length;
   return { ...sizes, grid, slots, columnWidth: Math.min(own.columnMax, room / slots) };
+}
+
+/** Small logs have one line below them, or two in a lesson that needs both a label and the legend. */
+function outsideOf({ shows, showsCommitment }: Slide): number {
+  return (showsCommitment && !shows('dashboard') ? lessonEms : ems.small).outside;
 }
 
 function kindOf({ subject }: Slide, { width }: PixelSize): LogLayout['kind'] {
@@ -97,7 +103,7 @@ function fontSizeOf(
 export function smallLogsHeights(slide: Slide, width: number): readonly [number, number] {
   const em = Math.max(emMin, width / smallWidthEms);
   const { rowMin, row } = ems.small;
-  const { outside } = slide.shows('dashboard') ? ems.small : lessonEms;
+  const outside = outsideOf(slide);
   const rows = slide.rows.length;
   return [emMin * (rows * rowMin + outside), em * (rows * row + outside)];
 }

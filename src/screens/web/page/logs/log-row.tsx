@@ -9,6 +9,7 @@ import {
   isBackgroundWrite,
   isFold,
   isInRange,
+  isMemberChange,
   type LogRow,
   phaseGlyphs,
   phaseOf,
@@ -140,8 +141,8 @@ interface EntryProps extends RowProps, LogBlock {
 }
 
 function Entry(props: EntryProps): ReactNode {
-  const { layout, row, cell, column, emphasis, isNamed, span } = props;
-  const { id, report } = row.node;
+  const { row, cell, column, emphasis } = props;
+  const { id } = row.node;
   if (cell.type === 'missing') {
     return (
       isWrong(row, column) && (
@@ -151,20 +152,11 @@ function Entry(props: EntryProps): ReactNode {
       )
     );
   }
-  if (cell.type !== 'held') {
-    const { snapshot } = props.slideRow;
-    if (snapshot && isNamed && hasRoomForCard(layout, span)) return <SnapshotCard {...snapshot} />;
-    const end =
-      (layout.kind !== 'small' || snapshot) && span > 1 ? ` up to ${report?.snapshotIndex}` : '';
-    return (
-      <LogCell term={null} state="in-snapshot" emphasis={emphasis}>
-        <span className={isNamed ? 'snapshot' : 'spoken'}>snapshot{end}</span>
-      </LogCell>
-    );
-  }
+  if (cell.type !== 'held') return <Compacted {...props} />;
   const { term } = cell;
   const state = stateOf(props, cell, column);
   const shared = { term, state, emphasis };
+  const command = commandText(props, column.from, term);
   return (
     <>
       {isFold(column) ? (
@@ -172,14 +164,36 @@ function Entry(props: EntryProps): ReactNode {
           <span className="fold">…</span>
         </LogCell>
       ) : (
-        <LogCell
-          key={term}
-          {...shared}
-          flip={cellName(id, column.from, term)}
-          command={commandText(props, column.from, term)}
-        />
+        <LogCell key={term} {...shared} flip={cellName(id, column.from, term)} command={command}>
+          {!command && term ? memberChange(props, column.from, term) : null}
+        </LogCell>
       )}
       <span className="spoken">{stateWords[state]}</span>
+    </>
+  );
+}
+
+function Compacted({ layout, slideRow, emphasis, isNamed, span }: EntryProps): ReactNode {
+  const { snapshot, node } = slideRow;
+  if (snapshot && isNamed && hasRoomForCard(layout, span)) return <SnapshotCard {...snapshot} />;
+  const end =
+    (layout.kind !== 'small' || snapshot) && span > 1 ? ` up to ${node.report?.snapshotIndex}` : '';
+  return (
+    <LogCell term={null} state="in-snapshot" emphasis={emphasis}>
+      <span className={isNamed ? 'snapshot' : 'spoken'}>snapshot{end}</span>
+    </LogCell>
+  );
+}
+
+/** In a step about members, a cell with room for one word names its change, such as `+n4`. Its colour gives the term. */
+function memberChange({ slide, row, commandOf }: RowProps, index: number, term: number): ReactNode {
+  const command = commandOf(index, term, row.node) ?? '';
+  if (!slide.shows('commands') || !slide.shows('configuration') || !isMemberChange(command))
+    return null;
+  return (
+    <>
+      <span className="spoken">term {term}</span>{' '}
+      <code className="member-change">{command.split(' ')[0]}</code>
     </>
   );
 }

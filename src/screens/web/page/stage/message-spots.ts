@@ -24,7 +24,7 @@ export interface Spot extends Box {
 
 /** Candidate positions for a message icon: fractions of the way along its link, and sideways offsets in em. */
 const shares = [0.65, 0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1];
-const sideways = [0, 0.8, -0.8, -1.2, 1.5, -2.2, 2.4];
+const sideways = [0, 0.8, -0.8, -1.2, 1.5, -2.2, 2.4, -3.2, 3.2];
 /** The space kept free for the arrowhead, which shows the message's direction. */
 const arrowEms = 0.5;
 /** The dimensions of a message icon, in em. Must match messages.css. */
