@@ -88,6 +88,9 @@ export function LogFigure(props: LogFigureProps): ReactNode {
       {slide.showsCommitment && (
         <LogKey {...{ slide, grid, commandOf, onOpen }} onFollow={scroll.follow} />
       )}
+      {!slide.showsCommitment && kind === 'large' && (
+        <p className="plain-note">commits are not shown here</p>
+      )}
       <LogMotion
         key={props.course}
         {...{ slide, layout, transition, size, commandOf }}
