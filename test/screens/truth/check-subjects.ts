@@ -94,6 +94,7 @@ export function checkLeases(reading: Reading): void {
   const onLine = (ms: number) => Math.round(Math.max(0, ms - nowMs + markMs));
   for (const [at, { id, state, report }] of view.nodes.entries()) {
     const bars = all(names[at]?.nextElementSibling, '[data-over]').map(readBar);
+    checkClock(reading, id, names[at], Math.round(markMs));
     const span = state === 'running' && report?.clock?.span;
     const kind = report?.role === 'leader' ? 'lease' : 'promise';
     if (span) {
@@ -110,6 +111,23 @@ export function checkLeases(reading: Reading): void {
     // The node no longer reports these, so it no longer relies on them or keeps them.
     for (const { isOver } of bars) same('end of an earlier lease or promise', id, isOver, true);
   }
+}
+
+/** A clock shows the present, unless the node's timer was forced. It has then jumped past the end of its promise. */
+function checkClock(
+  { view, same }: Reading,
+  id: string,
+  name: Element | undefined,
+  markMs: number,
+): void {
+  const [clockMs = Number.NaN] = numbersIn(textOf(name, 'span'));
+  const skipped = name?.nextElementSibling?.querySelector('[data-skipped="true"]');
+  const wasForced = view.events.some(
+    ({ node, reason }) => node === id && reason?.type === 'timerForced',
+  );
+  if (skipped)
+    same('fast clock', id, wasForced && clockMs >= Math.floor(styleOf(skipped, '--to')), true);
+  else same('clock', id, clockMs, markMs);
 }
 
 function readBar(bar: Element) {

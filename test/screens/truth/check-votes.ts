@@ -20,6 +20,15 @@ export function checkVotes(reading: Reading): void {
     if (hasStage(reading)) checkVoteInWords(reading, node);
   }
   if (hasStage(reading)) checkMajorities(reading);
+  else for (const candidate of pointedAt(reading, 'vote')) checkRequestVote(reading, candidate);
+}
+
+/** The request names the end of the candidate's log, without the entries that it has added as leader. */
+function checkRequestVote(reading: Reading, { id, report }: NodeView): void {
+  if (report?.votedFor !== id) return;
+  const index = (report.termStartIndex ?? report.lastLogIndex + 1) - 1;
+  const shown = numbersIn(textOf(notesOf(reading, id), '.sent'));
+  reading.same('RequestVote', id, shown, [index, termAt(report, index) ?? 0]);
 }
 
 function pointedAt({ view, direction }: Reading, type: 'vote' | 'check'): NodeView[] {
@@ -36,6 +45,18 @@ function voteOf({ view }: Reading, voter: string, { id, report }: NodeView): boo
     )
     .map(({ event }) => event);
   return events.includes('votedFor') || (events.includes('voteRefused') ? false : null);
+}
+
+/** A candidate does not know of a vote while the reply is in flight, or if it was lost. */
+function isReplyMissing(
+  { view, witness }: Reading,
+  voter: string,
+  { id, report }: NodeView,
+): boolean {
+  return [...witness.world.messages(), ...view.notes.filter(({ isLost }) => isLost)].some(
+    ({ type, from, to, term }) =>
+      type === 'RequestVoteReply' && from === voter && to === id && term === report?.term,
+  );
 }
 
 function markOf(isYes: boolean | null): string {
@@ -57,8 +78,7 @@ function checkDots(reading: Reading, node: NodeView): void {
   );
   for (const [at, voter] of voters.entries()) {
     const mark = dots[at]?.querySelector('b');
-    // An empty dot is a reply that has not arrived, which the count below covers.
-    const vote = textOf(mark) === '' ? null : voteOf(reading, voter, node);
+    const vote = isReplyMissing(reading, voter, node) ? null : voteOf(reading, voter, node);
     same(
       'vote',
       `${voter} for ${id}`,

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { termFills } from '../../../src/screens/picture/palette.js';
+import { type Palette, palettes, termFills } from '../../../src/screens/picture/palette.js';
 import { pageParts } from '../../../src/screens/web/page-html.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
@@ -18,10 +18,13 @@ import { lessons, playLesson, playStory, type Scene, stories } from './scenes.js
 interface Look extends Paint {
   /** How much of its term's colour the fill has, from 0 to 1. NaN if the fill has another hue. */
   readonly strength: number;
+  /** False if the part has a border in another hue than its term's. */
+  readonly hasOwnEdge: boolean;
 }
 
 const isFilled = ({ strength }: Look) => strength >= 0.6;
-const isPale = ({ strength }: Look) => strength <= 0.5;
+/** A pale part shows its term mainly by its border. */
+const isPale = ({ strength, hasOwnEdge }: Look) => strength <= 0.5 && hasOwnEdge;
 const isGreen = ({ fill: [red = 0, green = 0] }: Look) => green > red + 30;
 const isRed = ({ fill: [red = 0, green = 0] }: Look) => red > green + 10;
 const isUnbroken = ({ border }: Look) => border === 'solid' || border === 'none';
@@ -57,7 +60,7 @@ const rules: Readonly<Record<string, (look: Look) => boolean>> = {
   '.lease[data-over="false"]': isFilled,
   '.lease[data-over="true"]': isPale,
   '.promise[data-over="false"]': (one) => isPale(one) && isUnbroken(one),
-  '.promise[data-over="true"]': (one) => isPale(one) && !isUnbroken(one),
+  '.promise[data-over="true"]': (one) => !isFilled(one) && !isUnbroken(one),
   '[data-reachable="true"]': (one) => !one.isStruck,
   '[data-reachable="false"]': (one) => one.isStruck,
   '.key-values li.stale': (one) => one.isPatterned,
@@ -119,13 +122,15 @@ function strengthOf(fill: Colour, ground: Colour, full: Colour | undefined): num
   return off <= distances.rounding ? share : Number.NaN;
 }
 
-async function faultsOn(page: Page, unused: Set<string>): Promise<string[]> {
+async function faultsOn(page: Page, palette: Palette, unused: Set<string>): Promise<string[]> {
   const [ground = [], ...fills] = await coloursOf(page, ['transparent', ...termFills]);
+  const edges = await coloursOf(page, palette.edges);
   const paints = await paintsOf(page, Object.keys(rules));
   const faults = Object.entries(rules).flatMap(([selector, isRight], at) => {
     const looks = (paints[at] ?? []).map((paint) => {
-      const full = paint.term === null ? undefined : fills[Number(paint.term)];
-      return { ...paint, strength: strengthOf(paint.fill, ground, full) };
+      const [full, edge] = [fills, edges].map((colours) => colours[Number(paint.term ?? -1)]);
+      const hasOwnEdge = !Number.isNaN(strengthOf(paint.edge, ground, edge));
+      return { ...paint, hasOwnEdge, strength: strengthOf(paint.fill, ground, full) };
     });
     if (looks.length > 0) unused.delete(selector);
     const wrong = looks.find((look) => !look.isVisible || !isRight(look));
@@ -153,9 +158,10 @@ test('each state has its own fill, border and shape in every theme', options, as
     await page.evaluate(
       `void (document.getElementById('page').innerHTML = ${JSON.stringify(html)})`,
     );
-    for (const theme of ['system', 'light', 'dark', 'projector']) {
+    for (const [theme, palette] of Object.entries({ ...palettes, system: palettes.dark })) {
       await page.evaluate(`document.documentElement.dataset.theme = '${theme}'`);
-      for (const fault of await faultsOn(page, unused)) faults.push(`${name}, ${theme}: ${fault}`);
+      for (const fault of await faultsOn(page, palette, unused))
+        faults.push(`${name}, ${theme}: ${fault}`);
     }
   }
   assert.deepEqual([...unused], [], `no scene has ${[...unused].join(' or ')}`);

@@ -78,13 +78,13 @@ const kinds = [
   ...['request', 'waiting request', 'done request', 'refused request', 'uncertain request'],
   ...['dots of the voters', 'vote', 'granted votes', 'winning votes', 'count of votes'],
   ...['vote in words', 'answer to RequestVote', 'answer to AppendEntries', 'consistency check'],
-  ...['majorities', 'glyph beside a log', 'role beside a log', 'term beside a log'],
+  ...['RequestVote', 'majorities', 'glyph beside a log', 'role beside a log', 'term beside a log'],
   ...['columns', 'fold', 'term of a cell', 'colour of a cell', 'command', 'legend'],
   ...['committed cell', 'uncommitted cell', 'plain cell', 'deleted cell', 'commitment in words'],
   ...['snapshot', 'keys of a snapshot', 'deleted entries', 'removed node'],
   ...['mark of nextIndex', 'mark of matchIndex'],
   ...['memory', 'term and vote on disk', 'cached entry', 'warning on disk'],
-  ...['lease', 'promise', 'end of an earlier lease or promise'],
+  ...['lease', 'promise', 'clock', 'fast clock', 'end of an earlier lease or promise'],
 ];
 
 test('each kind of check has found something to compare', async () => {

@@ -13,6 +13,7 @@ export interface Paint {
   readonly fill: Colour;
   /** The style of the border, which is `none` if it is transparent or has no width. */
   readonly border: string;
+  readonly edge: Colour;
   readonly isPatterned: boolean;
   readonly isStruck: boolean;
   readonly isTicked: boolean;
@@ -56,6 +57,7 @@ export function paintsOf(page: Page, selectors: readonly string[]): Promise<Pain
         isVisible: element.checkVisibility({ opacityProperty: true, visibilityProperty: true }),
         fill: seen(style.backgroundColor),
         border: hasBorder ? style.borderTopStyle : 'none',
+        edge: seen(style.borderTopColor),
         isPatterned: style.backgroundImage !== 'none',
         isStruck: style.textDecorationLine === 'line-through',
         isTicked,
