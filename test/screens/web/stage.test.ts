@@ -331,9 +331,11 @@ test('an undelivered Raft message is drawn clear of the arrow from the client to
   assert.equal(sharesIn({ from, to }, after.get(1) ?? assert.fail()), null);
 });
 
-test("a lesson slide keeps showing the previous step's SET command until another write is sent", () => {
+test("a lesson slide shows an earlier step's OK only beside a read of the same key", () => {
   for (const [command, expected] of [
     ['GET x', ['SET x 1', 'GET x']],
+    [null, []],
+    ['GET y', ['GET y']],
     ['SET y 2', ['SET y 2']],
   ] as const) {
     const { world, leader } = readyWorld();
@@ -344,7 +346,7 @@ test("a lesson slide keeps showing the previous step's SET command until another
       moment: null,
       start: stepStartOf(world.view),
     } as const;
-    world.request(leader, command);
+    if (command) world.request(leader, command);
     const shownWith = (layers: Layer[]) =>
       slideLines(world.view, slideOf(world.view, { ...step, layers })).map((line) => line.command);
     assert.deepEqual(shownWith(['client']), expected);

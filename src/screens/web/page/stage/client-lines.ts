@@ -45,7 +45,7 @@ export function latestLines(view: ClusterView, requests: readonly ShownRequest[]
   );
 }
 
-/** Earlier steps' replies would be taken for this step's. Only a write's OK stays, to compare with a read. */
+/** Earlier steps' replies would be taken for this step's. A write's OK returns only beside a read of its key. */
 export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   if (!slide.shows('client') && !slide.isClientPointed) return [];
   const requests = requestsOf(view).map((one) => ({
@@ -57,9 +57,10 @@ export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   const current = lines.filter(slide.isCurrent);
   if (current.some(({ isWrite }) => isWrite)) return current;
   if (current.length === 0 && slide.isClientPointed) return lines.slice(-1);
-  const written = lines.filter(
-    (one) => one.isWrite && one.state === 'done' && !isDead(view, one.node),
-  );
+  const keyOf = ({ subject }: ShownRequest) => subject.replace(/^\S+/, '');
+  const written = lines
+    .filter((one) => one.isWrite && one.state === 'done' && !isDead(view, one.node))
+    .filter((one) => current.some((read) => keyOf(read) === keyOf(one)));
   return lines.filter((line) => current.includes(line) || written.includes(line));
 }
 
