@@ -9,6 +9,7 @@ export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js'
 export { cut, cutStart, widthOf, wrap, wrapIndented } from './fit-text.js';
 export { HistoryReader } from './history-reader.js';
 export { type Interval, IntervalBuilder } from './intervals.js';
+export { leaderChangesIn } from './leader-history.js';
 export { type LeaderHistory, type LeaderTimeline, TimelineSampler } from './leader-timeline.js';
 export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.js';
 export type { IndexRange } from './log-columns.js';
@@ -75,7 +76,7 @@ export {
 } from './slide/slide.js';
 export { type LoopFrame, StepLoop } from './slide/step-loop.js';
 export { spaceTimeFigure } from './space-time.js';
-export { isSameStanding, type Standing } from './standing.js';
+export { isSameStanding, type Standing, Standings } from './standing.js';
 export { type Suggestion, suggestionFor } from './suggestion.js';
 export type { Drawing, Figure, SvgPart } from './svg-part.js';
 export { termStyle } from './term-style.js';

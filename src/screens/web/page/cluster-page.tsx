@@ -6,15 +6,19 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { type ClusterView, isSupported, keyTip } from '../../../core/control/index.js';
 import type { DeskState } from '../../lesson/index.js';
-import { withBackgroundWritesNamed, withRequestsAfter } from '../../picture/index.js';
+import {
+  type WriteTally,
+  withBackgroundWritesNamed,
+  withRequestsAfter,
+} from '../../picture/index.js';
 import { ClusterPicture, dashboardLayers, drawnIn } from './cluster-picture.js';
 import type { ClusterProps } from './cluster-props.js';
-import { WriteTallyContext } from './input/use-background-writes.js';
+import { useBackgroundWrites } from './input/use-background-writes.js';
 import { type PageControls, useControls } from './input/use-controls.js';
+import { useSide } from './input/use-side.js';
 import { LessonAtPresent } from './lesson/lesson-at-present.js';
 import { LessonPanel } from './lesson/lesson-panel.js';
 import { LessonPicker } from './lesson/lesson-picker.js';
-import type { Transition } from './motion/transition.js';
 import { usePacedView } from './motion/use-paced-view.js';
 import { useStepLoop } from './motion/use-step-loop.js';
 import { useDiagram } from './panels/diagram-tabs.js';
@@ -25,28 +29,32 @@ import { StoryBand } from './panels/story-band.js';
 import { applyStoredTheme, ThemeButton } from './panels/theme-button.js';
 import { Welcome } from './panels/welcome.js';
 import type { TeachingCluster } from './sources/shown-cluster.js';
+import { Timeline } from './time/timeline.js';
 
 export function ClusterPage(props: ClusterProps): ReactNode {
-  const { cluster, view, mayAct, present, onReturn, isNew, timeline } = props;
-  const controls = useControls(cluster, present, view, mayAct);
-  const { chosen, set, side, act } = controls;
+  const { cluster, mayAct, present, onReturn, isNew, timeline } = props;
   const { lessons, isRecording, timersRun } = cluster.state();
+  const side = useSide(lessons);
+  const writer = useBackgroundWrites(present);
   useEffect(applyStoredTheme, []);
-  const wantsPanels = side.isOpen || lessons?.card?.direction?.layers.includes('dashboard');
-  const isSlide = Boolean(present && !onReturn && lessons?.isDirected && !wantsPanels);
-  const { paced, direction, ...scene } = usePicture(props, isSlide, side.isDetailed);
-  const { tabs, diagram } = useDiagram(view, cluster, side.isDetailed);
+  const isSlide = Boolean(present && !onReturn && !side.isOpen && hasSlide(lessons));
+  const { paced, view, direction, ...scene } = usePicture(
+    props,
+    isSlide,
+    side.isDetailed,
+    writer.tally,
+  );
+  const { writes, dateMs, catchUp } = paced;
+  const controls = useControls({ cluster, view, mayAct, side, writer, catchUp });
+  const { chosen, set, act } = controls;
+  const { tabs, diagram } = useDiagram(view, cluster, side.isDetailed, dateMs);
   const hasLesson = present?.state().lessons?.current != null;
   const isWelcoming = Boolean(isNew && !side.wasOpen && !chosen.hasWritten);
-  const page = { ...props, controls };
+  const page = { ...props, view, writes, controls };
   const title = direction && 'title' in direction && direction.title;
   return (
     <main className={isSlide ? 'cluster slide-page' : 'cluster'} data-side={side.shown}>
-      {isSlide && present ? (
-        <SlideHeader {...{ present, controls }} />
-      ) : (
-        <Header {...page} shown={paced.view} />
-      )}
+      {isSlide && present ? <SlideHeader {...{ present, controls }} /> : <Header {...page} />}
       {title && <p className="title-slide">{title}</p>}
       {direction && !title && (
         <ClusterPicture
@@ -58,18 +66,9 @@ export function ClusterPage(props: ClusterProps): ReactNode {
           {!isSlide && <Note {...page} hasHint={!hasLesson && !isWelcoming} />}
         </ClusterPicture>
       )}
-      <Band
-        {...page}
-        {...{ hasLesson, isWelcoming }}
-        shown={paced.view}
-        transition={paced.transition}
-      />
-      {!isSlide && (
-        <>
-          <SideColumn {...page} tabs={tabs} hasQuickButtons={hasLesson} />
-          <WriteTallyContext value={chosen.writes}>{timeline}</WriteTallyContext>
-        </>
-      )}
+      <Band {...page} {...{ hasLesson, isWelcoming }} />
+      {!isSlide && <SideColumn {...page} moment={paced} tabs={tabs} hasQuickButtons={hasLesson} />}
+      {!isSlide && timeline && <Timeline {...timeline} moment={paced} />}
       {chosen.isHelpOpen && (
         <Help view={view} isReplay={isRecording} onClose={() => set.isHelpOpen(false)} />
       )}
@@ -77,10 +76,13 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   );
 }
 
+function hasSlide(lessons: DeskState | null): boolean {
+  return Boolean(lessons?.isDirected && !lessons.card?.direction?.layers.includes('dashboard'));
+}
+
 interface BandProps extends ClusterProps {
   readonly controls: PageControls;
-  readonly shown: ClusterView;
-  readonly transition: Transition | null;
+  readonly writes: WriteTally;
   readonly hasLesson: boolean;
   readonly isWelcoming: boolean;
 }
@@ -97,8 +99,13 @@ function Band(props: BandProps): ReactNode {
   );
 }
 
-/** Returns what the picture shows. While a lesson prepares its next step out of sight, the last picture stays. */
-function usePicture({ cluster, view }: ClusterProps, isSlide: boolean, isDetailed: boolean) {
+/** Returns what the page shows. While a lesson prepares its next step out of sight, the last picture stays. */
+function usePicture(
+  { cluster, view }: ClusterProps,
+  isSlide: boolean,
+  isDetailed: boolean,
+  writes: WriteTally,
+) {
   const { lessons, course: ownCourse } = cluster.state();
   const directed = isSlide ? lessons?.card?.direction : null;
   const frame = useStepLoop(view, directed);
@@ -111,6 +118,7 @@ function usePicture({ cluster, view }: ClusterProps, isSlide: boolean, isDetaile
     actual,
     course,
     drawnIn(direction ?? { subject: 'stage', layers: [] }),
+    { dateMs: cluster.dateMs(), writes },
   );
   // The picture lags behind, so it is still replaying while it catches up with the end of a replay.
   const replayed = useRef<string | null>(null);
@@ -119,7 +127,8 @@ function usePicture({ cluster, view }: ClusterProps, isSlide: boolean, isDetaile
   const picture = { paced, direction, course, isReplay: replayed.current === course };
   const last = useRef(picture);
   if (direction) last.current = picture;
-  return { ...last.current, isOutdated: !direction };
+  // A slide has no panels, and may be replaying a state on which no key can act.
+  return { ...last.current, view: isSlide ? view : paced.view, isOutdated: !direction };
 }
 
 /** A lesson that does not direct the picture can still say that its step is about the nodes or the keys. */
@@ -160,7 +169,6 @@ function Note(props: ClusterProps & { controls: PageControls; hasHint: boolean }
   const hint = mayDrag ? 'Click a node, or drag a line between nodes.' : 'Click a node.';
   return (
     <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
-      {note && !note.isFailure && isSupported(view, 'shell') && 'In a shell: '}
       {note?.text ?? (hasHint && hint)}
     </p>
   );

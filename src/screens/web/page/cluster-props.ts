@@ -1,14 +1,15 @@
-/** What the main screen is given. It passes the same on to its panels. */
+/** What the main screen is given. It passes the same on to its panels, with the view of the moment that it shows. */
 
 import type { ReactNode } from 'react';
 import type { ClusterView } from '../../../core/control/index.js';
 import type { ShownCluster, TeachingCluster } from './sources/shown-cluster.js';
+import type { TimelineProps } from './time/timeline.js';
 
 export interface ClusterProps {
   readonly cluster: ShownCluster;
   readonly view: ClusterView;
   readonly mayAct: boolean;
-  readonly timeline: ReactNode;
+  readonly timeline: TimelineProps | null;
   /** Rewinds to a point in time. Must be a stable reference, or the event list re-renders on every change. */
   readonly onGoBack: (dateMs: number) => void;
   /** The cluster that is running, also while its past is shown. It gives the lessons, and takes the background writes. */

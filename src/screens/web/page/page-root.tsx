@@ -6,7 +6,7 @@ import { Problem } from './panels/problem.js';
 import type { LiveCluster } from './sources/live-cluster.js';
 import { useRecording } from './sources/use-recording.js';
 import { playbackTimeline } from './time/playback.js';
-import { Timeline, type TimelineProps, type WholeRun } from './time/timeline.js';
+import type { TimelineProps, WholeRun } from './time/timeline.js';
 
 /** The name of the recording that the page makes of the live cluster. */
 const tapeName = 'tape';
@@ -41,7 +41,7 @@ export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
         cluster={cluster}
         view={view}
         mayAct={mayAct}
-        timeline={timeline && <Timeline {...timeline} whole={whole || timeline.whole} />}
+        timeline={timeline && { ...timeline, whole: whole || timeline.whole }}
         onGoBack={goBack}
         present={live}
         onReturn={recorded ? leave : undefined}

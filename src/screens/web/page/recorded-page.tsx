@@ -5,7 +5,6 @@ import { ClusterPage } from './cluster-page.js';
 import { RecordedCluster } from './sources/recorded-cluster.js';
 import { unpackedText } from './sources/unpacked-text.js';
 import { type PlaybackProps, playbackTimeline } from './time/playback.js';
-import { Timeline } from './time/timeline.js';
 
 /** The id of the element in which a report embeds its recording, gzipped and in base64. */
 export const recordingId = 'recording';
@@ -52,7 +51,7 @@ export function Playing(props: PlaybackProps): ReactNode {
       cluster={cluster}
       view={view}
       mayAct={false}
-      timeline={<Timeline {...playbackTimeline(props)} />}
+      timeline={playbackTimeline(props)}
       onGoBack={cluster.pauseAtDate}
     />
   );

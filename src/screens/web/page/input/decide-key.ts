@@ -2,11 +2,14 @@
 
 import {
   actionOf,
+  type ClusterView,
+  inEngineWords,
   isDirectAction,
   type KeyContext,
   type KeyOutcome,
   keyOutcomeOf,
   keyRefusal,
+  leaderOf,
 } from '../../../../core/control/index.js';
 import type { Suggestion } from '../../../picture/index.js';
 
@@ -36,6 +39,19 @@ export function decideSuggestion(
     return { type: 'act', intent: { type: 'disk', target: id, fault: { type: 'ok' } } };
   const node = context.view.nodes.find((one) => one.id === id) ?? context.node;
   return isDirectAction(action) ? keyOutcomeOf(action, { ...context, node }) : null;
+}
+
+/** Makes "kill the leader" mean the leader on the screen, if the cluster has had an election that is not drawn yet. */
+export function aimedAtShown(
+  decision: KeyDecision | null,
+  shown: ClusterView,
+  actual: ClusterView,
+): KeyDecision | null {
+  if (decision?.type !== 'act' || decision.intent.type !== 'kill') return decision;
+  const target = leaderOf(shown)?.id;
+  if (decision.intent.target !== 'leader' || target === leaderOf(actual)?.id) return decision;
+  if (!target) return { type: 'refuse', why: inEngineWords(shown, 'there is no leader') };
+  return { ...decision, intent: { ...decision.intent, target } };
 }
 
 function select({ view: { nodes }, node }: KeyContext, step: number): KeyDecision | null {

@@ -1,13 +1,12 @@
 /** Runs the background writer of the terminal UI on the page, so that there is traffic to watch, and proof of it. */
 
-import { createContext, useEffect, useState } from 'react';
-import { BackgroundWriter, noWrites, type WriteTally } from '../../../picture/index.js';
+import { useEffect, useState } from 'react';
+import { BackgroundWriter, noWrites } from '../../../picture/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 
-export const WriteTallyContext = createContext(noWrites);
-
 /** The tally starts again when another cluster or branch takes over, where the earlier writes never happened. */
-export function useBackgroundWrites(cluster: ShownCluster | undefined, isOn: boolean): WriteTally {
+export function useBackgroundWrites(cluster: ShownCluster | undefined) {
+  const [isOn, setOn] = useState(false);
   const [tally, setTally] = useState(noWrites);
   const [writer, setWriter] = useState<BackgroundWriter | null>(null);
   const run = cluster?.state().run;
@@ -29,5 +28,5 @@ export function useBackgroundWrites(cluster: ShownCluster | undefined, isOn: boo
     return () => made.stop();
   }, [cluster, run]);
   useEffect(() => writer?.setRunning(isOn), [writer, isOn]);
-  return tally;
+  return { tally, isOn, setOn };
 }

@@ -18,32 +18,37 @@ import {
 } from '../../../../core/control/index.js';
 import { dropsOf, type Suggestion } from '../../../picture/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
-import { decideKey, decideSuggestion, type KeyDecision } from './decide-key.js';
-import { useBackgroundWrites } from './use-background-writes.js';
+import { aimedAtShown, decideKey, decideSuggestion, type KeyDecision } from './decide-key.js';
+import type { useBackgroundWrites } from './use-background-writes.js';
 import { useKeys } from './use-keys.js';
-import { useSide } from './use-side.js';
+import type { useSide } from './use-side.js';
 
 export type PageControls = Readonly<ReturnType<typeof useControls>>;
 
-export function useControls(
-  cluster: ShownCluster,
-  present: ShownCluster | undefined,
-  view: ClusterView,
-  mayAct: boolean,
-) {
+interface Controlled {
+  readonly cluster: ShownCluster;
+  /** The cluster as the user sees it, which is what keys and buttons refer to. */
+  readonly view: ClusterView;
+  readonly mayAct: boolean;
+  readonly side: ReturnType<typeof useSide>;
+  readonly writer: ReturnType<typeof useBackgroundWrites>;
+  /** Ends the lag of the page. */
+  readonly catchUp: () => void;
+}
+
+export function useControls(controlled: Controlled) {
+  const { cluster, view, mayAct, side, writer, catchUp } = controlled;
+  const { isOn: isWriting, setOn: setWriting } = writer;
   const [chosen, setChosen] = useState<string | null>(null);
-  const side = useSide(cluster.state().lessons);
   const select = (id: string) => {
     setChosen(id);
     side.openNode();
   };
   const [isHelpOpen, setHelpOpen] = useState(false);
-  const [isWriting, setWriting] = useState(false);
   const [hasTyped, setTyped] = useState(false);
-  const writes = useBackgroundWrites(present, isWriting);
   const node = view.nodes.find(({ id }) => id === chosen) ?? latestLeader(view);
 
-  const { act, actOn, refuse, writeOnce, note } = useActions(cluster);
+  const { act, actOn, refuse, writeOnce, note } = useActions(controlled);
   // The selection follows the leader by default. Pin it here, so that the user keeps seeing the affected node.
   const actOnNode = (intent: Intent) => {
     setChosen(node?.id ?? null);
@@ -53,7 +58,8 @@ export function useControls(
   if (view.speed > 0) speedBefore.current = view.speed;
   const context = { view, node, speedBefore: speedBefore.current };
   const closeTopmost = isHelpOpen ? () => setHelpOpen(false) : side.close;
-  const perform = (decision: KeyDecision | null): boolean => {
+  const perform = (wanted: KeyDecision | null): boolean => {
+    const decision = aimedAtShown(wanted, view, cluster.state().view ?? view);
     if (decision?.type === 'act') {
       setChosen(decision.selects ?? chosen);
       act(decision.intent);
@@ -71,16 +77,16 @@ export function useControls(
     else perform(decideSuggestion(suggestion, context));
   };
 
-  const hasWritten = isWriting || writes.acknowledged > 0;
+  const hasWritten = isWriting || writer.tally.acknowledged > 0;
   return {
-    chosen: { node, isHelpOpen, isWriting, hasWritten, hasTyped, writes, note },
+    chosen: { node, isHelpOpen, isWriting, hasWritten, hasTyped, note },
     set: {
       node: select,
       isHelpOpen: setHelpOpen,
       isWriting: setWriting,
       hasTyped: () => setTyped(true),
     },
-    ...{ side, refuse, act, actOn, actOnNode, writeOnce, follow },
+    ...{ side, refuse, act, actOn, actOnNode, writeOnce, follow, catchUp },
     /** Runs an action as if its shortcut key had been pressed. */
     press: (action: DirectAction) => void perform(keyOutcomeOf(action, context)),
   };
@@ -98,13 +104,13 @@ function latestLeader(view: ClusterView): NodeView | null {
 }
 
 interface ActionNote {
-  /** The equivalent CLI command, or the error message. */
+  /** What was done, such as the equivalent CLI command, or the error message. */
   readonly text: string;
   readonly isFailure: boolean;
 }
 
 /** Runs user actions on the cluster, and keeps the result of the latest for display. */
-function useActions(cluster: ShownCluster) {
+function useActions({ cluster, view, catchUp }: Controlled) {
   const [latest, setLatest] = useState<{ note: ActionNote; course: string } | null>(null);
   const setNote = (note: ActionNote) => setLatest({ note, course: cluster.state().course });
   /** The result of the latest action. Null before the first. */
@@ -113,11 +119,16 @@ function useActions(cluster: ShownCluster) {
   const refuse = (why: string) => setNote({ text: why, isFailure: true });
   const fail = (error: unknown) => refuse(toErrorData(error).message);
   const act = (intent: Intent) => {
-    const { view } = cluster.state();
-    if (!view) return;
-    const text = shownCommand(view, verbLineOf(intent));
-    if (!isSupported(view, intent.type)) refuse(unsupportedText(intent.type, view));
-    else cluster.dispatch(intent).then(() => setNote({ text, isFailure: false }), fail);
+    if (!isSupported(view, intent.type)) return refuse(unsupportedText(intent.type, view));
+    // Whoever slows time wants a better look at what is moving.
+    if (intent.type !== 'speed') catchUp();
+    // A real cluster may take seconds to complete the action, so the note does not wait for that.
+    const command = shownCommand(view, verbLineOf(intent));
+    setNote({
+      text: isSupported(view, 'shell') ? `In a shell: ${command}` : command,
+      isFailure: false,
+    });
+    cluster.dispatch(intent).catch(fail);
   };
   /** Parses and runs a command such as `kill leader`. */
   const actOn = (line: string) => {
@@ -129,10 +140,12 @@ function useActions(cluster: ShownCluster) {
   };
   const writeCount = useRef(0);
   const writeOnce = () => {
-    const { view } = cluster.state();
-    const leader = view && leaderOf(view);
-    if (leader) cluster.send(leader.id, `SET x ${++writeCount.current}`).catch(fail);
-    else refuse(inEngineWords(view ?? {}, 'there is no leader to write to'));
+    const leader = leaderOf(view);
+    if (!leader) return refuse(inEngineWords(view, 'there is no leader to write to'));
+    const line = `SET x ${++writeCount.current}`;
+    catchUp();
+    setNote({ text: `Sent ${line} to ${leader.id}.`, isFailure: false });
+    cluster.send(leader.id, line).catch(fail);
   };
   return { act, actOn, refuse, writeOnce, note };
 }

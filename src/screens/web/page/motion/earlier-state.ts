@@ -7,7 +7,7 @@ interface RunningNode extends NodeView {
   readonly report: NodeReport;
 }
 
-function runningNodes({ nodes }: ClusterView): RunningNode[] {
+export function runningNodes({ nodes }: ClusterView): RunningNode[] {
   return nodes.filter((node): node is RunningNode => node.state === 'running' && !!node.report);
 }
 

@@ -9,6 +9,7 @@ import {
 import {
   changesOf,
   type NodeChange,
+  runningNodes,
   upTo,
   withLogOf,
   withPeers,
@@ -16,12 +17,19 @@ import {
 } from './earlier-state.js';
 import { durationsMs, type Progress, type Transition } from './transition.js';
 
+/**
+ * Returns the term whose election is animated. Nodes that are cut off from a leader campaign again and again, which
+ * must not hold up the rest of the picture.
+ */
+export function electionTermOf(actual: ClusterView): number {
+  const terms = runningNodes(actual).map(({ report }) => report.term);
+  return leaderOf(actual)?.report?.term ?? Math.max(...terms);
+}
+
 /** Shows the candidates of the latest term, even if one of them has already won. */
 export function campaign({ view }: Progress, actual: ClusterView): Transition | null {
   const changes = changesOf(view, actual);
-  // Nodes that are cut off from a leader campaign again and again, which must not hold up the rest of the picture.
-  const term =
-    leaderOf(actual)?.report?.term ?? Math.max(...changes.map((node) => node.actual.term));
+  const term = electionTermOf(actual);
   const candidates = changes.filter(
     ({ id, shown, actual }) => actual.term === term && actual.votedFor === id && shown.term < term,
   );
@@ -32,7 +40,7 @@ export function campaign({ view }: Progress, actual: ClusterView): Transition | 
   );
   if (messages.every(({ note }) => note.isLost)) return null;
   const during = withReports(
-    beforeVictory(view, actual, term),
+    { ...actual, nodes: view.nodes },
     candidates.map(({ id, shown, actual }) => {
       const votes = { granted: 1, needed: Math.floor(actual.voters.length / 2) + 1 };
       return [
@@ -53,10 +61,10 @@ export function campaign({ view }: Progress, actual: ClusterView): Transition | 
   const asking = { durationMs: durationsMs.message, during, messages, after, holdsTimers: true };
   // At full speed the timer has run out between two views, so that is shown first: it is the reason for the election.
   const expired = withReports(
-    { ...during, nodes: view.nodes, events: view.events },
+    { ...during, nodes: view.nodes },
     candidates.map(({ id, shown }) => [
       id,
-      { ...shown, role: 'follower', electionTimer: { leftMs: 0, timeoutMs: 1 } },
+      { ...shown, electionTimer: { leftMs: 0, timeoutMs: 1 } },
     ]),
   );
   // In a transfer, the leader tells the candidate not to wait for its timer.
@@ -96,12 +104,11 @@ export function votes(progress: Progress, actual: ClusterView): Transition | nul
   if (messages.length + winners.length === 0) return null;
   const voters = changes.filter(
     ({ id, shown, actual }) =>
-      shown.role !== 'candidate' &&
+      (shown.role !== 'candidate' || shown.term < actual.term) &&
       decisions.some(({ node, term }) => node === id && term === actual.term),
   );
-  const term = Math.max(...candidates.map(({ shown }) => shown.term));
   const during = withReports(
-    beforeVictory(view, actual, term),
+    { ...actual, nodes: view.nodes },
     voters.map(({ id, shown, actual }) => {
       const standing = { term: actual.term, votedFor: actual.votedFor };
       return [id, { ...shown, ...standing, role: 'follower', leader: null, votes: null }];
@@ -139,10 +146,4 @@ function justElected(winner: NodeChange) {
   const first = { nextIndex: log.lastLogIndex + 1, matchIndex: 0 };
   const peers = new Map(log.peers.map(({ id }) => [id, first]));
   return withPeers(withLogOf(log, log, winner.shown.commitIndex), peers);
-}
-
-/** Returns the nodes as they are shown, and leaves out the events that would give the winner away. */
-function beforeVictory(shown: ClusterView, actual: ClusterView, term: number): ClusterView {
-  const at = actual.events.findIndex((one) => one.event === 'becameLeader' && one.term === term);
-  return { ...actual, nodes: shown.nodes, events: actual.events.slice(0, at < 0 ? undefined : at) };
 }

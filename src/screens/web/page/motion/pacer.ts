@@ -1,15 +1,18 @@
 /**
  * Lets the picture follow the cluster at a pace that the eye can follow. A write takes a millisecond, so the picture
  * lags behind, and plays what has happened as transitions, in its real order. When there is too much, it follows one
- * write or election, and skips the rest. Faults are shown immediately.
+ * write or election, and skips the rest. Faults are shown immediately. The pacer alone decides which
+ * moment the page shows.
  */
 
 import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.js';
+import { noWrites } from '../../../picture/index.js';
 import { arrive } from './arrival.js';
 import { answerToShow, reply, requestToFollow, send } from './client.js';
 import { departure } from './departure.js';
 import { changesOf, leadersAmong, withLogOf } from './earlier-state.js';
 import { campaign, votes } from './election.js';
+import { type Moment, MomentTrail } from './moment.js';
 import {
   acknowledge,
   announceCommit,
@@ -18,10 +21,12 @@ import {
   deliver,
   entryToFollow,
 } from './replication.js';
+import { eventsThroughFault } from './told-events.js';
 import { type Drawn, type Progress, type Transition, wait } from './transition.js';
 
-export interface PacedView {
-  readonly view: ClusterView;
+export interface PacedView extends Moment {
+  /** How far the moment is behind the cluster. */
+  readonly lagMs: number;
   /** The movement in progress. Null while the picture shows the cluster as it is. */
   readonly transition: Transition | null;
   /** When to ask again, even if the cluster has not changed. */
@@ -31,7 +36,16 @@ export interface PacedView {
 /** After this many transitions without a new write, the picture gives up following, and shows the cluster as it is. */
 const transitionsInRowMax = 16;
 
+/** A picture that is this many entries behind plays its transitions in this share of their usual time. */
+const haste = { entriesMin: 2, share: 0.6 } as const;
+
+/** What the page knows of the present besides the view. */
+export type Readings = Omit<Moment, 'view'>;
+const noReadings: Readings = { dateMs: 0, writes: noWrites };
+
 export class Pacer {
+  readonly #trail: MomentTrail;
+  #moment: Moment;
   #progress: Progress;
   #transition: Transition | null = null;
   #endMs = 0;
@@ -39,16 +53,23 @@ export class Pacer {
   /** The cluster's view at the previous call. */
   #latest: ClusterView;
 
-  constructor(view: ClusterView) {
+  constructor(view: ClusterView, readings = noReadings) {
     this.#progress = { view };
     this.#latest = view;
+    this.#moment = { ...readings, view };
+    this.#trail = new MomentTrail(this.#moment);
   }
 
-  /** Returns what to draw at `nowMs`, given the cluster's latest view. */
-  at(actual: ClusterView, nowMs: number, drawn: Drawn): PacedView {
+  /** Skips what is left to show, so that the effect of the user's next action does not have to wait for it. */
+  readonly catchUp = (): void => this.#begin(null, 0);
+
+  /** Returns what to show at `nowMs`, given the cluster's latest view. */
+  at(actual: ClusterView, nowMs: number, drawn: Drawn, readings = noReadings): PacedView {
     const [before, current] = [this.#latest, this.#transition];
     this.#latest = withLastLogs(actual, before);
     const isFaultChanged = faultsOf(before) !== faultsOf(this.#latest);
+    if (isFaultChanged) this.#trail.skip();
+    this.#trail.add({ ...readings, view: this.#latest });
     const left = actual.speed === 0 ? departure(before, actual) : null;
     // Whoever stops time wants to see exactly where the cluster is.
     if (actual.speed === 0 && before.speed > 0) this.#begin(null, nowMs);
@@ -59,11 +80,17 @@ export class Pacer {
       // What is left to show happened before this change, and would seem to have happened after it.
       this.#progress = { view: withLivesOf(before, this.#latest) };
       this.#proceed(nowMs, drawn);
-    } else if (current?.next && nowMs >= this.#endMs) this.#begin(current.next, nowMs);
-    else if (!current || nowMs >= this.#endMs) this.#proceed(nowMs, drawn);
-    const transition = this.#transition;
-    const view = transition ? withPresentOf(transition, actual) : this.#latest;
-    return { view, transition, endMs: this.#endMs };
+    } else if (!current || nowMs >= this.#endMs) this.#continue(nowMs, drawn);
+    const [transition, moment] = [this.#transition, this.#moment];
+    const view = transition ? withPresentOf(moment.view, transition, actual) : moment.view;
+    const lagMs = Math.max(0, readings.dateMs - moment.dateMs);
+    return { ...moment, view, lagMs, transition, endMs: this.#endMs };
+  }
+
+  #continue(nowMs: number, drawn: Drawn): void {
+    const { next, request } = this.#transition ?? {};
+    if (next) this.#begin(request ? caughtUp(next, this.#latest) : next, nowMs);
+    else this.#proceed(nowMs, drawn);
   }
 
   #proceed(nowMs: number, drawn: Drawn): void {
@@ -72,13 +99,36 @@ export class Pacer {
     this.#begin(mayGoOn ? next(this.#progress, this.#latest, drawn) : null, nowMs);
   }
 
-  #begin(transition: Transition | null, nowMs: number): void {
+  #begin(planned: Transition | null, nowMs: number): void {
+    const transition = planned && hurried(planned, this.#latest);
+    this.#moment = transition ? this.#trail.reach(transition.during) : this.#trail.skip();
     const { voteOrder = 0 } = this.#progress;
     this.#transition = transition;
     this.#progress = { voteOrder, ...(transition?.after ?? { view: this.#latest }) };
     this.#endMs = nowMs + (transition?.durationMs ?? 0);
     this.#countInRow = !transition || transition.entry ? 0 : this.#countInRow + 1;
   }
+}
+
+/** Returns the leader whose commits are piling up behind the picture, if there is one. */
+function busyLeader(view: ClusterView, actual: ClusterView) {
+  return leadersAmong(actual.speed > 0 ? changesOf(view, actual) : []).find(
+    ({ shown, actual }) => actual.commitIndex - shown.lastLogIndex >= haste.entriesMin,
+  );
+}
+
+/** The logs and the count of writes stand still while one write is followed, so under load that must not take long. */
+function hurried(transition: Transition, actual: ClusterView): Transition {
+  if (!busyLeader(transition.during, actual)) return transition;
+  return { ...transition, durationMs: transition.durationMs * haste.share };
+}
+
+/** Uses the rest after a reply to bring in the writes that have piled up. The latest is left to be followed next. */
+function caughtUp(rest: Transition, actual: ClusterView): Transition {
+  const leader = busyLeader(rest.during, actual);
+  if (!leader) return rest;
+  const view = beforeEntry(rest.during, actual, leader, leader.actual.commitIndex);
+  return { ...rest, during: view, after: { ...rest.after, view } };
 }
 
 /** Returns the next transition while time is stopped, when the cluster itself says which messages are on their way. */
@@ -187,9 +237,13 @@ function lifeOf({ id, state, startedAtMs }: NodeView): string {
   return `${id} ${state} ${startedAtMs}`;
 }
 
-/** Returns a text that changes when a node joins, dies, pauses or comes back, and when a link changes. */
-function faultsOf({ nodes, links }: ClusterView): string {
-  return JSON.stringify([nodes.map((node) => [lifeOf(node), node.report === null]), links]);
+/** Returns a text that changes when a node joins, dies, pauses or comes back, and when a link or disk changes. */
+function faultsOf({ nodes, links, faults }: ClusterView): string {
+  return JSON.stringify([
+    nodes.map((node) => [lifeOf(node), node.report === null]),
+    links,
+    faults.disks,
+  ]);
 }
 
 /** True if nothing new is broken. What follows from a repair may be in the same view, and is worth showing. */
@@ -214,7 +268,7 @@ function withLivesOf(shown: ClusterView, actual: ClusterView): ClusterView {
     const commitIndex = Math.min(node.report.commitIndex, before.report.commitIndex);
     return { ...node, report: withLogOf(node.report, before.report, commitIndex) };
   });
-  return { ...shown, nodes };
+  return { ...shown, nodes, events: eventsThroughFault(shown, actual) };
 }
 
 /** A node that restarts has no report for a moment. Its log stays in the picture meanwhile. */
@@ -229,11 +283,15 @@ function withLastLogs(actual: ClusterView, shown: ClusterView): ClusterView {
 }
 
 /** Faults never lag, and neither do running timers, which would otherwise seem to run out. */
-function withPresentOf({ during, holdsTimers }: Transition, actual: ClusterView): ClusterView {
+function withPresentOf(
+  during: ClusterView,
+  { holdsTimers }: Transition,
+  actual: ClusterView,
+): ClusterView {
   const { links, faults, speed } = actual;
   const nodes = during.nodes.map((node, at) => {
     const electionTimer = actual.nodes[at]?.report?.electionTimer ?? null;
-    return node.report && speed > 0 && !holdsTimers
+    return node.report && node.report.role !== 'leader' && speed > 0 && !holdsTimers
       ? { ...node, report: { ...node.report, electionTimer } }
       : node;
   });

@@ -1,8 +1,8 @@
-/** Gives React the view to draw, and renders again when a transition ends. */
+/** Gives React the moment to show, and renders again when a transition ends. */
 
 import { useEffect, useReducer, useRef } from 'react';
 import type { ClusterView } from '../../../../core/control/index.js';
-import { type PacedView, Pacer } from './pacer.js';
+import { type PacedView, Pacer, type Readings } from './pacer.js';
 import type { Drawn } from './transition.js';
 
 let reducedMotion: MediaQueryList | undefined;
@@ -13,16 +13,22 @@ export function prefersReducedMotion(): boolean {
 }
 
 /** `course` must change whenever the view jumps, as after a rewind, because nothing travelled there. */
-export function usePacedView(actual: ClusterView, course: string, drawn: Drawn): PacedView {
+export function usePacedView(
+  actual: ClusterView,
+  course: string,
+  drawn: Drawn,
+  readings?: Readings,
+): PacedView & Pick<Pacer, 'catchUp'> {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const ref = useRef<{ course: string; pacer: Pacer } | null>(null);
   if (ref.current?.course !== course || prefersReducedMotion())
-    ref.current = { course, pacer: new Pacer(actual) };
-  const paced = ref.current.pacer.at(actual, performance.now(), drawn);
+    ref.current = { course, pacer: new Pacer(actual, readings) };
+  const { pacer } = ref.current;
+  const paced = pacer.at(actual, performance.now(), drawn, readings);
   useEffect(() => {
     if (!paced.transition) return undefined;
     const timer = setTimeout(redraw, Math.ceil(paced.endMs - performance.now()));
     return () => clearTimeout(timer);
   });
-  return paced;
+  return { ...paced, catchUp: pacer.catchUp };
 }

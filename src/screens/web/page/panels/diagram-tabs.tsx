@@ -17,7 +17,12 @@ const needs: Readonly<Record<Tab, readonly Capability[]>> = {
 };
 
 /** Returns the tabs, and the chosen diagram. That is null if the logs are chosen, or the tabs are not shown. */
-export function useDiagram(view: ClusterView, cluster: ShownCluster, hasTabs: boolean) {
+export function useDiagram(
+  view: ClusterView,
+  cluster: ShownCluster,
+  hasTabs: boolean,
+  dateMs = cluster.dateMs(),
+) {
   const [wanted, setWanted] = useState<Tab>('Logs');
   const { lessons } = cluster.state();
   const offered = names.filter((tab) => needs[tab].every((need) => isSupported(view, need)));
@@ -46,7 +51,7 @@ export function useDiagram(view: ClusterView, cluster: ShownCluster, hasTabs: bo
   const diagram: ReactNode =
     chosen === 'Logs' ? null : (
       <section className="diagram" aria-label={chosen} {...scrolledByKeys}>
-        <View {...{ view, cluster }} />
+        <View {...{ view, cluster, dateMs }} />
       </section>
     );
   return { tabs, diagram };

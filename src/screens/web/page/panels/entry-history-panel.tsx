@@ -1,6 +1,6 @@
 /** The panel with the history of the entries at one log index: what happened to each, and why. */
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Biography, EntryBiography } from '../../../../core/control/index.js';
 import { HistoryReader, termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
@@ -10,11 +10,15 @@ import type { ShownCluster } from '../sources/shown-cluster.js';
 interface EntryHistoryPanelProps {
   readonly cluster: ShownCluster;
   readonly index: number;
+  /** The time of the picture, while it lags. */
+  readonly untilMs: number;
+  readonly catchUp: () => void;
   readonly onClose: () => void;
 }
 
-export function EntryHistoryPanel({ cluster, index, onClose }: EntryHistoryPanelProps): ReactNode {
-  const entryHistory = useEntryHistory(cluster, index);
+export function EntryHistoryPanel(props: EntryHistoryPanelProps): ReactNode {
+  const { index, onClose, cluster } = props;
+  const entryHistory = useEntryHistory(props);
   const box = useFittedText(1, JSON.stringify(entryHistory));
   return (
     <section className="entry-history" aria-label={`Entry ${index}`}>
@@ -56,12 +60,23 @@ function EntrySteps({ entry, timeText }: EntryStepsProps): ReactNode {
   );
 }
 
-function useEntryHistory(cluster: ShownCluster, index: number): Biography | null {
-  const [entryHistory, setEntryHistory] = useState<Biography | null>(null);
+/**
+ * The nodes can only say how an entry stands now. So the page catches up when the panel opens, and a later answer is
+ * withheld until the picture has reached its last step.
+ */
+function useEntryHistory(props: EntryHistoryPanelProps): Biography | null {
+  const { cluster, index, untilMs, catchUp } = props;
+  const [latest, setLatest] = useState<Biography | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only opening an entry ends the lag.
   useEffect(() => {
-    const reader = new HistoryReader((question) => cluster.ask(question), setEntryHistory);
+    catchUp();
+    const reader = new HistoryReader((question) => cluster.ask(question), setLatest);
     reader.watch(index);
     return () => reader.watch(null);
   }, [cluster, index]);
-  return entryHistory?.index === index ? entryHistory : null;
+  const shown = useRef(latest);
+  const steps = latest?.entries.flatMap((entry) => entry.steps) ?? [];
+  const isAhead = steps.some(({ at }) => at !== null && Date.parse(at) > untilMs);
+  if (!isAhead || shown.current?.index !== index) shown.current = latest;
+  return shown.current?.index === index ? shown.current : null;
 }

@@ -24,6 +24,8 @@ const growth = { share: 0.004, msMax: 1000 };
 interface FigureViewProps {
   readonly view: ClusterView;
   readonly cluster: ShownCluster;
+  /** The time of `view`, on the clock of the events. */
+  readonly dateMs: number;
 }
 
 export function SpaceTimeView({ view, cluster: { timeText } }: FigureViewProps): ReactNode {
@@ -35,9 +37,8 @@ export function SpaceTimeView({ view, cluster: { timeText } }: FigureViewProps):
   );
 }
 
-export function RolesView({ view, cluster }: FigureViewProps): ReactNode {
+export function RolesView({ view, cluster, dateMs: nowMs }: FigureViewProps): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
-  const nowMs = cluster.dateMs();
   const fromMs = view.events[0] ? Date.parse(view.events[0].at) : nowMs;
   const stepMs = 2 ** Math.floor(Math.log2(Math.max(1, (nowMs - fromMs) * growth.share)));
   const untilMs = nowMs - (nowMs % Math.min(growth.msMax, stepMs));

@@ -7,9 +7,15 @@ import {
   defaultClusterName,
   describeLeader,
   isSupported,
+  leaderOf,
   toStatus,
 } from '../../../../core/control/index.js';
-import { asReplayed, partitionOf, writeVerdictOf } from '../../../picture/index.js';
+import {
+  asReplayed,
+  partitionOf,
+  type WriteTally,
+  writeVerdictOf,
+} from '../../../picture/index.js';
 import type { ClusterProps } from '../cluster-props.js';
 import type { PageControls } from '../input/use-controls.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
@@ -18,23 +24,19 @@ import { WithTerms } from './term-chip.js';
 
 interface HeaderProps extends ClusterProps {
   readonly controls: PageControls;
-  /** The cluster as the picture shows it. */
-  readonly shown: ClusterView;
+  readonly writes: WriteTally;
 }
 
 export function Header(props: HeaderProps): ReactNode {
-  const { cluster, view, shown, mayAct, present, controls } = props;
+  const { cluster, view, mayAct, present, controls } = props;
   const { chosen, side } = controls;
   const { isRecording, lessons } = cluster.state();
   const nowMs = cluster.nowMs();
-  const [leader = '', ...others] = describeLeader(toStatus(shown, nowMs), shown).split('; ');
-  const writes = chosen.isWriting && mayAct ? chosen.writes : null;
-  const verdict = writeVerdictOf(
-    isHandedOver(view) ? view : shown,
-    nowMs,
-    writes,
-    lessons?.current != null,
-  );
+  const [leader = '', ...others] = describeLeader(toStatus(view, nowMs), view).split('; ');
+  const writes = chosen.isWriting && mayAct ? props.writes : null;
+  const verdict = isHandingOver(view)
+    ? handover
+    : writeVerdictOf(view, nowMs, writes, lessons?.current != null);
   const harm = view.faults.harm ?? view.faults.advice;
   return (
     <header>
@@ -88,9 +90,13 @@ export function Header(props: HeaderProps): ReactNode {
 }
 
 /** A transfer of leadership takes the picture a second, but is no outage. */
-function isHandedOver({ events }: ClusterView): boolean {
-  const campaign = events.findLast(({ event }) => event === 'becameCandidate');
-  return campaign?.reason?.type === 'askedByLeader';
+const handover = { kind: 'unknown', text: 'handing over', detail: '' };
+
+function isHandingOver(view: ClusterView): boolean {
+  if (view.speed === 0 || leaderOf(view)) return false;
+  const campaign = view.events.findLast(({ event }) => event === 'becameCandidate');
+  const heir = view.nodes.find(({ id, state }) => id === campaign?.node && state === 'running');
+  return campaign?.reason?.type === 'askedByLeader' && heir?.report?.role === 'candidate';
 }
 
 /** Turns `leader n3 in term 2` into `n3 leads term 2`, and `no leader in term 2` into `No leader`. */

@@ -30,6 +30,10 @@ interface NodePanelProps {
 export function NodePanel(props: NodePanelProps): ReactNode {
   const { view, node, cluster, mayAct, controls, isHidden } = props;
   const { actOnNode: act, press, actOn, set, side } = controls;
+  const onSend = () => {
+    controls.catchUp();
+    set.hasTyped();
+  };
   return (
     <section className="node-panel" aria-label={`Node ${node.id}`} hidden={isHidden}>
       <h2>
@@ -63,7 +67,7 @@ export function NodePanel(props: NodePanelProps): ReactNode {
         </div>
       )}
       {mayAct && isSupported(view, 'getAndSet') && (
-        <CommandLine node={node.id} {...{ cluster, actOn }} onSend={set.hasTyped} />
+        <CommandLine node={node.id} {...{ cluster, actOn }} onSend={onSend} />
       )}
     </section>
   );

@@ -5,6 +5,7 @@ import { keyTip } from '../../../../core/control/index.js';
 import type { ClusterProps } from '../cluster-props.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import type { PageControls } from '../input/use-controls.js';
+import type { PacedView } from '../motion/pacer.js';
 import { EntryHistoryPanel } from './entry-history-panel.js';
 import { Legend } from './legend.js';
 import { Narration } from './narration.js';
@@ -15,6 +16,7 @@ import { WaitingList } from './waiting-list.js';
 
 interface SideColumnProps extends ClusterProps {
   readonly controls: PageControls;
+  readonly moment: PacedView;
   readonly tabs: ReactNode;
   /** True while a lesson has the place of the usual buttons. */
   readonly hasQuickButtons: boolean;
@@ -34,6 +36,8 @@ export function SideColumn(props: SideColumnProps): ReactNode {
           key={course}
           cluster={cluster}
           index={cover.index}
+          untilMs={props.moment.transition ? props.moment.dateMs : Infinity}
+          catchUp={controls.catchUp}
           onClose={side.close}
         />
       )}

@@ -6,7 +6,7 @@ import { Playing } from '../recorded-page.js';
 import { fragmentOf, keepAddress } from '../sources/address-keeper.js';
 import type { SimulatedCluster } from '../sources/simulated-cluster.js';
 import { useRecording } from '../sources/use-recording.js';
-import { Timeline } from '../time/timeline.js';
+import type { TimelineProps } from '../time/timeline.js';
 import { CopyLink } from './copy-link.js';
 import { Problem } from './problem.js';
 
@@ -40,17 +40,40 @@ function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
   const { view, mayAct } = useSyncExternalStore(cluster.subscribe, cluster.state);
   useEffect(() => keepAddress(cluster, onProblem), [cluster, onProblem]);
   if (!view) return null;
-  const { branch, branches, isPast, isTaught, sought } = cluster;
-  const timeline = (
-    <Timeline
-      positionMs={sought?.untilMs ?? cluster.nowMs()}
-      durationMs={branch.world.nowMs}
-      startDateMs={0}
-      whole={{ run: branch, view: branch.world.view, dateMs: branch.world.nowMs }}
-      kind="simulated"
-      onSeek={(ms) => cluster.seek(ms)}
-      format={secondsText}
+  const { branch, isPast, sought } = cluster;
+  const timeline: TimelineProps = {
+    positionMs: sought?.untilMs ?? cluster.nowMs(),
+    durationMs: branch.world.nowMs,
+    startDateMs: 0,
+    whole: { run: branch, view: branch.world.view, dateMs: branch.world.nowMs },
+    kind: 'simulated',
+    onSeek: cluster.seek,
+    format: secondsText,
+    children: <BranchControls cluster={cluster} />,
+  };
+  return (
+    <ClusterPage
+      {...{ cluster, view, mayAct, timeline }}
+      onGoBack={cluster.seek}
+      present={cluster}
+      onReturn={isPast ? () => cluster.show(branch) : undefined}
+      isNew={cluster.isUntouched && !isPast}
     >
+      <CopyLink
+        title={
+          cluster.bookmark ? 'A link to this step, with your predictions' : 'A link to this moment'
+        }
+        fragment={() => fragmentOf(cluster)}
+        onProblem={onProblem}
+      />
+    </ClusterPage>
+  );
+}
+
+function BranchControls({ cluster }: Pick<SimulationProps, 'cluster'>): ReactNode {
+  const { branch, branches, isPast, isTaught, sought } = cluster;
+  return (
+    <>
       {sought && <progress aria-label="Replayed" value={sought.reachedMs} max={sought.untilMs} />}
       {branches.length > 1 && (
         <select
@@ -80,24 +103,7 @@ function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
           </button>
         </>
       )}
-    </Timeline>
-  );
-  return (
-    <ClusterPage
-      {...{ cluster, view, mayAct, timeline }}
-      onGoBack={cluster.seek}
-      present={cluster}
-      onReturn={isPast ? () => cluster.show(branch) : undefined}
-      isNew={cluster.isUntouched && !isPast}
-    >
-      <CopyLink
-        title={
-          cluster.bookmark ? 'A link to this step, with your predictions' : 'A link to this moment'
-        }
-        fragment={() => fragmentOf(cluster)}
-        onProblem={onProblem}
-      />
-    </ClusterPage>
+    </>
   );
 }
 

@@ -1,7 +1,6 @@
 /** What the dashboard has below the picture: the story of the latest action, the proof of the writes, and what to do next. */
 
-import { memo, type ReactNode, useRef } from 'react';
-import type { ClusterView } from '../../../../core/control/index.js';
+import { memo, type ReactNode } from 'react';
 import {
   delayText,
   type EpisodeLine,
@@ -14,7 +13,6 @@ import type { ClusterProps } from '../cluster-props.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import type { PageControls } from '../input/use-controls.js';
 import { useFittedText } from '../lesson/use-fitted-text.js';
-import type { Transition } from '../motion/transition.js';
 import { WithTerms } from './term-chip.js';
 import { QuickButtons } from './toolbar.js';
 
@@ -24,15 +22,12 @@ const storyScale = 1.2;
 
 interface StoryBandProps extends ClusterProps {
   readonly controls: PageControls;
-  /** The cluster as the picture shows it, so that the story does not run ahead. */
-  readonly shown: ClusterView;
-  readonly transition: Transition | null;
+  readonly writes: WriteTally;
 }
 
 export function StoryBand(props: StoryBandProps): ReactNode {
-  const { view, shown, mayAct, controls, onReturn } = props;
-  const writes = useTallyOfPicture(controls.chosen.writes, props.transition);
-  const lines = episodesOf(shown, mayAct).at(-1)?.lines ?? [];
+  const { view, writes, mayAct, controls, onReturn } = props;
+  const lines = episodesOf(view, mayAct).at(-1)?.lines ?? [];
   const important = lines.toSorted((a, b) => b.importance - a.importance).slice(0, linesMax);
   return (
     <div className="band">
@@ -48,16 +43,6 @@ export function StoryBand(props: StoryBandProps): ReactNode {
       )}
     </div>
   );
-}
-
-/** Holds the count while the picture follows one write, so that it does not run ahead. A loss is shown immediately. */
-function useTallyOfPicture(writes: WriteTally, transition: Transition | null): WriteTally {
-  const last = useRef({ writes, transition });
-  const isNewWrite =
-    transition !== last.current.transition && transition?.request?.state === 'waiting';
-  const isHeld = transition && !isNewWrite && writes.lost === 0;
-  last.current = { writes: isHeld ? last.current.writes : writes, transition };
-  return last.current.writes;
 }
 
 /** The lines come as JSON, so that the story is drawn and fitted again only when its words change. */

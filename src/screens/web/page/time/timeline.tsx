@@ -1,16 +1,11 @@
 /** The timeline at the bottom of the page: who led when, and the rate of writes. Dragging it rewinds the picture. */
 
-import { memo, type ReactNode, useContext, useMemo } from 'react';
+import { memo, type ReactNode, useMemo } from 'react';
 import { type ClusterView, clockText, inEngineWords } from '../../../../core/control/index.js';
-import {
-  delayText,
-  isFaultOrLoss,
-  type LeaderHistory,
-  TimelineSampler,
-  termColour,
-} from '../../../picture/index.js';
-import { WriteTallyContext } from '../input/use-background-writes.js';
+import { delayText, isFaultOrLoss, TimelineSampler, termColour } from '../../../picture/index.js';
+import type { PacedView } from '../motion/pacer.js';
 import { useSize } from '../use-size.js';
+import { historyUntil, type ShownHistory } from './shown-history.js';
 
 /** A run up to its latest known moment, which may be later than the one in the picture. */
 export interface WholeRun {
@@ -45,15 +40,23 @@ const rateMin = 4;
 /** The estimated width of a character in a bar's label, in pixels. */
 const charPixels = 9.5;
 
-export function Timeline(props: TimelineProps): ReactNode {
-  const { whole, positionMs, durationMs, startDateMs, onSeek, format = clockText, kind } = props;
+interface ShownTimelineProps extends TimelineProps {
+  readonly moment: PacedView;
+}
+
+export function Timeline(props: ShownTimelineProps): ReactNode {
+  const { whole, moment, durationMs, startDateMs, onSeek, format = clockText, kind } = props;
+  const positionMs = Math.max(0, props.positionMs - moment.lagMs);
+  const isAtEnd = props.positionMs >= durationMs;
   const [ref, { width }] = useSize<HTMLDivElement>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: each run has a sampler of its own.
   const sampler = useMemo(() => new TimelineSampler(), [whole.run]);
-  const history = sampler.history(whole.view, whole.dateMs, useContext(WriteTallyContext));
+  const known = sampler.history(whole.view, whole.dateMs, moment.writes);
+  // A recording or a rewound run shows what comes later, so that the user can go there.
+  const history: ShownHistory =
+    kind && isAtEnd && moment.transition ? historyUntil(known, moment) : known;
   const stepMs = Math.min(growth.msMax, 2 ** Math.floor(Math.log2(1 + durationMs * growth.share)));
-  const version = `${Math.floor(durationMs / stepMs)} ${history.changes.length} ${width}`;
-  const isAtEnd = positionMs >= durationMs;
+  const version = `${Math.floor(durationMs / stepMs)} ${history.changes.length} ${history.endMs} ${width}`;
   return (
     <section className="timeline" aria-label="Time of the run">
       <div className="track" ref={ref}>
@@ -85,7 +88,7 @@ export function Timeline(props: TimelineProps): ReactNode {
 }
 
 interface ChartProps extends Pick<TimelineProps, 'startDateMs' | 'durationMs'> {
-  readonly history: LeaderHistory;
+  readonly history: ShownHistory;
   readonly view: ClusterView;
   readonly width: number;
   /** The chart is drawn again only when this or the events have changed. */
@@ -120,7 +123,7 @@ function FaultMarks({ events, startDateMs, positionMs, durationMs }: FaultMarksP
 }
 
 function Leaders({
-  history: { changes },
+  history: { changes, endMs: lastMs },
   view,
   startDateMs,
   durationMs,
@@ -128,7 +131,7 @@ function Leaders({
 }: ChartProps): ReactNode {
   const shareOf = (t: number) => Math.max(0, Math.min(1, (t - startDateMs) / durationMs));
   return changes.map(({ t, leader }, at) => {
-    const endMs = changes[at + 1]?.t ?? startDateMs + durationMs;
+    const endMs = changes[at + 1]?.t ?? lastMs ?? startDateMs + durationMs;
     const [from, to] = [shareOf(t), shareOf(endMs)];
     if (to === 0 || (from === 1 && at < changes.length - 1)) return null;
     const length = delayText(endMs - t).slice(1);
