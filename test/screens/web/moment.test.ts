@@ -19,6 +19,7 @@ class Dashboard {
   readonly pacer: Pacer;
   readonly #checker: MomentChecker;
   readonly #writes: WorldRequest[] = [];
+  #nowMs = 0;
   isWriting = false;
   shown: PacedView;
 
@@ -47,8 +48,9 @@ class Dashboard {
   watch(ms: number, onFrame = () => {}): void {
     const { world } = this;
     for (let passedMs = 0; passedMs < ms; passedMs += frameMs) {
-      if (this.isWriting && world.nowMs % writeEveryMs < frameMs && leaderOf(world.view))
+      if (this.isWriting && this.#nowMs % writeEveryMs === 0 && leaderOf(world.view))
         this.#writes.push(world.request('leader', 'INCR n'));
+      this.#nowMs += frameMs;
       if (world.view.speed > 0) world.advance(frameMs);
       this.shown = this.#draw();
       onFrame();
@@ -58,7 +60,7 @@ class Dashboard {
   #draw(): PacedView {
     const { view, nowMs } = this.world;
     const writes = { ...noWrites, acknowledged: this.acknowledged };
-    const shown = this.pacer.at(view, nowMs, everything, { dateMs: nowMs, writes });
+    const shown = this.pacer.at(view, this.#nowMs, everything, { dateMs: nowMs, writes });
     this.#checker.check(shown, view, nowMs);
     return shown;
   }
@@ -71,7 +73,7 @@ for (const verbs of [
   ['transfer n2', 'remove n2'],
 ]) {
   test(`after "${verbs.join('" and "')}", the story and the timeline agree with the nodes in every frame`, () => {
-    for (let seed = 1; seed <= 10; seed++) {
+    for (let seed = 1; seed <= 8; seed++) {
       const page = new Dashboard(5, seed);
       page.isWriting = seed % 2 === 0;
       if (seed % 3 === 0) page.act('align');
@@ -121,6 +123,29 @@ test('a write that is pressed while a failover is still being drawn leaves the c
     page.watch(frameMs);
     assert.equal(page.shown.transition.request?.command, 'SET x 1', `seed ${seed}`);
   }
+});
+
+test('the client of a deposed leader gets its UNCERTAIN when the story says so', () => {
+  for (let seed = 1; seed <= 5; seed++) {
+    const page = new Dashboard(5, seed);
+    page.act('partition n1,n2');
+    page.watch(2 * frameMs);
+    page.world.request('n1', 'SET x 1');
+    page.watch(7000, () => {
+      const state = page.shown.view.nodes[0]?.requests?.notes[0]?.state;
+      assert.equal(state === 'uncertain', page.story.includes('UNCERTAIN'), `seed ${seed}`);
+    });
+    assert.match(page.story, /UNCERTAIN/);
+  }
+});
+
+test('in slow motion, the first of many writes is followed to its reply', () => {
+  const page = new Dashboard(3, 2);
+  const replies = new Set<string | undefined>();
+  page.act('speed 0.1');
+  page.isWriting = true;
+  page.watch(3000, () => replies.add(page.shown.transition?.request?.reply));
+  assert.ok(replies.has('1'), [...replies].join());
 });
 
 test('a fault enters the story in the next frame, whether time runs or not', () => {

@@ -21,6 +21,7 @@ import {
   deliver,
   entryToFollow,
 } from './replication.js';
+import { requestsOf, type ShownRequest } from './requests.js';
 import { eventsThroughFault } from './told-events.js';
 import { type Drawn, type Progress, type Transition, wait } from './transition.js';
 
@@ -50,6 +51,8 @@ export class Pacer {
   #transition: Transition | null = null;
   #endMs = 0;
   #countInRow = 0;
+  /** The followed request as it was last reported. Under load, its reply is soon replaced by later ones. */
+  #followed: ShownRequest | undefined;
   /** The cluster's view at the previous call. */
   #latest: ClusterView;
 
@@ -67,6 +70,8 @@ export class Pacer {
   at(actual: ClusterView, nowMs: number, drawn: Drawn, readings = noReadings): PacedView {
     const [before, current] = [this.#latest, this.#transition];
     this.#latest = withLastLogs(actual, before);
+    const followed = this.#progress.request?.name;
+    this.#followed = [...requestsOf(actual), this.#followed].find((one) => one?.name === followed);
     const isFaultChanged = faultsOf(before) !== faultsOf(this.#latest);
     if (isFaultChanged) this.#trail.skip();
     this.#trail.add({ ...readings, view: this.#latest });
@@ -96,7 +101,9 @@ export class Pacer {
   #proceed(nowMs: number, drawn: Drawn): void {
     const next = this.#latest.speed === 0 ? nextStep : nextWhileRunning;
     const mayGoOn = this.#countInRow < transitionsInRowMax;
-    this.#begin(mayGoOn ? next(this.#progress, this.#latest, drawn) : null, nowMs);
+    const { request } = this.#progress;
+    const progress = { ...this.#progress, request: request && (this.#followed ?? request) };
+    this.#begin(mayGoOn ? next(progress, this.#latest, drawn) : null, nowMs);
   }
 
   #begin(planned: Transition | null, nowMs: number): void {
@@ -186,7 +193,11 @@ function nextWhileRunning(
 function finishWrite(progress: Progress, actual: ClusterView, drawn: Drawn): Transition | null {
   const announced = announceCommit(progress, actual);
   const answer = drawn.client ? answerToShow(progress, actual) : undefined;
-  if (!answer) return announced;
+  // A deposed leader usually gives up on its writes only after its successor's first commit.
+  const isNoOpDue = leadersAmong(changesOf(progress.view, actual)).some(
+    ({ shown }) => shown.lastLogTerm < shown.term,
+  );
+  if (!answer || (answer.state === 'uncertain' && isNoOpDue)) return announced;
   const during = { ...actual, nodes: progress.view.nodes };
   const replied = reply(during, announced?.after ?? { ...progress, view: during }, answer);
   return { ...replied, messages: announced?.messages ?? [] };

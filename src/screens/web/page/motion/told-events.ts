@@ -132,14 +132,16 @@ function withStanding(
   };
 }
 
-/** A client no longer waits once the story has said that its node answered UNCERTAIN. */
+/** A client no longer waits once the story has said that a deposed leader answered UNCERTAIN. */
 function withUncertainReplies(node: NodeView, real: NodeView, own: readonly ClusterEvent[]) {
   const { requests } = node;
-  const answered = own.findLast(({ event }) => event === 'clientAnswered');
-  if (!requests || !answered || real.requests?.waitingCount) return node;
+  const last = own.findLast(({ event }) => event === 'clientAnswered' || event === 'becameLeader');
+  if (!requests || last?.event !== 'clientAnswered' || node.report?.role === 'leader') return node;
   const notes = requests.notes.flatMap((note) => {
-    if (note.state !== 'waiting' || note.number > answered.order) return note;
-    return real.requests?.notes.find(({ number }) => number === note.number) ?? [];
+    if (note.state !== 'waiting' || !note.isWrite) return note;
+    const now = real.requests?.notes.find(({ number }) => number === note.number);
+    if (!now) return [];
+    return now.state === 'uncertain' ? now : note;
   });
   return { ...node, requests: { ...requests, notes } };
 }
