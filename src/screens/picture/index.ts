@@ -56,7 +56,6 @@ export {
   type Layer,
   layers,
   momentOf,
-  type StepStart,
   showsLayer,
   stepStartOf,
   type Target,

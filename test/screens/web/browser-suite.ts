@@ -14,7 +14,6 @@ import { pageDocument } from '../../../src/screens/web/index.js';
 import { linkToShare } from '../../../src/screens/web/page/sources/world-link.js';
 import { until } from '../../helpers/leto.js';
 import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
-import type { Page } from './browser.js';
 import type { BrowserOpener, DrivenBrowser } from './driven-browser.js';
 import { illegibleTexts } from './legible-text.js';
 
@@ -32,11 +31,9 @@ export function testBrowser(name: string, open: BrowserOpener, skip: string | fa
   test(`each step of a lesson is legible in ${name}`, options, async (t) => {
     const browser = await open(t, 'reduced');
     await load(t, browser, '#lesson=election');
-    // The check calls only `evaluate`, with a string.
-    const page = browser as unknown as Page;
     const faults: string[] = [];
     await playLesson(browser, 'election', async (place) => {
-      faults.push(...(await illegibleTexts(page)).map((fault) => `${place}: ${fault}`));
+      faults.push(...(await illegibleTexts(browser)).map((fault) => `${place}: ${fault}`));
     });
     assert.deepEqual(faults, []);
   });

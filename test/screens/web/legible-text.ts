@@ -1,7 +1,5 @@
 /** Finds the text on a page that cannot be read: too small, cut off, outside its box, or under or over something else. */
 
-import type { Page } from 'playwright-core';
-
 /** The minimum font size allowed on the page, in CSS pixels. */
 const fontPixelsMin = 12;
 
@@ -76,7 +74,7 @@ const findFaults = `(pixelsMin, picturePixelsMin, scrolling) => {
 }`;
 
 export function illegibleTexts(
-  page: Pick<Page, 'evaluate'>,
+  page: { evaluate<T>(script: string): Promise<T> },
   picturePixelsMin = fontPixelsMin,
 ): Promise<string[]> {
   return page.evaluate(

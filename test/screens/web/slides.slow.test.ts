@@ -52,7 +52,9 @@ test(
     const page = await openLesson(t, 'short', { short });
     await page.locator('.picture').getByText('<img src=x>').waitFor();
     assert.doesNotMatch(await page.locator('.logs').innerText(), /leader|no-op/);
-    assert.equal(await page.locator('.stage:not([inert]), .log-key, .timeline').count(), 0);
+    assert.equal(await page.locator('.stage:not([inert]), .timeline').count(), 0);
+    // A lesson of this version always shows what is committed, and so needs the legend.
+    assert.match(await page.locator('.log-key').innerText(), /not known to be committed/);
     await page.keyboard.press('1');
     await page.getByRole('button', { name: 'Dashboard' }).click();
     for (const part of ['.stage', '.logs', '.timeline', '.more'])

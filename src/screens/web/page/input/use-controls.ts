@@ -142,7 +142,8 @@ function useActions({ cluster, view, catchUp }: Controlled) {
   const writeOnce = () => {
     const leader = leaderOf(view);
     if (!leader) return refuse(inEngineWords(view, 'there is no leader to write to'));
-    const line = `SET x ${++writeCount.current}`;
+    // In a cell, a value such as 1 would be taken for the entry's term.
+    const line = `SET x ${10 * ++writeCount.current}`;
     catchUp();
     setNote({ text: `Sent ${line} to ${leader.id}.`, isFailure: false });
     cluster.send(leader.id, line).catch(fail);
