@@ -248,11 +248,16 @@ export class LessonDesk {
   }
 }
 
-/** Even a short choice takes a line of its own, and so the room of this many characters. */
-const choiceLength = 90;
+/** Even a short paragraph or choice takes a line of its own, and so the room of this many characters. */
+const lineLength = 90;
 
-function textLengthOf({ instructions, question, answer, choices }: Step): number {
-  return Math.max((instructions + question + answer).length, choices.length * choiceLength);
+/** The choices stand beside the text, so the longer of the two decides. */
+function textLengthOf({ instructions, question, answer, choices, rebuttals }: Step): number {
+  const roomFor = (lines: readonly string[]) =>
+    lines.reduce((sum, { length }) => sum + Math.max(lineLength, length), 0);
+  const paragraphs = (instructions + question + answer).split(/\n+/);
+  const rebutted = rebuttals.map((rebuttal) => roomFor([...choices.slice(0, 2), rebuttal]));
+  return Math.max(roomFor(paragraphs), roomFor(choices), ...rebutted);
 }
 
 interface PresenterNote {

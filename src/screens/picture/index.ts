@@ -28,6 +28,7 @@ export {
   isBackgroundWrite,
   isMemberChange,
   logLabels,
+  shortForm,
   slideCommand,
 } from './log-labels.js';
 export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';

@@ -40,7 +40,7 @@ function numberedForm(command: string): string {
 }
 
 /** `SET x 3` becomes `x=3`, and `+n4 voter` becomes `+n4`. */
-function shortForm(command: string): string {
+export function shortForm(command: string): string {
   if (isMemberChange(command)) return command.replace(/ (voter|learner)/g, '');
   return cutTo(longForm(command).replace(/^SET (\S+) /, '$1='), shortCharsMax);
 }

@@ -223,5 +223,9 @@ test('the step that removes a leader keeps its row, with the entry that removes 
     ['n3', false, 1],
   ];
   assert.deepEqual(rowsOf(slide(0)), [['n1', true, 1], ...others]);
+  assert.deepEqual(
+    slide(0).rows.map((row) => row.showsCommitment),
+    [false, true, true],
+  );
   assert.deepEqual(rowsOf(slide(-1)), others);
 });

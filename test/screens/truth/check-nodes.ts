@@ -145,10 +145,19 @@ export function checkClient({ body, view, before, direction, shows, same }: Read
   });
   for (const line of shown)
     same('request', 'the client', line, actual.includes(line) ? line : actual);
-  const hasClient = shows('client') || direction?.pointers.some(({ type }) => type === 'client');
+  const isPointed = direction?.pointers.some(({ type }) => type === 'client');
+  const hasClient = shows('client') || isPointed;
   const [latest, line = ''] = [requests.at(-1), actual.at(-1)];
   if (!hasClient || !latest || !before) return;
   const known = before.nodes.flatMap((node) => node.requests?.notes ?? []);
   if (known.every(({ order }) => order < latest.order))
     same(`${latest.state} request`, 'the client', shown.includes(line) ? line : shown, line);
+  // Until a step has a request of its own, any reply would be taken for its answer.
+  else if (direction && !isPointed)
+    same(
+      'request',
+      'earlier replies',
+      shown.filter((one) => !one.endsWith('(waiting)')),
+      [],
+    );
 }

@@ -119,6 +119,7 @@ function globalsOfWindow(window: Window) {
     getComputedStyle: window.getComputedStyle.bind(window),
     matchMedia: (query: string) =>
       query.includes('reduced-motion') ? reducedMotion : window.matchMedia(query),
+    MutationObserver: window.MutationObserver,
     ResizeObserver: FixedSizeObserver,
   };
 }

@@ -152,6 +152,26 @@ for (const name of Object.keys(lessons)) {
 }
 
 test(
+  "a teacher's lesson with many paragraphs and long logs is legible, also after a change of theme",
+  options,
+  async (t) => {
+    const paragraphs = 'A short paragraph.\n\n'.repeat(7);
+    const items = [
+      'reveal: logs, commands',
+      'do: 7 x n1> set a 1',
+      'until: the commit index of all nodes is 8',
+    ];
+    const own = `# Own\n\nIt is long.\n\n- version: 4\n\n## Write\n\n${paragraphs}- ${items.join('\n- ')}\n`;
+    const page = await openDocument(t, '#lesson=own', pageDocument({ own }));
+    await nextRest(page, '');
+    await page.locator('[data-slot="n3 8"]').getByText('a=1').waitFor();
+    await page.getByLabel('Colours').selectOption('projector');
+    await untilFitted(page);
+    assert.deepEqual(await illegibleTexts(page), []);
+  },
+);
+
+test(
   'the dashboard and its dialogs are legible on a phone and on projectors',
   options,
   async (t) => {

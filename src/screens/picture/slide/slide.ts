@@ -81,6 +81,8 @@ export interface SlideRow {
   readonly node: NodeView;
   /** True for a node that has left the cluster during this step. Its row shows its last log. */
   readonly isRemoved: boolean;
+  /** As for the slide, but false for a removed node, whose last report may be older than its last commit. */
+  readonly showsCommitment: boolean;
   readonly emphasis: Emphasis;
   /** One cell for each of the slide's indexes. */
   readonly cells: readonly SlideCell[];
@@ -129,7 +131,7 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
   const last = Math.max(1, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const indexes = indexesUpTo(last);
   const nodes = subject === 'logs' ? withRemovedNodes(view, start, past) : view.nodes;
-  const found = pointers.map((pointer) => find({ ...view, nodes }, pointer));
+  const found = pointers.map((pointer) => find(view, pointer));
   const majorities = pointers.flatMap((pointer) => majorityOf(view, pointer) ?? []);
   const pointed = { pointers, found, majorities, indexes };
   const moving = shows('messages') ? messagesInFlight(view) : [];
@@ -178,7 +180,7 @@ function rowOf(
   const isSingledOut = (isPointedAs('nodes', id) && !isAllPointed) || isShared(majorities, id);
   const involved = [...found, ...majorities].flatMap(({ nodes }) => nodes);
   const isRemoved = !view.nodes.includes(node);
-  const isDimmed = involved.length > 0 && !involved.includes(id);
+  const isDimmed = involved.length > 0 && !involved.includes(id) && !isRemoved;
   const isCampaigning = shows('votes') && state === 'running' && report?.role === 'candidate';
   const isCompared = found.some(({ comparisons }) => comparisons.length > 0);
   const cells = found.flatMap(({ cells }) => cells);
@@ -195,6 +197,7 @@ function rowOf(
   return {
     node,
     isRemoved,
+    showsCommitment: !direction.hidesCommitment && !isRemoved,
     emphasis: emphasisOf(isSingledOut, isDimmed),
     cells: indexes.map(cellAt),
     deleted: deletedFrom(view, node, start),

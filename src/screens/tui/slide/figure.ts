@@ -12,7 +12,7 @@ import type { Size } from '../layout/layout.js';
 import type { Scene } from '../scene.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
 import { entryLegend, hollowLegend } from '../text/entry-look.js';
-import { oneLine, quiet, spread, strong } from '../text/format.js';
+import { firstThatFits, oneLine, quiet, spread, strong } from '../text/format.js';
 import { annotate } from './annotations.js';
 import { arrowColumn } from './arrows.js';
 import { Blocks, blankLines, type Column } from './blocks.js';
@@ -84,15 +84,17 @@ function appendSubject(blocks: Blocks, slide: Slide, commandAt: CommandAt, size:
   return { heading: [], entryLefts: [] };
 }
 
-/** Puts the legend of the entries at the end of the first or the last line, shortened if need be. */
+/** Puts the legend of the entries beside the heading, or else on a spare last line, or else shortens it. */
 function withLegend(lines: Line[], columns: number): Line[] {
-  for (const legend of [entryLegend, hollowLegend]) {
-    const joined = lines.map((line) => spread([...line, quiet(' ')], legend, columns));
-    // Beside a node's row, the legend could pass for a note about that node.
-    const at = [0, lines.length - 1].find((at) => widthOf(paintPlain(joined[at] ?? [])) <= columns);
-    if (at !== undefined) return lines.with(at, joined[at] ?? []);
-  }
-  return lines;
+  const [heading = []] = lines;
+  const beside = (legend: Line) => spread([...heading, quiet(' ')], legend, columns);
+  const fits = widthOf(paintPlain(beside(entryLegend))) <= columns;
+  if (!fits && paintPlain(lines.at(-1) ?? []).trim() === '')
+    return lines.with(-1, spread([], entryLegend, columns));
+  return lines.with(
+    0,
+    firstThatFits([beside(entryLegend), beside(hollowLegend), heading], columns),
+  );
 }
 
 function heightsFor(nodeCount: number, rows: number): Heights {

@@ -77,14 +77,14 @@ export const diskHeading: Line = [
 ];
 
 /** A node's entries and commit index in memory, beside its entries, term and vote on disk. */
-export function diskColumn({ rows, showsCommitment }: Slide): Column {
+export function diskColumn({ rows }: Slide): Column {
   return rows.map((row) => {
     const { node, stored } = row;
     const isDead = node.state === 'dead';
     const memory: Line[] = isDead
       ? [[alert('✗ erased')], []]
       : [
-          entriesOf(row, 'memory', showsCommitment),
+          entriesOf(row, 'memory', row.showsCommitment),
           [quiet(`commitIndex ${node.report?.commitIndex ?? 0}`)],
         ];
     const isBehind = (stored?.lastLogIndex ?? 0) < (node.report?.lastLogIndex ?? 0);

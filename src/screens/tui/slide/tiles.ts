@@ -49,12 +49,7 @@ export function nameTile({ node, emphasis }: SlideRow, rows: number): Line[] {
 }
 
 /** Only commitment decides between filled and hollow. A pointed cell looks like any other, and rings.ts marks it. */
-function cellTile(
-  { showsCommitment }: Slide,
-  cell: SlideCell,
-  texts: string[],
-  size: Size,
-): Line[] {
+function cellTile(showsCommitment: boolean, cell: SlideCell, texts: string[], size: Size): Line[] {
   const { term } = cell;
   const isCommitted = showsCommitment && cell.isCommitted;
   if (term === null)
@@ -81,7 +76,9 @@ export function logColumns(slide: Slide, commandAt: CommandAt, size: Size, room:
       return size.rows > 1 ? texts : [texts.join(' ').trim()];
     };
     const columns = Math.max(size.columns, 2 + Math.max(...cells.flatMap(textsOf).map(widthOf)));
-    const tiles = cells.map((one) => cellTile(slide, one, textsOf(one), { ...size, columns }));
+    const tiles = cells.map((one, row) =>
+      cellTile(slide.rows[row]?.showsCommitment ?? false, one, textsOf(one), { ...size, columns }),
+    );
     return { at, isPointed, columns, tiles };
   };
   const hasLongNotes = slide.rows.some(({ snapshot, configuration }) => snapshot ?? configuration);

@@ -23,7 +23,11 @@ export function useFittedText(scaleMax: number, content: string): RefObject<HTML
       frame = requestAnimationFrame(refit);
     });
     observer.observe(box);
+    // A theme changes the size of the text, while the box may keep its own.
+    const themeObserver = new MutationObserver(refit);
+    themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
     return () => {
+      themeObserver.disconnect();
       observer.disconnect();
       cancelAnimationFrame(frame);
     };

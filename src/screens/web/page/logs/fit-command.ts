@@ -25,7 +25,8 @@ export function fitCommand(
   const [width, height] = [(columnWidth - gap) * em - 1, (rowHeight - text.termEms - gap) * em];
   const wanted = Math.max(text.pixelsMin, commandEms[isDashboard ? 'dashboard' : 'lesson'] * em);
   const fitted = (lines: readonly string[]) => {
-    const byWidth = width / (text.charShare * Math.max('no-op'.length, ...lines.map(widthOf)));
+    const byWidth =
+      width / (text.charShare * Math.max(isDashboard ? 'no-op'.length : 1, ...lines.map(widthOf)));
     const pixelsMax = Math.min(wanted, byWidth, height / (text.lineShare * lines.length));
     return { text: lines.join('\n'), pixelsMax };
   };

@@ -31,7 +31,14 @@ const columnPixelsMin = 42;
 /** The font of small logs is scaled so that they are this many em wide. */
 const smallWidthEms = 30;
 /** The same for the logs beside the stage of a lesson, which have few columns, and the height of their rows. */
-const lessonEms = { width: 19.6, columnMax: 5.6, row: 4.4, rowMin: 3, outside: 5.2 } as const;
+const lessonEms = {
+  width: 19.6,
+  bareColumn: 1.9,
+  columnMax: 5.6,
+  row: 4.4,
+  rowMin: 3,
+  outside: 5.2,
+} as const;
 
 /** Lengths in em. `outside` is the height of the lines above and below the rows. They must match logs.css. */
 const ems = {
@@ -50,7 +57,7 @@ export function logLayout(
   const rows = Math.max(1, view.nodes.length);
   const isLesson = !slide.shows('dashboard');
   const kind = kindOf(slide, size);
-  const em = Math.max(emMin, fontSizeOf(kind, size, rows, isLesson));
+  const em = Math.max(emMin, fontSizeOf(kind, size, rows, slide));
   const own = { ...ems[kind], ...(isLesson && kind === 'small' && lessonEms) };
   const idChars = Math.max(0, ...view.nodes.map(({ id }) => id.length - 2));
   const nameWidth = own.name + idChars * ems.char;
@@ -90,12 +97,17 @@ function fontSizeOf(
   kind: LogLayout['kind'],
   { width, height }: PixelSize,
   rows: number,
-  isLesson: boolean,
+  slide: Slide,
 ): number {
   if (kind === 'large')
     return Math.min(width / slideWidthEms, height / (3.1 * rows + ems.large.outside));
   if (kind === 'narrow') return Math.min(width / 28, height / 23);
-  const own = isLesson ? lessonEms : { ...ems.small, width: smallWidthEms };
+  // Longer logs get a smaller font, or their indexes and commands would not fit.
+  const column = slide.shows('commands') ? ems.small.column : lessonEms.bareColumn;
+  const needed = ems.small.name + (slide.indexes.length + 1) * column;
+  const own = slide.shows('dashboard')
+    ? { ...ems.small, width: smallWidthEms }
+    : { ...lessonEms, width: Math.max(lessonEms.width, needed) };
   return Math.min(width / own.width, height / (own.rowMin * rows + own.outside));
 }
 

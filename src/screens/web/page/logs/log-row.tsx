@@ -15,6 +15,7 @@ import {
   phaseOf,
   type Slide,
   type SlideRow,
+  shortForm,
   slideCommand,
 } from '../../../picture/index.js';
 import { type CellState, commitState, type FittedCommand, LogCell } from '../stage/log-cell.js';
@@ -106,7 +107,7 @@ function Slot(props: RowProps & LogBlock): ReactNode {
     <td
       className="slot"
       colSpan={span}
-      title={`${titleOf(slide, cell, column)}${command ? `: ${command}` : ''}`}
+      title={`${titleOf(slideRow, cell, column)}${command ? `: ${command}` : ''}`}
       data-slot={`${row.node.id} ${column.from}`}
       data-emphasis={emphasis}
       data-diverges={isDashboard && isInRange(grid.divergence, column)}
@@ -193,7 +194,7 @@ function memberChange({ slide, row, commandOf }: RowProps, index: number, term: 
   return (
     <>
       <span className="spoken">term {term}</span>{' '}
-      <code className="member-change">{command.split(' ')[0]}</code>
+      <code className="member-change">{shortForm(command)}</code>
     </>
   );
 }
@@ -214,7 +215,10 @@ export function commandText(
   const { slide, layout, row, commandOf } = props;
   const command = slide.shows('commands') && term && commandOf(index, term, row?.node);
   if (!command || isBackgroundWrite(command)) return null;
-  return fitCommand(slideCommand(command), layout, slide.shows('dashboard'));
+  const fitted = (text: string) => fitCommand(text, layout, slide.shows('dashboard'));
+  return (
+    fitted(slideCommand(command)) ?? (isMemberChange(command) ? fitted(shortForm(command)) : null)
+  );
 }
 
 type HeldCell = Extract<GridCell, { type: 'held' }>;
@@ -223,11 +227,11 @@ function isWrong({ node }: LogRow, column: IndexRange): boolean {
   return node.wrong?.indexes.some((index) => isInRange(index, column)) ?? false;
 }
 
-function stateOf({ slide, row }: RowProps, cell: HeldCell, column: IndexRange): CellState {
+function stateOf({ slideRow, row }: RowProps, cell: HeldCell, column: IndexRange): CellState {
   if (isWrong(row, column)) return 'wrong';
   if (cell.isInSnapshot) return 'in-snapshot';
   if (cell.isCommitted === null) return 'mixed';
-  return commitState(slide, cell.isCommitted);
+  return commitState(slideRow, cell.isCommitted);
 }
 
 const stateWords: Readonly<Record<CellState, string>> = {
@@ -240,12 +244,13 @@ const stateWords: Readonly<Record<CellState, string>> = {
   wrong: 'not what was committed',
 };
 
-function titleOf(slide: Slide, cell: GridCell, { from, to }: IndexRange): string {
+function titleOf(slideRow: SlideRow, cell: GridCell, { from, to }: IndexRange): string {
   const last = cell.type === 'held' ? cell.lastIndex : to;
   const what = from < last ? `entries ${from} to ${last}` : `entry ${from}`;
   if (cell.type !== 'held')
     return `${what}: ${cell.type === 'missing' ? 'none' : 'only in the snapshot'}`;
   const term = cell.term === null ? '' : `, term ${cell.term}`;
-  const state = cell.isCommitted === null ? '' : stateWords[commitState(slide, cell.isCommitted)];
+  const state =
+    cell.isCommitted === null ? '' : stateWords[commitState(slideRow, cell.isCommitted)];
   return `${what}${term}${state && `, ${state}`}`;
 }

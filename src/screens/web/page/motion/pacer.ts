@@ -89,7 +89,9 @@ export class Pacer {
     const [transition, moment] = [this.#transition, this.#moment];
     const view = transition ? withPresentOf(moment.view, transition, actual) : moment.view;
     const lagMs = Math.max(0, readings.dateMs - moment.dateMs);
-    return { ...moment, view, lagMs, transition, endMs: this.#endMs };
+    // A lost write is too important to wait for the picture.
+    const { writes } = readings.writes.lost > moment.writes.lost ? readings : moment;
+    return { ...moment, view, writes, lagMs, transition, endMs: this.#endMs };
   }
 
   #continue(nowMs: number, drawn: Drawn): void {

@@ -17,7 +17,10 @@ export type CellState =
   | 'wrong'
   | 'plain';
 
-export function commitState({ showsCommitment }: Slide, isCommitted: boolean): CellState {
+export function commitState(
+  { showsCommitment }: Pick<Slide, 'showsCommitment'>,
+  isCommitted: boolean,
+): CellState {
   if (!showsCommitment) return 'plain';
   return isCommitted ? 'committed' : 'uncommitted';
 }
