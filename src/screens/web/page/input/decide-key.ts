@@ -50,7 +50,7 @@ export function aimedAtShown(
   if (decision?.type !== 'act' || decision.intent.type !== 'kill') return decision;
   const target = leaderOf(shown)?.id;
   if (decision.intent.target !== 'leader' || target === leaderOf(actual)?.id) return decision;
-  if (!target) return { type: 'refuse', why: inEngineWords(shown, 'there is no leader') };
+  if (!target) return { type: 'refuse', why: inEngineWords(shown, 'there was no leader to kill') };
   return { ...decision, intent: { ...decision.intent, target } };
 }
 

@@ -141,7 +141,9 @@ function useActions({ cluster, view, catchUp }: Controlled) {
   const writeCount = useRef(0);
   const writeOnce = () => {
     const leader = leaderOf(view);
-    if (!leader) return refuse(inEngineWords(view, 'there is no leader to write to'));
+    // The note is still on the screen after the election, so it is in the past tense.
+    if (!leader)
+      return refuse(inEngineWords(view, 'nothing was written, because there was no leader'));
     // In a cell, a value such as 1 would be taken for the entry's term.
     const line = `SET x ${10 * ++writeCount.current}`;
     catchUp();
