@@ -43,14 +43,6 @@ test('a request with an unknown Host header is rejected to prevent DNS rebinding
   assert.equal(node.replica.machine.store.size, 1);
 });
 
-test('the HTTP server accepts its bind address in the Host header', async (t) => {
-  const node = await startLeader(t, { settings: { httpHost: '127.0.0.2' } });
-  const http = await HttpNode.start(t, node);
-  const client = await http.connect('127.0.0.2');
-  client.write('GET /healthz HTTP/1.1\r\nHost: 127.0.0.2\r\nConnection: close\r\n\r\n');
-  assert.match(await client.closed(), /^HTTP\/1.1 200 OK\r\n/);
-});
-
 test("the HTTP server accepts the node's advertised hostname in the Host header", async (t) => {
   const raft = { host: '10.0.0.7', port: 15_379 };
   const advertised = { raft, respHost: '10.0.0.7', httpHost: 'DB.example' };

@@ -22,6 +22,7 @@ import { type TestContext, test } from 'node:test';
 import type { LetoError } from '../../../src/core/base/errors.js';
 import { shortMessage } from '../../../src/core/base/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
+import { isWindows } from '../../../src/node/platform/system.js';
 import {
   DataFolder,
   type DataOptions,
@@ -58,11 +59,13 @@ async function checkRefused(options: DataOptions, code: string, message: RegExp)
 test('a new data folder and its node.json are accessible only to their owner', async (t) => {
   const folder = join(temporaryFolder(t), 'clusters', 'n1');
   await writeData(dataOptions(folder));
+  assert.deepEqual(readdirSync(folder).sort(), ['node.json', 'raft-log']);
+  // Windows has no modes: a file inherits the permissions of its folder.
+  if (isWindows) return;
   for (const path of [join(folder, '..'), folder, join(folder, 'raft-log')]) {
     assert.equal(statSync(path).mode & 0o777, 0o700, path);
   }
   assert.equal(statSync(join(folder, 'node.json')).mode & 0o777, 0o600);
-  assert.deepEqual(readdirSync(folder).sort(), ['node.json', 'raft-log']);
 });
 
 test('a node can store its data in an existing folder that contains unrelated files', async (t) => {

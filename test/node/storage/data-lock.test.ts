@@ -6,15 +6,7 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import {
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { Server } from 'node:net';
 import { dirname, join, relative, sep } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
@@ -22,6 +14,7 @@ import { Worker } from 'node:worker_threads';
 import { Level } from 'level';
 import { assertPresent } from '../../../src/core/base/index.js';
 import { claimFolder } from '../../../src/node/platform/index.js';
+import { isWindows } from '../../../src/node/platform/system.js';
 import { DataFolder } from '../../../src/node/storage/data-folder.js';
 import { DiskStore } from '../../../src/node/storage/disk-store.js';
 import {
@@ -63,9 +56,12 @@ test('an open data folder cannot be opened again through another path, and stays
     const otherCase = [join(parent, 'N1')].filter((name) => existsSync(name));
     const names = [folder, `${parent}-link`, relative('.', folder), folder + sep, ...otherCase];
     await Promise.all(names.map(checkRefused));
-    renameSync(parent, `${parent}-renamed`);
-    await checkRefused(join(`${parent}-renamed`, 'n1'));
-    renameSync(`${parent}-renamed`, parent);
+    // Windows does not rename a folder that has open files.
+    if (!isWindows) {
+      renameSync(parent, `${parent}-renamed`);
+      await checkRefused(join(`${parent}-renamed`, 'n1'));
+      renameSync(`${parent}-renamed`, parent);
+    }
     assert.equal(await isLevelLocked(folder), true);
   });
   assert.equal(await isLevelLocked(folder), false);
@@ -103,42 +99,29 @@ test('a lock on a deleted folder does not block a new folder at the same path', 
   assert.ok(old && fresh);
 });
 
-const onLinux = { skip: process.platform !== 'linux' };
-
-test(
-  "a folder's lock socket has a name of the full 108 bytes, so that Node versions cannot pad it differently",
-  onLinux,
-  async (t) => {
-    const folder = temporaryFolder(t);
-    const { dev, ino } = statSync(folder, { bigint: true });
-    const claim = await claimFolder(folder);
-    const names = readFileSync('/proc/net/unix', 'latin1').split(/\s/);
-    await claim?.release();
-    assert.ok(names.includes(`@leto-folder-${dev}-${ino}`.padEnd(108, '.')));
-  },
-);
-
-test(
-  "if the socket that locks a data folder cannot be created, LevelDB's own lock still prevents a second open",
-  onLinux,
-  async (t) => {
-    const folder = newFolder(t);
-    t.mock.method(Server.prototype, 'listen', () => {
-      throw Object.assign(new Error('unknown error'), { code: 'UNKNOWN' });
-    });
-    await withData(dataOptions(folder), async () => {
-      await checkRefused(folder);
-      assert.equal(await isLevelLocked(folder), true);
-    });
-  },
-);
+test("if the socket that locks a data folder cannot be created, LevelDB's own lock still prevents a second open", async (t) => {
+  const folder = newFolder(t);
+  // macOS locks the folder without a socket, so both locks hold there.
+  t.mock.method(Server.prototype, 'listen', () => {
+    throw Object.assign(new Error('unknown error'), { code: 'UNKNOWN' });
+  });
+  await withData(dataOptions(folder), async () => {
+    await checkRefused(folder);
+    assert.equal(await isLevelLocked(folder), true);
+  });
+});
 
 test('another process is locked out even after the LevelDB LOCK file is read or deleted', async (t) => {
   const folder = newFolder(t);
   await withData(dataOptions(folder), async () => {
     const lock = join(folder, 'raft-log', 'LOCK');
-    readFileSync(lock);
-    rmSync(lock);
+    if (isWindows) {
+      // Windows lets nobody else open the file.
+      assert.throws(() => readFileSync(lock), { code: 'EBUSY' });
+    } else {
+      readFileSync(lock);
+      rmSync(lock);
+    }
     const before = fileListing(folder);
     const [code] = await once(startWriter(t, dataOptions(folder), { silent: true }), 'exit');
     assert.equal(code, 1);

@@ -138,9 +138,7 @@ export function crashImage(folder: string, image: string): string {
     const names = namesIn(folder);
     let failure: unknown = null;
     try {
-      // Skip LevelDB's LOCK file on Windows, where it cannot be read while the database is open. It holds no data.
-      const filter = (path: string) => !(isWindows && path.endsWith('LOCK'));
-      cpSync(folder, image, { recursive: true, filter });
+      cpSync(folder, image, { recursive: true, filter: isReadable });
     } catch (error) {
       failure = error;
     }
@@ -163,10 +161,15 @@ export function fileListing(folder: string): string[] {
     .sort()
     .map((path) => {
       const { mtimeMs, mode, size } = statSync(path);
-      const isFile = statSync(path).isFile();
+      const isFile = statSync(path).isFile() && isReadable(path);
       const digest = isFile ? createHash('sha256').update(readFileSync(path)).digest('hex') : '';
       return [path, mtimeMs, mode, size, digest].join(' ');
     });
+}
+
+/** On Windows, LevelDB's LOCK file cannot be read while the database is open. It holds no data. */
+function isReadable(path: string): boolean {
+  return !(isWindows && path.endsWith('LOCK'));
 }
 
 /** Changes fields in the JSON line at the start of a file, and updates its checksum. */

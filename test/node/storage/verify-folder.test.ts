@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { isWindows } from '../../../src/node/platform/system.js';
 import { DataFolder } from '../../../src/node/storage/data-folder.js';
 import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
 import { temporaryFolder } from '../../helpers/resources.js';
@@ -92,14 +93,15 @@ for (const [what, damage, message] of damages) {
 
 test('verifyFolder rejects a folder that holds no node data, and leaves no temporary files', async (t) => {
   const message = /^there is no data in .*; pass the -raftdir of a node$/;
-  const { TMPDIR: before = tmpdir() } = process.env;
+  const variable = isWindows ? 'TEMP' : 'TMPDIR';
+  const before = process.env[variable] ?? tmpdir();
   t.after(() => {
-    process.env.TMPDIR = before;
+    process.env[variable] = before;
   });
   const folder = temporaryFolder(t);
-  process.env.TMPDIR = temporaryFolder(t);
+  process.env[variable] = temporaryFolder(t);
   await assert.rejects(verifyFolder(folder), { code: 'LETO_NODE_STATE', message });
-  assert.deepEqual(readdirSync(process.env.TMPDIR), []);
+  assert.deepEqual(readdirSync(tmpdir()), []);
 });
 
 function fileOf(folder: string, ending: string): string {

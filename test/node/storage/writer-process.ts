@@ -3,6 +3,7 @@
  * sends the index of each durable entry to its parent.
  */
 
+import { setImmediate } from 'node:timers/promises';
 import { DataFolder, type DataOptions } from '../../../src/node/storage/data-folder.js';
 import { entries, hardState, logWrite } from './fixtures.js';
 
@@ -12,4 +13,6 @@ const { entries: log } = await store.load();
 for (let index = log.length + 1; process.connected; index += 1) {
   await store.persist(logWrite(hardState(1), entries(index, 1, 1)));
   process.send?.(index);
+  // `persist` blocks. Without a turn of the event loop, queued messages and the parent's exit would go unnoticed.
+  await setImmediate();
 }

@@ -7,6 +7,7 @@ import assert from 'node:assert/strict';
 import { basename, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { createClusterData } from '../../../src/engines/cluster/index.js';
+import { isWindows } from '../../../src/node/platform/system.js';
 import { describeData, restoreBackup } from '../../../src/node/runtime/index.js';
 import { startCluster } from '../../../src/programs/library/index.js';
 import { LetoNodes } from '../../helpers/leto.js';
@@ -62,7 +63,8 @@ async function withLeto(t: TestContext, flags: readonly string[], use: Use): Pro
   const node = nodes.run(1, ...flags);
   await node.waitForLog(/id1 is running/);
   await use(nodes.respPort(await nodes.leader(1)));
-  assert.equal(await node.end('SIGTERM'), 0, node.log);
+  // On Windows, a signal from another process always kills, so there is no exit code.
+  assert.equal(await node.end('SIGTERM'), isWindows ? null : 0, node.log);
 }
 
 /** Starts a cluster on `dataDir`, makes each node in `leaders` the leader in turn, and calls `use` with its port. */

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { isWindows } from '../../../src/node/platform/system.js';
 import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
 import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
 import { temporaryFolder } from '../../helpers/resources.js';
@@ -136,8 +137,9 @@ test('the settings file treats quotes and # in a path literally if a data folder
     '“data”',
     '~/no such data',
     '#data',
-    '"data',
     '$DATA',
+    // Windows allows no double quote in a name.
+    ...(isWindows ? [] : ['"data']),
   ];
   for (const value of values) {
     putFile(join(value, 'node.json'));

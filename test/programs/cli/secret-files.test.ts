@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { isOpenToOthers } from '../../../src/node/platform/index.js';
+import { isWindows } from '../../../src/node/platform/system.js';
 import { readPassword, readSecret } from '../../../src/programs/cli/shell/secret-files.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { textEncodings } from '../../helpers/text-encodings.js';
@@ -43,6 +44,9 @@ const refusals: readonly [what: string, text: string, mode: number, message: Reg
 for (const [what, text, mode, message] of refusals) {
   test(`a secret file that ${what} is rejected without revealing the secret`, async (t) => {
     const file = await fileWith(t, text, mode);
+    // Windows has no modes, so it must not refuse a file because of one.
+    if (isWindows && mode !== 0o600)
+      return assert.equal(readSecret(file, '-secret-file').value, secret);
     assert.throws(
       () => readSecret(file, '-secret-file'),
       (error: Error) => {
@@ -75,7 +79,9 @@ test('a password file that other users can read is rejected', async (t) => {
   const message = /^--password-file .* can be read by other users .*; run chmod 600 /;
   for (const mode of [0o640, 0o604]) {
     const file = await fileWith(t, 'sesame', mode);
-    assert.throws(() => readPassword(file, '--password-file'), { message });
+    const read = () => readPassword(file, '--password-file');
+    if (isWindows) assert.equal(read().value, 'sesame');
+    else assert.throws(read, { message });
   }
 });
 
@@ -88,7 +94,8 @@ test('a group-readable secret file is accepted only if root owns it and the proc
     [0o440, service, service],
     [0o440, 0, 0],
   ] as const) {
-    assert.ok(isOpenToOthers({ mode, uid, nlink: 1 }, ownUid), `${mode.toString(8)} of ${uid}`);
+    const isOpen = isOpenToOthers({ mode, uid, nlink: 1 }, ownUid);
+    assert.equal(isOpen, !isWindows, `${mode.toString(8)} of ${uid}`);
   }
 });
 
