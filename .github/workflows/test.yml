@@ -31,29 +31,6 @@ jobs:
           init-shell: none
       - run: sh .ci/run ${{ github.event_name == 'schedule' && '--all' || '' }}
 
-  laptops:
-    if: github.event_name != 'schedule'
-    runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [macos-latest, windows-latest]
-        node: [22, 24, 26]
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - run: npm ci
-      # PowerShell may remove the `--`.
-      - shell: bash
-        run: |
-          npm run tool -- native
-          npm test -- --pure
-          npm test -- style platform library/options library/mocked-time cluster/node-options cluster/secret-pipe
-
   fresh-seeds:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest

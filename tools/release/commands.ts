@@ -13,10 +13,14 @@ export function run(words: readonly [string, ...string[]], cwd = '.'): void {
     throw new ReleaseError(`"${words.join(' ')}" failed. Fix the cause, and run this tool again.`);
 }
 
-/** Returns a program's output, or null if the program fails or is not installed. */
-export function outputOf(words: readonly [string, ...string[]], cwd = '.'): string | null {
+/** Returns a program's output, or null if the program fails, takes too long or is not installed. */
+export function outputOf(
+  words: readonly [string, ...string[]],
+  cwd = '.',
+  msMax?: number,
+): string | null {
   const [program, ...args] = words;
-  const { status, stdout } = spawnSync(program, args, { cwd, encoding: 'utf8' });
+  const { status, stdout } = spawnSync(program, args, { cwd, encoding: 'utf8', timeout: msMax });
   return status === 0 ? stdout.trim() : null;
 }
 

@@ -6,6 +6,7 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { outputOf, ReleaseError, run, runTool } from './commands.js';
+import { waitForLaptops } from './laptops.js';
 import { packAndCheck, readManifest } from './tarball.js';
 
 /** The sentences of the manual that the first publication makes untrue, with their replacements. */
@@ -63,10 +64,16 @@ function recordRepository(url: string): void {
     run(['git', 'commit', '--all', '--message', 'Name the public repository and package']);
 }
 
+function headCommit(): string {
+  const commit = outputOf(['git', 'rev-parse', 'HEAD']);
+  if (commit === null) throw new ReleaseError('The clone has no commit. Commit the release first.');
+  return commit;
+}
+
 function isTagged(tag: string): boolean {
   const tagged = outputOf(['git', 'rev-parse', '--verify', '--quiet', `${tag}^{commit}`]);
   if (tagged === null) return false;
-  if (tagged === outputOf(['git', 'rev-parse', 'HEAD'])) return true;
+  if (tagged === headCommit()) return true;
   throw new ReleaseError(
     `The tag ${tag} is on another commit. Set a new version, or run "git tag --delete ${tag}" if it was never pushed.`,
   );
@@ -92,9 +99,14 @@ function publish(repository: string): void {
     throw new ReleaseError(
       `The commit of ${tag} names no repository in package.json. Run "git tag --delete ${tag}", and let this tool create the tag.`,
     );
+  // The commit is named by its hash, because work in the clone may go on during the wait.
+  const commit = headCommit();
   const tarball = packAndCheck();
-  if (needsTag) run(['git', 'tag', '--annotate', tag, '--message', version]);
-  run(['git', 'push', '--atomic', url, 'main', tag]);
+  run(['git', 'push', url, `${commit}:refs/heads/main`]);
+  waitForLaptops(repository, commit);
+  // The tag comes after the tests, so that a fix can still be released under the same version.
+  if (needsTag) run(['git', 'tag', '--annotate', '--message', version, tag, commit]);
+  run(['git', 'push', url, tag]);
   deploySite(repository);
   if (outputOf(['npm', 'view', `${name}@${version}`, 'version']) !== version)
     run(['npm', 'publish', tarball]);

@@ -1,6 +1,6 @@
 /**
  * Runs the publishing tool in a small repository. A local bare repository stands in for GitHub, and scripts stand in for
- * gh, npm and npx, so that nothing leaves this machine.
+ * gh, npm, npx and sleep, so that nothing leaves this machine and nothing waits.
  */
 
 import assert from 'node:assert/strict';
@@ -15,7 +15,10 @@ const tool = join(root, 'dist/tools/release/run-publish.js');
 const url = 'https://github.com/course/leto-cluster.git';
 const pages = ['docs/guides/install.md', 'examples/README.md'];
 
-/** Logs each call, and fails if the call starts with the text in $FAILING. Only `npm pkg` reaches the real npm. */
+/**
+ * Logs each call, and fails if the call starts with the text in $FAILING. Only `npm pkg` reaches the real npm.
+ * `gh run list` knows only the commit that was pushed. It answers with the next line of $POLLS, and repeats the last.
+ */
 const standIn = `#!/bin/sh
 call="$(basename "$0") $*"
 echo "$call" >>"$STATE/calls"
@@ -27,11 +30,25 @@ case "$call" in
   'npm owner ls'*) test -n "$OWNER" && echo "$OWNER <owner@localhost>" ;;
   'npm view'*) test -e "$STATE/published" && echo 1.2.3 ;;
   npx*--version) echo 1.2.3 ;;
+  'gh run list --repo course/leto-cluster --workflow laptops.yml --commit '*)
+    test "$8" = "$(git -C "$STATE/remote" rev-parse main)" &&
+      echo "$POLLS" | head -n "$(grep -c '^gh run list' "$STATE/calls")" | tail -n 1 | grep -vx null ;;
+  sleep*) eval "$MEANWHILE" ;;
   'gh repo view'*) echo PUBLIC ;;
   'gh api --method POST'*) touch "$STATE/pages" ;;
   'gh api'*) test -e "$STATE/pages" && echo https://course.example/leto-cluster/ ;;
 esac
 `;
+
+function workflowRun(status: string, conclusion = '', event = 'push') {
+  return { databaseId: 7, event, status, conclusion, url: 'https://course.example/runs/7' };
+}
+
+const passed = workflowRun('completed', 'success');
+const failed = workflowRun('completed', 'failure');
+
+/** The runs that gh lists at each poll, newest first. Null makes gh fail. */
+type Polls = readonly (readonly (typeof passed)[] | null)[];
 
 function createRelease(t: CleanupScope) {
   const state = temporaryFolder(t);
@@ -48,7 +65,8 @@ function createRelease(t: CleanupScope) {
     execFileSync('git', line.split(' '), { cwd, env, encoding: 'utf8' }).trim();
   const surface = join(clone, 'test/product/releases/surface/1.2.3');
   for (const folder of [surface, remote, bin]) mkdirSync(folder, { recursive: true });
-  for (const name of ['gh', 'npm', 'npx']) writeFileSync(join(bin, name), standIn, { mode: 0o755 });
+  for (const name of ['gh', 'npm', 'npx', 'sleep'])
+    writeFileSync(join(bin, name), standIn, { mode: 0o755 });
   writeFileSync(
     env.GIT_CONFIG_GLOBAL,
     `[user]\nname = test\nemail = test@localhost\n[url "${remote}"]\ninsteadOf = ${url}\n`,
@@ -60,12 +78,24 @@ function createRelease(t: CleanupScope) {
     git(clone, line);
 
   /** Returns the tool's result, and the calls that reached the stand-ins during this run. */
-  function publish({ failing = 'nothing', repository = 'course/leto-cluster', owner = '' } = {}) {
+  function publish({
+    failing = 'nothing',
+    repository = 'course/leto-cluster',
+    owner = '',
+    polls = [[passed]] as Polls,
+    meanwhile = '',
+  } = {}) {
     const log = join(state, 'calls');
     rmSync(log, { force: true });
     const options = {
       cwd: clone,
-      env: { ...env, FAILING: failing, OWNER: owner },
+      env: {
+        ...env,
+        FAILING: failing,
+        OWNER: owner,
+        POLLS: polls.map((runs) => JSON.stringify(runs)).join('\n'),
+        MEANWHILE: meanwhile,
+      },
       encoding: 'utf8',
     } as const;
     const result = spawnSync(process.execPath, [tool, repository], options);
@@ -131,4 +161,57 @@ test('the publish tool refuses a release tag that is on an older commit or whose
   git(clone, 'commit --quiet --allow-empty -m later');
   assert.match(publish().stderr, /v1\.2\.3 is on another commit/);
   assert.equal(git(remote, 'for-each-ref'), '');
+});
+
+test('the publish tool waits for the workflow laptops, and tags the commit that it tested', (t) => {
+  const { clone, remote, git, publish } = createRelease(t);
+  const running = Array.from({ length: 12 }, () => [workflowRun('in_progress')]);
+  const polls = [null, [], [workflowRun('queued'), failed], ...running, null, [passed, failed]];
+  const { status, stderr, calls } = publish({
+    polls,
+    meanwhile: 'git commit --allow-empty -m later',
+  });
+  assert.equal(status, 0, stderr);
+  assert.equal(calls.match(/^sleep 30$/gm)?.length, polls.length - 1);
+  assert.ok(calls.indexOf('npm publish') > calls.lastIndexOf('gh run list'));
+  assert.equal(git(remote, 'rev-parse v1.2.3^{commit}'), git(remote, 'rev-parse main'));
+  assert.notEqual(git(clone, 'rev-parse main'), git(remote, 'rev-parse main'));
+});
+
+test('the publish tool neither tags nor publishes until the workflow laptops passes, so a fix keeps the version', (t) => {
+  const { clone, remote, git, publish } = createRelease(t);
+  for (const [runs, message] of [
+    [[failed, passed], /"failure": https:\S+\n.*"gh run rerun 7 /],
+    [[workflowRun('completed', 'cancelled')], /"cancelled"/],
+    [[workflowRun('completed', 'skipped')], /"skipped"/],
+    [[workflowRun('completed', 'success', 'pull_request')], /finds no run/],
+    [[], /finds no run.*"gh workflow run laptops\.yml /],
+    [null, /finds no run/],
+    [[workflowRun('queued')], /not finished after 90 minutes/],
+  ] as const) {
+    const { status, stderr, calls } = publish({ polls: [runs] });
+    assert.equal(status, 1);
+    assert.match(stderr, message);
+    assert.doesNotMatch(calls, /npm publish|site\.yml/);
+    assert.deepEqual([git(clone, 'tag'), git(remote, 'tag')], ['', '']);
+  }
+  git(clone, 'commit --quiet --allow-empty -m fix');
+  assert.match(publish().calls, /npm publish/);
+  assert.equal(git(remote, 'rev-parse v1.2.3^{commit}'), git(clone, 'rev-parse main'));
+});
+
+test('the publish tool checks the workflow laptops even if the tag was already pushed', (t) => {
+  const { remote, git, publish } = createRelease(t);
+  publish({ failing: 'npm publish' });
+  assert.equal(git(remote, 'tag'), 'v1.2.3');
+  const { stderr, calls } = publish({ polls: [[failed]] });
+  assert.match(stderr, /"failure"/);
+  assert.doesNotMatch(calls, /npm publish/);
+});
+
+test('the workflow that the publish tool waits for runs the whole quick tier', () => {
+  assert.match(
+    readFileSync(join(root, '.github/workflows/laptops.yml'), 'utf8'),
+    /- run: npm test$/m,
+  );
 });

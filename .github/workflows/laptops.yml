@@ -1,0 +1,35 @@
+# Runs the README's test command on macOS and Windows, and tries the installed package there.
+# tools/release/laptops.ts finds this workflow by its file name, and holds a release back until it has passed.
+name: laptops
+
+on:
+  push:
+    # Not for tags: a release is tagged only after its commit has passed.
+    branches: ['**']
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  laptops:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+        node: [22, 24, 26]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm ci
+      - run: npm test
+      # PowerShell may remove the `--`.
+      - if: ${{ !cancelled() }}
+        shell: bash
+        run: npm run tool -- native
