@@ -14,6 +14,11 @@ export interface Lock {
   release(): Promise<void>;
 }
 
+interface FolderLock extends Lock {
+  /** False where locking is unsupported. The lock then says nothing about who else uses the folder. */
+  readonly isEnforced: boolean;
+}
+
 /** The attempts to take a lock. A released lock can linger in a forked child process until the child calls exec. */
 const triesMax = 5;
 const retryIntervalMs = 20;
@@ -39,13 +44,13 @@ const socketPathBytes = 108;
  * Locks an existing folder. Resolves to null when the folder is already locked.
  * @throws the system error when the folder is missing or no file descriptor is free
  */
-export async function claimFolder(folder: string): Promise<Lock | null> {
+export async function claimFolder(folder: string): Promise<FolderLock | null> {
   for (let tries = 1; ; tries += 1) {
     try {
-      return releasedOnce(await claim(folder));
+      return toLock(await claim(folder));
     } catch (error) {
       if (reportedCodes.includes(codeOf(error))) throw error;
-      if (!takenCodes.includes(codeOf(error))) return { release: noRelease };
+      if (!takenCodes.includes(codeOf(error))) return toLock(noRelease);
     }
     if (tries === triesMax) return null;
     await delay(retryIntervalMs);
@@ -93,7 +98,7 @@ function listen(path: string): Promise<Release> {
   });
 }
 
-function releasedOnce(release: Release): Lock {
+function toLock(release: Release): FolderLock {
   let released: Promise<void> | undefined;
-  return { release: () => (released ??= release()) };
+  return { isEnforced: release !== noRelease, release: () => (released ??= release()) };
 }

@@ -13,20 +13,30 @@ export function ownProcess(): string {
   return `${processSpace()}-${pid}-${startOf(pid) ?? 0}`;
 }
 
-/** Returns whether the named process is running, or `unknown` if it belongs to another host or container. */
-export function stateOfProcess(name: string): 'running' | 'gone' | 'unknown' {
-  const [space, pid, start] = name.split('-');
+/**
+ * - `gone`: no process has the pid.
+ * - `maybeGone`: the process with the pid has another start time. Usually the pid has been reused, but an emulator such
+ *   as QEMU also tells a process another start time than others see. If it holds a folder's lock, we can see that lock.
+ * - `unknown`: the process belongs to another host or container.
+ */
+type ProcessState = 'running' | 'gone' | 'maybeGone' | 'unknown';
+
+export function stateOfProcess(name: string): ProcessState {
+  const [space, pidText, startText] = name.split('-');
+  const [pid, start] = [Number(pidText), Number(startText)];
   if (space !== processSpace()) return 'unknown';
-  return isRunning(Number(pid), Number(start)) ? 'running' : 'gone';
+  if (!isPidInUse(pid)) return 'gone';
+  if ((startOf(pid) ?? start) === start) return 'running';
+  // On Linux, a folder's lock is visible only within one network namespace.
+  return namespaceOf(pid, 'net') === namespaceOf('self', 'net') ? 'maybeGone' : 'unknown';
 }
 
-function isRunning(pid: number, start: number): boolean {
+function isPidInUse(pid: number): boolean {
   try {
-    process.kill(pid, 0);
+    return process.kill(pid, 0);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false;
+    return (error as NodeJS.ErrnoException).code !== 'ESRCH';
   }
-  return (startOf(pid) ?? start) === start;
 }
 
 /** Returns a process's start time in ticks since boot, to detect a reused pid. Null where it is not available. */
@@ -38,8 +48,12 @@ function startOf(pid: number): number | null {
 
 /** Identifies the host and pid namespace. Containers may share a folder while their pids are unrelated. */
 function processSpace(): string {
-  const space = readIfThere(() => readlinkSync('/proc/self/ns/pid'));
+  const space = namespaceOf('self', 'pid');
   return createHash('sha256').update(`${hostname()} ${space}`).digest('hex').slice(0, 8);
+}
+
+function namespaceOf(pid: number | 'self', kind: 'pid' | 'net'): string {
+  return readIfThere(() => readlinkSync(`/proc/${pid}/ns/${kind}`));
 }
 
 function readIfThere(read: () => string): string {

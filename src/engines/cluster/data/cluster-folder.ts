@@ -46,7 +46,7 @@ interface FolderOrigin {
   readonly isNew: boolean;
   /** True when the folder did not exist before. */
   readonly isFolderNew: boolean;
-  /** The lock on the folder. Null for a temporary folder, whose path no other cluster knows. */
+  /** The lock on the folder. Null for a temporary folder, which temporary-folders.ts locks. */
   readonly claim: Lock | null;
   readonly place: FolderPlace;
 }

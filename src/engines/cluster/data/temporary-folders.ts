@@ -1,54 +1,80 @@
 /**
- * Data folders of temporary clusters. A folder's name identifies the process that created it, so the next cluster to
- * start can clean up after a killed process, and no signal handler is needed.
+ * Data folders of temporary clusters. A folder's name identifies the process that created it, and that process holds
+ * the folder's lock. So the next cluster to start can clean up after a killed process, and no signal handler is needed.
  */
 
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
+  claimFolder,
   deleteAtExit,
   deleteFolder,
   keepAtExit,
+  type Lock,
   ownProcess,
   stateOfProcess,
 } from '../../../node/platform/index.js';
 import { keepFiles } from './keep-files.js';
 
-/** Matches a temporary folder's name, `leto-cluster-<process>-<random>`, and captures the creating process. */
-const namePattern = /^leto-cluster-([0-9a-f]{8}-\d+-\d+)-\w{6}$/;
+/**
+ * Matches a temporary folder's name, `leto-cluster-<process>_<random>`, and captures the creating process and the
+ * separator after it. Releases up to 0.4.0 write `-` there. They do not lock their folders, and ignore those with `_`.
+ */
+const namePattern = /^leto-cluster-([0-9a-f]{8}-\d+-\d+)([-_])\w{6}$/;
 
-/** For each folder in use, the function that ends its protection from the system's cleaning. */
-const protections = new Map<string, () => void>();
+/** For each folder in use, its lock, and the function that ends its protection from the system's cleaning. */
+const protections = new Map<string, { lock: Lock | null; stopKeeping: () => void }>();
 
 /** Creates a folder that is deleted on exit or, if the process is killed, by the next cluster to start. */
 export async function createTemporaryFolder(): Promise<string> {
-  const path = await mkdtemp(join(tmpdir(), `leto-cluster-${ownProcess()}-`));
+  const path = await mkdtemp(join(tmpdir(), `leto-cluster-${ownProcess()}_`));
   deleteAtExit(path);
-  protections.set(path, keepFiles(path));
+  protections.set(path, { lock: await claimFolder(path), stopKeeping: keepFiles(path) });
   return path;
 }
 
 export async function deleteTemporaryFolder(path: string): Promise<void> {
-  protections.get(path)?.();
+  const protection = protections.get(path);
   protections.delete(path);
+  protection?.stopKeeping();
   // If this fails (a virus scanner may hold a file open), it is retried on exit and when the next cluster starts.
   await deleteFolder(path).then(
     () => keepAtExit(path),
     () => {},
   );
+  await protection?.lock?.release();
 }
 
 /** Deletes the temporary folders of dead processes. A failed deletion is not retried until the next cluster starts. */
 export async function deleteAbandonedFolders(): Promise<void> {
   const names = await readdir(tmpdir()).catch(() => []);
-  const isAbandoned = (name: string) => {
-    const [, maker] = namePattern.exec(name) ?? [];
-    return maker !== undefined && stateOfProcess(maker) === 'gone';
-  };
-  await Promise.allSettled(
-    names
-      .filter(isAbandoned)
-      .map((name) => rm(join(tmpdir(), name), { recursive: true, force: true })),
-  );
+  // One at a time, because each lock takes file descriptors that the starting cluster may need.
+  for (const name of names) await deleteIfAbandoned(name).catch(() => {});
+}
+
+async function deleteIfAbandoned(name: string): Promise<void> {
+  const [, creator, separator] = namePattern.exec(name) ?? [];
+  if (creator === undefined) return;
+  const state = stateOfProcess(creator);
+  if (state === 'running' || state === 'unknown') return;
+  const path = join(tmpdir(), name);
+  const entries = await readdir(path, { withFileTypes: true });
+  // A creator locks its folder before it writes to it, so an empty folder may be about to be locked.
+  const wasLocked = separator === '_' && entries.length > 0;
+  if (state === 'maybeGone' && !wasLocked) return;
+
+  // Even if the creator is gone, someone may have started a cluster or a single node on the data that it left.
+  const nodeFolders = entries.filter((it) => it.isDirectory()).map((it) => join(path, it.name));
+  const locks: Lock[] = [];
+  try {
+    for (const folder of [path, ...nodeFolders]) {
+      const lock = await claimFolder(folder);
+      if (lock === null || (state === 'maybeGone' && !lock.isEnforced)) return;
+      locks.push(lock);
+    }
+    await rm(path, { recursive: true, force: true });
+  } finally {
+    for (const lock of locks) await lock.release();
+  }
 }
