@@ -13,6 +13,8 @@ const frozenTests =
   /^test\/(product\/releases\/(?!surface)|node\/storage\/upgrade\.|product\/e2e\/(versions|converted-files)\.)/;
 const frozenAdvice =
   'Users rely on what a release has published or stored. Fix the code, and never rewrite the fixtures of a release.';
+/** Matches the failures that come from adding something new. They break no release, and give their own advice. */
+const missingFixture = /needs a fixture/;
 
 /** The run of one test file, or of one script. */
 export class FileRun {
@@ -44,7 +46,8 @@ export class FileRun {
     }
     this.results.push(result);
     if (result.type !== 'failed') return;
-    const advice = frozenTests.test(this.name) ? `\n${frozenAdvice}\n` : '';
+    const breaksRelease = frozenTests.test(this.name) && !missingFixture.test(result.reason);
+    const advice = breaksRelease ? `\n${frozenAdvice}\n` : '';
     this.#report.print(
       `\nFAILED ${result.title}\n  in ${this.name}\n${withSourcePlaces(result.reason)}\n${advice}`,
     );
