@@ -1,16 +1,24 @@
 /** The process that runs test files, one after the other. Its arguments are their compiled files. */
 
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { loadTitle, type Message, nextFileTitle } from './reporter.js';
+import { trackHandles } from './open-handles.js';
+import { endTitle, loadTitle, type Message, nextFileTitle } from './reporter.js';
 
 const lifeline = new URL('../../../test/runner/lifeline.cjs', import.meta.url);
 await import(lifeline.href);
 process.env.TEST_OWNER_PID = String(process.pid);
 process.env.NODE_OPTIONS += ` --require ${JSON.stringify(fileURLToPath(lifeline))}`;
 
+// The real timer, taken before a test mocks it.
+const { setTimeout } = globalThis;
+const exitMsMax = Number(process.env.TEST_EXIT_MS_MAX);
+let currentFile = 0;
+const openHandles = trackHandles(() => currentFile);
+
 for (const [at, file] of process.argv.slice(2).entries()) {
   if (at > 0) await test(nextFileTitle, () => {});
+  currentFile = at;
   process.send?.({ type: 'importing', at } satisfies Message);
   try {
     await import(pathToFileURL(file).href);
@@ -21,3 +29,11 @@ for (const [at, file] of process.argv.slice(2).entries()) {
     await test(loadTitle, options, () => Promise.reject(error));
   }
 }
+
+// This hook is the last one, so it runs once the files' own hooks have cleaned up.
+after(() => {
+  const report = () => process.send?.({ type: 'held', by: openHandles() } satisfies Message);
+  if (exitMsMax > 0) setTimeout(report, exitMsMax).unref();
+});
+// Node runs the hooks when a last test ends, and all other tests may have ended already.
+test(endTitle, () => {});

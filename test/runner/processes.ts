@@ -6,6 +6,7 @@ import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { isCpuBound } from './choose-files.js';
+import type { OpenHandle } from './open-handles.js';
 import { FileRun, type Report } from './report.js';
 import type { Message } from './reporter.js';
 
@@ -34,6 +35,8 @@ const running = new Set<ChildProcess>();
 export interface FileRules {
   /** A file that takes longer counts as hanging; null if it may take any time. */
   readonly msMax: number | null;
+  /** How long a process may live after its last test and hook; null if there is no limit. */
+  readonly exitMsMax: number | null;
   /** The reason why a skipped test counts as a failure; null if skipping is allowed. */
   readonly skipIsFailure: string | null;
   /** True if `nodeFlags` may leave out all tests of a file. */
@@ -66,12 +69,22 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
     run.fail('the file ends', `it hangs after ${ms / 1000} s; last begun: ${lastTest}`);
     kill(child);
   };
+  const endHeld = (handles: readonly OpenHandle[]) => {
+    isComplete = true;
+    for (const [at, each] of runs.entries())
+      failIfHolding(
+        each,
+        handles.filter((handle) => handle.at === at),
+      );
+    kill(child);
+  };
   const timer = rules.msMax === null ? undefined : setTimeout(endHanging, rules.msMax, rules.msMax);
   child.on('message', (message: Message) => {
     if (message.type === 'began') lastTest = message.title;
     else if (message.type === 'note') printOutput(message.text);
     else if (message.type === 'importing') imported = message.at;
     else if (message.type === 'retry') report.addRetry(`test/${files[imported]}`, message.reason);
+    else if (message.type === 'held') endHeld(message.by);
     else if (message.type === 'complete') isComplete = true;
     else if (message.type !== 'next-file') run.add(message);
     else {
@@ -90,6 +103,11 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
     run.fail('the file ends well', failure);
   finish();
   if (waiting.length > 0) await runFiles(waiting, rules, report);
+}
+
+function failIfHolding(run: FileRun, handles: readonly OpenHandle[]): void {
+  const lines = new Set(handles.map(({ description }) => `it is kept alive by ${description}`));
+  if (lines.size > 0) run.fail('the process exits after its last test', [...lines].join('\n'));
 }
 
 /** Runs a Node script, where `line` is its path and arguments. The report counts it as one test. */
@@ -121,6 +139,7 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
       // NODE_OPTIONS also applies to the processes that the tests start.
       NODE_OPTIONS: `${env.NODE_OPTIONS ?? ''} --disable-warning=ExperimentalWarning`.trim(),
       NODE_TEST_CONTEXT: undefined,
+      TEST_EXIT_MS_MAX: rules.exitMsMax?.toString(),
       TEST_OWNER_PID: String(process.pid),
     },
   });

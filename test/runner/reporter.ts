@@ -2,6 +2,7 @@
 
 import type { TestEvent } from 'node:test/reporters';
 import { inspect } from 'node:util';
+import type { OpenHandle } from './open-handles.js';
 
 export type Result =
   | { readonly type: 'passed'; readonly title: string }
@@ -11,15 +12,18 @@ export type Message =
   | Result
   | { readonly type: 'began'; readonly title: string }
   | { readonly type: 'note'; readonly text: string }
-  // The test process sends `importing` and `retry` directly instead of through the reporter, so they can arrive before
-  // earlier messages from the reporter.
+  // The test process sends `importing`, `retry` and `held` directly instead of through the reporter, so they can arrive
+  // before earlier messages from the reporter.
   | { readonly type: 'importing'; readonly at: number }
   | { readonly type: 'retry'; readonly reason: string }
+  | { readonly type: 'held'; readonly by: readonly OpenHandle[] }
   | { readonly type: 'next-file' }
   | { readonly type: 'complete' };
 
 /** An empty test with this title separates the files that share a process. */
 export const nextFileTitle = '(next file)';
+/** An empty test with this title follows the last file. */
+export const endTitle = '(end)';
 /** A file that throws while loading is reported as a failed test with this title. */
 export const loadTitle = 'the file loads';
 
@@ -43,7 +47,7 @@ function messageOf(event: TestEvent): Message | null {
   if (event.type !== 'test:pass' && event.type !== 'test:fail') return null;
   const { name: title, skip, todo, details } = event.data;
   if (title === nextFileTitle) return { type: 'next-file' };
-  if (filterReasons.includes(skip)) return null;
+  if (title === endTitle || filterReasons.includes(skip)) return null;
   const excuse = skip ?? todo ?? false;
   if (excuse !== false) return { type: 'skipped', title, reason: reasonOf(excuse) };
   if (event.type === 'test:pass')

@@ -31,12 +31,17 @@ const serialFiles = ['product/e2e/long-commands.slow.test.ts'];
 /** The folder to which each process and thread writes V8's coverage data. */
 const rawCoverage = 'coverage/raw';
 
+/** Long enough for the sockets, threads and processes that are already closing, even on a busy machine. */
+const exitMsMax = 4000;
+
 const quickRules: FileRules = {
   msMax: 600_000,
+  exitMsMax,
   skipIsFailure: '`npm test` skips nothing: move the test to a file that ends in .slow.test.ts',
 };
 const slowRules: FileRules = {
   msMax: 1_200_000,
+  exitMsMax,
   skipIsFailure: /^(|0|false)$/.test(process.env.CI ?? '') ? null : 'under CI every test must run',
 };
 const rulesByTier = {
@@ -98,7 +103,7 @@ async function runGroups(
 function rulesOf(file: string, { filterFlags, debugging, hasCoverage }: Options): FileRules {
   return {
     ...rulesByTier[tierOf(file)],
-    ...(debugging && { msMax: null }),
+    ...(debugging && { msMax: null, exitMsMax: null }),
     isFiltered: filterFlags.length > 0,
     nodeFlags: [...filterFlags, ...(debugging?.nodeFlags ?? [])],
     env: { ...debugging?.env, ...(hasCoverage && { NODE_V8_COVERAGE: resolve(rawCoverage) }) },

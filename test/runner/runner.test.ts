@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { test } from 'node:test';
-import { endWithTest } from '../helpers/resources.js';
+import { type TestContext, test } from 'node:test';
+import { atEnd, endWithTest } from '../helpers/resources.js';
 import { chooseFiles } from './choose-files.js';
-import { runFiles } from './processes.js';
-import { Report } from './report.js';
+import { type FileRules, runFiles } from './processes.js';
+import { FileRun, Report } from './report.js';
 import { passes, project, start } from './small-project.js';
 
 test('chooseFiles finds test files by folder or by full or partial path, and suggests the nearest name for a typo', () => {
@@ -127,15 +127,52 @@ test('the summary counts the retries of each file by their reason', async (t) =>
   assert.equal(code, 0);
 });
 
-test('a test file that hangs is killed and reported as failed', async (t) => {
+/** Runs the files in one process with short time limits, and returns what the runner prints. */
+async function runWithLimits(
+  t: TestContext,
+  files: Record<string, string>,
+  limits: Partial<FileRules>,
+): Promise<string> {
   const before = process.cwd();
-  process.chdir(project(t, { 'e2e/a': "test('spins', () => { for (;;); });" }));
+  process.chdir(project(t, files));
+  atEnd(t, () => process.chdir(before));
+  const names = Object.keys(files).map((name) => `${name}.test.ts`);
   const lines: string[] = [];
-  const report = new Report(1, (line) => lines.push(line));
-  await runFiles(['e2e/a.test.ts'], { msMax: 300, skipIsFailure: null }, report);
-  process.chdir(before);
-  assert.ok(report.hasFailed);
-  assert.match(lines.join('\n'), /it hangs after 0.3 s/);
+  const report = new Report(names.length, (line) => lines.push(line));
+  await runFiles(names, { msMax: 60_000, exitMsMax: null, skipIsFailure: null, ...limits }, report);
+  report.printSummary();
+  return lines.join('\n');
+}
+
+test('a test file that hangs is killed and reported as failed', async (t) => {
+  const files = { 'e2e/a': "test('spins', () => { for (;;); });" };
+  const output = await runWithLimits(t, files, { msMax: 300 });
+  assert.match(output, /it hangs after 0.3 s.*\n0 passed, 1 failed/s);
+});
+
+test('a process that outlives its last test fails, and the report names what holds it and the file that left it', async (t) => {
+  const files = {
+    'e2e/timer': "test('a', function forgetful() { setTimeout(() => {}, 600_000); });",
+    'e2e/server': `import { createServer } from 'node:net';
+      test('b', () => new Promise((done) => createServer().listen(0, '127.0.0.1', done)));`,
+    'e2e/tidy': `await test('c', () => {
+      console.log('a hint');
+      clearTimeout(setTimeout(() => {}, 600_000));
+      setTimeout(() => {}, 600_000).unref();
+    });`,
+  };
+  const output = await runWithLimits(t, files, { exitMsMax: 100 });
+  assert.match(output, /timer\.test\.ts\nit is kept alive by a timer\n.*forgetful/);
+  assert.match(output, /server\.test\.ts\nit is kept alive by a TCP server/);
+  assert.match(output, /\n3 passed, 2 failed/);
+});
+
+test("the time that a file's last hook takes to clean up does not count against the process", async (t) => {
+  const code = `import { after } from 'node:test';
+    setInterval(() => {}, 1000);
+    after(() => new Promise((done) => setTimeout(() => done(console.log('cleaned up')), 200)));
+    ${passes}`;
+  assert.match(await runWithLimits(t, { 'e2e/a': code }, { exitMsMax: 50 }), /cleaned up/);
 });
 
 test('Ctrl-C also kills a detached process that a test has started', async (t) => {
@@ -151,4 +188,14 @@ test('Ctrl-C also kills a detached process that a test has started', async (t) =
   child.kill('SIGINT');
   await closed;
   assert.notEqual((await ended).code, 0);
+});
+
+test('the runner does not say to fix the code when a new format or rule set only lacks a fixture', () => {
+  const advises = (reason: string) => {
+    const lines: string[] = [];
+    const report = new Report(1, (line) => lines.push(line));
+    new FileRun(report, 'test/product/releases/rule-sets.test.ts', null).fail('a', reason);
+    return lines.join().includes('Fix the code');
+  };
+  assert.deepEqual(['a reply differs', 'Rule set 9 needs a fixture'].map(advises), [true, false]);
 });

@@ -87,8 +87,8 @@ test("when a peer's address changes, messages go to the new address even if the 
   await old.receivedTerm(1);
   fromA.link(receiver, { host, port: (await network.start(moved)).port }, oldAddress);
   fromA.send([vote(2)]);
-  const heardBy = (endpoint: Endpoint) => endpoint.receivedTerm(2).then(() => endpoint);
-  assert.equal(await Promise.race([old, moved].map(heardBy)), moved);
+  await moved.receivedTerm(2);
+  assert.deepEqual(old.messages, [vote(1)]);
 });
 
 test("a connection to a peer's second-choice address stays open when the same two addresses are configured again", async (t) => {
