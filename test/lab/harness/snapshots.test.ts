@@ -13,14 +13,9 @@ import {
   stepSentences,
 } from '../../../src/lab/harness/index.js';
 import { retryVariants } from './correct-snapshot-variants.js';
-import { electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
+import { deliver, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
 import { RetryRaft, SnapshotRaft } from './snapshot-raft.js';
 
-const deliver = (from: string, to: string, message: string, more = {}): LabStep => ({
-  type: 'deliver',
-  ...{ from, to, message, position: -1 },
-  ...more,
-});
 const twoWrites = [
   ...electWith('n1', 'n2'),
   setAt('n1', '1'),

@@ -67,6 +67,14 @@ test("each way in which a node's output can violate the lab's protocol produces 
   const cases: [output: string, advice: string][] = [
     ['became leader\n', '`became leader`. Only messages go to stdout: to debug, print to stderr'],
     ['{"term":3}\n', 'print to stderr'],
+    ['{\0"\0\n', 'not UTF-16'],
+    [line('n2', { type: 'Done', ...state }), 'It must be "lab"'],
+    [done({ nextIndex: { n2: -1 } }), 'nextIndex has fallen below 1'],
+    [line('n2', { ...append, prevLogIndex: -1 }), 'nextIndex has fallen below 1'],
+    [done({ log: { from: 1, Entries: [] } }), 'did you mean entries?'],
+    [sent([{ term: 1, Command: null }]), 'did you mean command?'],
+    [sent([{}]), 'In an entry, term is missing'],
+    [`${done()}bye\n`, 'after its Done line: `bye`. Only messages go to stdout'],
     ['17\n', 'print to stderr'],
     [done({ protocolVersion: 99, role: 'witness' }), 'version 99 of the protocol'],
     ["{'src': 'n1'}\n", 'json.dumps'],
@@ -119,4 +127,69 @@ test('the grader says whether a node\'s incomplete output lacks a stdout flush, 
   assert.match(shortfallAfter(''), /flush stdout/);
   assert.match(shortfallAfter(done().trim()), /End each line with a newline/);
   assert.match(shortfallAfter(line('n2', granted)), /no Done line/);
+});
+
+const isAccepted = (output: string) => !('fault' in (newReader().take(output) ?? {}));
+
+test("a node's output is accepted up to each limit of the protocol, and refused beyond it", () => {
+  const reply = (success: boolean) => (matchIndex: number) =>
+    line('n2', { type: 'AppendEntriesReply', term: 1, success, matchIndex });
+  const limits: [output: (value: number) => string, last: number, beyond: number][] = [
+    [(commitIndex) => done({ commitIndex }), 1e6, 1e6 + 1],
+    [(commitIndex) => done({ commitIndex }), 1, 1.5],
+    [(currentTerm) => done({ currentTerm }), 1e9, 1e9 + 1],
+    [(electionTimerMs) => done({ electionTimerMs }), 10, 9.9],
+    [(electionTimerMs) => done({ electionTimerMs }), 10_000, 10_001],
+    [(protocolVersion) => done({ protocolVersion }), 4, 5],
+    [(n2) => done({ matchIndex: { n2 } }), 0, -1],
+    [(n2) => done({ nextIndex: { n2 } }), 0, -1],
+    [(from) => done({ log: { from } }), 1, 0],
+    [reply(true), 0, -1],
+    [reply(false), -1, -2],
+    [(length) => line('n2', { type: 'x'.repeat(length) }), 64, 65],
+    [(length) => line('n2', { type: 'x'.repeat(length) }), 1, 0],
+    [(number) => line(`n${number}`, granted), 3, 4],
+    [(count) => '\n'.repeat(count), 2000, 2001],
+    [
+      (length) => done({ persist: ['custom'], custom: 'x'.repeat(length - 2) }),
+      2 ** 20,
+      2 ** 20 + 1,
+    ],
+  ];
+  for (const [output, last, beyond] of limits)
+    assert.deepEqual(
+      [isAccepted(output(last)), isAccepted(output(beyond))],
+      [true, false],
+      output(last).slice(0, 200),
+    );
+});
+
+test('every field of a Done line and of the messages of Figure 2 is passed on, and is checked', () => {
+  const entries = [{ term: 1, command: { client: 'c1', op: 'get', key: 'x' } }];
+  const optional = {
+    log: { from: 2, entries },
+    persist: ['log'],
+    electionTimerMs: 200,
+    leaderId: 'n2',
+    nextIndex: { n2: 1 },
+    matchIndex: { n2: 0 },
+    wholeMessages: true,
+  };
+  for (const [dest, body] of [
+    ['lab', { type: 'Done', ...state, ...optional }],
+    ['n2', { type: 'RequestVote', term: 1, candidateId: 'n1', lastLogIndex: 0, lastLogTerm: 0 }],
+    ['n2', granted],
+    ['n2', { ...append, entries, leaderCommit: 0 }],
+    ['n2', { type: 'AppendEntriesReply', term: 1, success: true, matchIndex: 1 }],
+    ['c1', { type: 'ClientReply', ok: true, value: '', leaderId: 'n2' }],
+  ] as const) {
+    const result = newReader().take(line(dest, body) + (dest === 'lab' ? '' : done()));
+    assert.ok(result && 'done' in result);
+    assert.deepEqual(result.messages[0]?.body ?? result.done, body);
+    for (const name of Object.keys(body))
+      assert.match(
+        faultText(newReader().take(line(dest, { ...body, [name]: 0.5 }))),
+        new RegExp(`, ${name} is 0.5`),
+      );
+  }
 });
