@@ -14,5 +14,7 @@ export async function runCheck(script: string, ...args: string[]): Promise<void>
 
 /** `project` is a tsconfig.json, or its folder. */
 export function checkTypes(project: string, ...flags: string[]): Promise<void> {
-  return runCheck('node_modules/@typescript/native/bin/tsc', '--project', project, ...flags);
+  const compiler = 'node_modules/@typescript/native/bin/tsc';
+  // The compiler's threads repeat much of each other's work, and other tests keep the cores busy.
+  return runCheck(compiler, '--singleThreaded', '--project', project, ...flags);
 }
