@@ -1,0 +1,138 @@
+/** What each node is given at its start, and what a cluster needs of its machine and its data folder. */
+
+import assert from 'node:assert/strict';
+import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { setEnvironmentData } from 'node:worker_threads';
+import { type ClusterOptions, type NodeId, planCluster } from '../../../src/core/control/index.js';
+import {
+  deleteClusterData,
+  openClusterFolder,
+} from '../../../src/engines/cluster/data/cluster-folder.js';
+import { keepFiles } from '../../../src/engines/cluster/data/keep-files.js';
+import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
+import {
+  checkDescriptors,
+  flushingThreadsMax,
+} from '../../../src/engines/cluster/descriptor-need.js';
+import { intentsToEndFaults } from '../../../src/engines/cluster/end-faults.js';
+import { Board } from '../../../src/engines/cluster/index.js';
+import { shareAddresses } from '../../../src/engines/cluster/threads/mesh.js';
+import type { NodeHandle } from '../../../src/engines/cluster/threads/node-handle.js';
+import { toNodeSettings } from '../../../src/engines/cluster/threads/node-settings.js';
+import { readDescriptorsMax } from '../../../src/node/platform/index.js';
+import { clusterView, nodeView } from '../../core/control/fixtures.js';
+import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { cutLink, n1, n2, stub } from './fakes.js';
+
+test('the ports count up from those of n1 unless they are free ones, and only n1 campaigns at once', () => {
+  const settingsOf = (id: string, options: ClusterOptions) => {
+    const { respPort, raftPort, httpPort, campaignsFirst } = toNodeSettings(
+      planCluster({ transport: 'tcp', ...options }),
+      'c',
+      nodeView(id),
+    );
+    return [respPort, raftPort, httpPort, campaignsFirst];
+  };
+  const given = { port: 2000, raftPort: 3000, httpPort: 4000 };
+  assert.deepEqual(settingsOf('n1', given), [2000, 3000, 4000, true]);
+  assert.deepEqual(settingsOf('n3', given), [2002, 3002, 4002, false]);
+  assert.deepEqual(settingsOf('n2', { port: 0, httpPort: 0 }), [0, 0, 0, false]);
+  assert.deepEqual(settingsOf('n2', { port: 0 }), [0, 0, null, false]);
+});
+
+test('a node that starts and its peer learn the addresses of each other', () => {
+  const board = new Board(
+    clusterView(nodeView('n1', { raftPort: 1 }), nodeView('n2', { httpPort: 2 })),
+  );
+  const told: unknown[] = [];
+  const handle = (id: NodeId) =>
+    stub<NodeHandle>({ id, post: (message: object) => told.push([id, message]) });
+  const started = handle(n1);
+  shareAddresses(started, [started, handle(n2)], board);
+  const at = (port: number) => ({ host: '127.0.0.1', port });
+  assert.deepEqual(told, [
+    [n1, { type: 'peerAddress', peer: n2, resp: at(5380), raft: null, http: at(2) }],
+    [n2, { type: 'peerAddress', peer: n1, resp: at(5379), raft: at(1), http: null }],
+  ]);
+});
+
+test('a cluster starts only if it needs less than three quarters of the limit on open files', (t) => {
+  const setLimit = (limit: number) => setEnvironmentData('leto-cluster descriptorsMax', limit);
+  const real = readDescriptorsMax();
+  atEnd(t, () => setLimit(real));
+  // The process needs 25, each node 15, and each ordered pair of nodes 2 with TCP.
+  for (const [nodes, transport, need] of [
+    [3, 'message-port', 70],
+    [9, 'tcp', 304],
+  ] as const) {
+    const limit = Math.floor(need / 0.75);
+    setLimit(limit);
+    assert.throws(
+      () => checkDescriptors(nodes, transport),
+      new RegExp(`${nodes} nodes: .* only ${limit} files.* -n 4096`),
+    );
+    setLimit(limit + 1);
+    checkDescriptors(nodes, transport);
+  }
+  setLimit(1023);
+  assert.equal(flushingThreadsMax(), 1);
+  setLimit(1024);
+  assert.equal(flushingThreadsMax(), 10);
+});
+
+test('temporary files get access times a month ahead, so that no cleaner of the system deletes them', (t) => {
+  t.mock.timers.enable({ apis: ['setInterval'] });
+  const folder = temporaryFolder(t);
+  const file = join(folder, 'n1', 'log');
+  mkdirSync(join(folder, 'n1'));
+  writeFileSync(file, '');
+  const startMs = Date.now();
+  const dayMs = 86_400_000;
+  let day = 0;
+  t.mock.method(Date, 'now', () => startMs + day * dayMs);
+  const stop = keepFiles(folder);
+  for (day of [0, 2, 5]) {
+    if (day === 5) stop();
+    t.mock.timers.tick(1000);
+    assert.equal(Math.round((statSync(file).atimeMs - startMs) / dayMs), 30 + Math.min(day, 2));
+  }
+});
+
+test("a data folder keeps its id and size, has one owner, and is deleted without the user's own files", async (t) => {
+  const dataDir = temporaryFolder(t);
+  const open = (options: ClusterOptions = {}) =>
+    openClusterFolder(planCluster({ dataDir, ...options }));
+  const clusterId = await createClusterData({ dataDir, nodes: 2 }, async (id) => id);
+  for (const name of ['n1', 'n2', 'mine']) mkdirSync(join(dataDir, name));
+  await assert.rejects(open({ nodes: 3 }), /belongs to a cluster of 2 nodes/);
+  const folder = await open();
+  try {
+    assert.deepEqual(
+      [folder.clusterId, folder.ids, folder.isComplete],
+      [clusterId, [n1, n2], true],
+    );
+    await folder.discardIfNew();
+    await folder.removeNode(n2);
+    await assert.rejects(deleteClusterData(dataDir), /is in use by another process/);
+  } finally {
+    await folder.close();
+  }
+  await deleteClusterData(dataDir);
+  assert.deepEqual(readdirSync(dataDir), ['mine']);
+  await assert.rejects(open(), /is not empty and holds no cluster/);
+});
+
+test('faults are ended so that time and disks work again before any node restarts', () => {
+  assert.deepEqual(intentsToEndFaults(clusterView(), 1), []);
+  const view = clusterView(nodeView('n2', { state: 'dead' }), nodeView('n3', { state: 'paused' }));
+  const faults = { ...view.faults, disks: [{ node: n2, type: 'full' } as const] };
+  assert.deepEqual(intentsToEndFaults({ ...view, faults, links: [cutLink(n1, n2)] }, 0.5), [
+    { type: 'speed', factor: 0.5 },
+    { type: 'disk', target: n2, fault: { type: 'ok' } },
+    { type: 'heal' },
+    { type: 'resume', target: 'all' },
+    { type: 'restart', target: 'all' },
+  ]);
+});
