@@ -12,12 +12,10 @@ import {
   starterLanguages,
   starterOf,
 } from '../../../src/programs/cli/cluster/lab/init-starter.js';
-import { Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
+import { programInProcess } from './in-process.js';
 
-const program = Program.create(fileScope());
-
-test('`lab init` writes the starter code into a new folder, and prints the commands to run next', async () => {
+test('`lab init` writes the starter code into a new folder, and prints the commands to run next', async (t) => {
+  const program = programInProcess(t);
   const folder = join(program.home, 'new/my raft');
   const { code, stdout } = await program.run('lab', 'init', folder);
   assert.equal(code, 0);
@@ -32,7 +30,8 @@ test('`lab init` writes the starter code into a new folder, and prints the comma
   assert.match(stdout, /cd ['"].*my raft['"]\n {2}node lab\.mjs check --stage election\n$/);
 });
 
-test('`lab init` can write into a non-empty folder, but never overwrites a file', async () => {
+test('`lab init` can write into a non-empty folder, but never overwrites a file', async (t) => {
+  const program = programInProcess(t);
   const dir = join(program.home, 'used');
   mkdirSync(dir);
   writeFileSync(join(dir, 'raft.mjs'), 'mine');
@@ -48,7 +47,8 @@ test('`lab init` can write into a non-empty folder, but never overwrites a file'
   assert.equal(readFileSync(join(dir, 'raft.mjs'), 'utf8'), 'mine');
 });
 
-test("`lab init` and its upgrade keep the user's own .gitignore and lab.mjs, and give the script another name", async () => {
+test("`lab init` and its upgrade keep the user's own .gitignore and lab.mjs, and give the script another name", async (t) => {
+  const program = programInProcess(t);
   const dir = join(program.home, 'repository');
   const read = (name: string) => readFileSync(join(dir, name), 'utf8');
   const own = new Map([
@@ -71,7 +71,8 @@ test("`lab init` and its upgrade keep the user's own .gitignore and lab.mjs, and
   assert.deepEqual([...own.keys(), 'lab2.mjs.old'].map(read), [...own.values(), edited]);
 });
 
-test('`lab init --autograder` adds grading scripts to a new or existing assignment folder, and overwrites nothing', async () => {
+test('`lab init --autograder` adds grading scripts to a new or existing assignment folder, and overwrites nothing', async (t) => {
+  const program = programInProcess(t);
   const init = (name: string, ...flags: string[]) =>
     program.run('lab', 'init', join(program.home, name), '--json', ...flags);
   const added = [...autograderFiles().keys()];
@@ -93,7 +94,8 @@ test('`lab init --autograder` adds grading scripts to a new or existing assignme
   assert.equal(readFileSync(script, 'utf8'), 'mine');
 });
 
-test('`lab init --autograder` asks the teacher to choose the secret random seed for grading instead of generating one', async () => {
+test('`lab init --autograder` asks the teacher to choose the secret random seed for grading instead of generating one', async (t) => {
+  const program = programInProcess(t);
   const dir = join(program.home, 'seedless');
   const { stdout } = await program.run('lab', 'init', dir, '--autograder');
   assert.match(stdout, /secret number .* into autograder\/seed\.txt/);
@@ -101,7 +103,8 @@ test('`lab init --autograder` asks the teacher to choose the secret random seed 
   assert.match(readFileSync(join(dir, 'autograder/.gitignore'), 'utf8'), /^\/seed\.txt$/m);
 });
 
-test("lab init --upgrade replaces the support files, backs up the old ones, and keeps the student's code", async () => {
+test("lab init --upgrade replaces the support files, backs up the old ones, and keeps the student's code", async (t) => {
+  const program = programInProcess(t);
   const dir = join(program.home, 'earlier');
   const upgrade = () => program.run('lab', 'init', dir, '--upgrade', '--json');
   const read = (name: string) => readFileSync(join(dir, name), 'utf8');
@@ -124,7 +127,8 @@ test("lab init --upgrade replaces the support files, backs up the old ones, and 
   assert.deepEqual(JSON.parse((await upgrade()).stdout).files, []);
 });
 
-test("if one of a starter's files cannot be written, no new files or folders are left behind", async () => {
+test("if one of a starter's files cannot be written, no new files or folders are left behind", async (t) => {
+  const program = programInProcess(t);
   const files = new Map(['a/b/first', 'second', 'a/../second'].map((name) => [name, '']));
   await assert.rejects(
     writeNewFiles(join(program.home, 'half/done'), files),

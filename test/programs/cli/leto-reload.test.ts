@@ -9,9 +9,8 @@ import { LetoLog } from '../../../src/programs/cli/leto/log.js';
 import { planLeto } from '../../../src/programs/cli/leto/plan.js';
 import type { LetoProtection } from '../../../src/programs/cli/leto/protection.js';
 import { readAgain } from '../../../src/programs/cli/leto/read-again.js';
-import { Authority } from '../../helpers/certificates.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+import { PlainAuthority } from './plain-authority.js';
 
 /** Starts with the first settings, and reloads each of the others in turn. A line `password` names a password file. */
 function reload(t: TestContext, first: string, ...later: string[]) {
@@ -48,10 +47,8 @@ for (const flag of ['listen', 'http']) {
   });
 }
 
-test('a publicly reachable node keeps its password if a reloaded config relies on TLS instead, because enabling TLS needs a restart', {
-  skip: missing('openssl'),
-}, async (t) => {
-  const { cert, key, ca } = await (await Authority.create(t)).sign('node');
+test('a publicly reachable node keeps its password if a reloaded config relies on TLS instead, because enabling TLS needs a restart', (t) => {
+  const { cert, key, ca } = new PlainAuthority(t).sign('node');
   const withTls = `listen 0.0.0.0:4001\ntls-cert ${cert}\ntls-key ${key}\ntls-ca ${ca}`;
   assert.equal(reload(t, 'password\nlisten 0.0.0.0:4001', withTls).password, 'sesame');
   assert.equal(reload(t, `password\n${withTls}`, withTls).password, null);
@@ -68,4 +65,21 @@ test('a config reload can remove the password if the node listens on loopback or
 test('a publicly reachable node keeps its password when an empty config is reloaded, even if an earlier reload set that password', (t) => {
   const listen = 'listen 0.0.0.0:4001';
   assert.equal(reload(t, `${listen}\ninsecure`, `${listen}\npassword`, '').password, 'sesame');
+});
+
+test('a reload names each changed setting that needs a restart', (t) => {
+  const changes = {
+    'raftdir other': 'its folder',
+    'cluster-id c1': 'its cluster',
+    'listen :1': 'its addresses',
+    'http :1': 'its addresses',
+    'advertise :1': 'its addresses',
+    'heartbeat 20': 'its timing',
+    'follower proxy': 'its follower mode',
+    'master-name main': "the master's name",
+    'notify-keyspace-events Ex': 'its keyspace events',
+  };
+  for (const [line, name] of Object.entries(changes))
+    assert.match(reload(t, '', line).log, new RegExp(`must be restarted to change ${name}"`));
+  assert.doesNotMatch(reload(t, '', 'password\ndebug').log, /restarted/);
 });

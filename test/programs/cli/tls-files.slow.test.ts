@@ -1,28 +1,17 @@
-/** Tests how the files given to -tls-cert, -tls-key and -tls-ca are read and validated. */
+/** Tests that the TLS files which `openssl` writes are accepted. */
 
 import assert from 'node:assert/strict';
-import { chmod, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { chmod } from 'node:fs/promises';
 import { type TestContext, test } from 'node:test';
-import type { TlsSettings } from '../../../src/core/control/index.js';
-import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
-import { planLeto } from '../../../src/programs/cli/leto/plan.js';
 import { readTls } from '../../../src/programs/cli/shell/tls-files.js';
 import { Authority } from '../../helpers/certificates.js';
 import { missing } from '../../helpers/tools.js';
 
 const openssl = { skip: missing('openssl') };
-const dayMs = 24 * 60 * 60 * 1000;
 
 async function signed(t: TestContext) {
   const authority = await Authority.create(t);
   return { authority, files: await authority.sign('node') };
-}
-
-async function put(authority: Authority, text: string): Promise<string> {
-  const file = join(authority.folder, 'other');
-  await writeFile(file, text);
-  return file;
 }
 
 test(
@@ -39,80 +28,5 @@ test(
       warning,
       /^--tls-key .* can be read by other users of this machine; run chmod 600$/,
     );
-  },
-);
-
-const mistakes: readonly [
-  what: string,
-  change: (files: TlsSettings, authority: Authority, t: TestContext) => Promise<TlsSettings>,
-  message: RegExp,
-][] = [
-  [
-    'a missing certificate file',
-    async (files) => ({ ...files, cert: '/nowhere' }),
-    /^-tls-cert \/nowhere can't be read \(ENOENT\): no such file$/,
-  ],
-  [
-    'a file that is not a certificate',
-    async (files) => ({ ...files, cert: files.key }),
-    /^-tls-cert .*node\.key holds no certificate in PEM form$/,
-  ],
-  [
-    'a damaged certificate',
-    async (files, authority) => {
-      const text = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
-      return { ...files, cert: await put(authority, text) };
-    },
-    /holds a certificate that can't be read$/,
-  ],
-  [
-    'the key of another certificate',
-    async (files, authority) => ({ ...files, key: (await authority.sign('other')).key }),
-    /^-tls-key .*other\.key is not the key of -tls-cert .*node\.crt$/,
-  ],
-  [
-    'a file that is not a key',
-    async (files) => ({ ...files, key: files.cert }),
-    /^-tls-key .* holds no unencrypted private key in PEM form$/,
-  ],
-  [
-    'a CA that did not sign the certificate',
-    async (files, _, t) => ({ ...files, ca: join((await Authority.create(t)).folder, 'ca.crt') }),
-    /^-tls-cert .*node\.crt is not signed by -tls-ca /,
-  ],
-];
-
-for (const [what, change, message] of mistakes) {
-  test(
-    `TLS setup rejects ${what} with an error that names the flag and the file`,
-    openssl,
-    async (t) => {
-      const { authority, files } = await signed(t);
-      const changed = await change(files, authority, t);
-      assert.throws(() => readTls(changed, '-', Date.now()), { code: 'LETO_BAD_OPTION', message });
-    },
-  );
-}
-
-test('a certificate that has expired or is not yet valid is rejected', openssl, async (t) => {
-  const { files } = await signed(t);
-  const late = { code: 'LETO_BAD_OPTION', message: /^-tls-cert .*node\.crt expired on / };
-  assert.throws(() => readTls(files, '-', Date.now() + 1.5 * dayMs), late);
-  const early = { code: 'LETO_BAD_OPTION', message: /^-tls-cert .* is not valid before / };
-  assert.throws(() => readTls(files, '-', Date.now() - dayMs), early);
-});
-
-test(
-  'with TLS, leto may listen on non-loopback addresses without a password or secret',
-  openssl,
-  async (t) => {
-    const { cert, key, ca } = await (await Authority.create(t)).sign('node');
-    const everywhere = '-id id1 -listen 10.0.0.7:5379 -raftbind 10.0.0.7:15379'.split(' ');
-    const flags = parseFlags([...everywhere, '-tls-cert', cert, '-tls-key', key, '-tls-ca', ca]);
-    assert.ok(flags);
-    const { protection, warnings } = planLeto(flags);
-    assert.match(protection.tls?.cert ?? '', /BEGIN CERTIFICATE/);
-    assert.equal(warnings.length, 1);
-    assert.match(warnings[0] ?? '', /any certificate of the -tls-ca counts as a node/);
   },
 );

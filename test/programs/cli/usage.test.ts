@@ -1,14 +1,9 @@
-/** The help and usage errors of `leto-cluster`, with one process per case. */
+/** The help and usage errors of `leto-cluster`. */
 
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { test } from 'node:test';
-import { Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-
-const program = Program.create(fileScope());
+import { programInProcess } from './in-process.js';
 
 const usageErrors: readonly (readonly [args: string[], says: RegExp])[] = [
   [['statsu'], /unknown command 'statsu' \(Did you mean status\?\)/],
@@ -41,20 +36,36 @@ const usageErrors: readonly (readonly [args: string[], says: RegExp])[] = [
   [['speed', '1.5'], /speed is 1.5; it must be 0 \(time is stopped\), or from 0.01 to 1/],
   [['speed', 'slow'], /It must be a number/],
   [['step', '0'], /steps is 0; it must be a whole number from 1 to 10000/],
+  [['attach'], /attach needs a terminal/],
+  [['check', '--attach', '-n', '3'], /--nodes does not go with --attach/],
+  [['check', '--faults', 'kill,flood'], /It must be none, or some of/],
+  [['check', '--seconds', '1.5'], /It must be a whole number/],
+  [['check', '--keys', '1.5'], /It must be a whole number/],
+  [['lesson', 'cooking'], /there is no lesson cooking; choose one of/],
+  [['lesson', '--web', 'election'], /write --web at the end/],
+  [['lab', 'check'], /name the program of your node after --/],
+  [['lab', 'check', 'mine'], /put -- before the program/],
+  [['lab', 'check', 'kv', '--', 'mine'], /a stage needs --stage/],
+  [['lab', 'check', 'run', '--', 'mine'], /run stands before --/],
+  [['lab', 'check', '--timeout', '86401'], /from 1 to 86400, in seconds/],
+  [['lab', 'break', '1', '--out', '-'], /the file of --out has all challenges/],
   [['heall'], /unknown command 'heall' \(Did you mean heal\?\)/],
 ];
 
 for (const [args, says] of usageErrors) {
-  test(`"leto-cluster ${args.join(' ')}" exits with code 2 and a one-line usage error`, async () => {
+  test(`"leto-cluster ${args.join(' ')}" exits with code 2 and a one-line usage error`, async (t) => {
+    const program = programInProcess(t);
     const { code, stdout, stderr } = await program.run(...args);
     assert.equal(code, 2, stderr);
     assert.match(stderr, says);
     assert.match(stderr, /^leto-cluster: .*\n$/);
     assert.equal(stdout, '');
+    assert.deepEqual(await readdir(program.home), [], 'it leaves no files');
   });
 }
 
-test('subcommands exit with code 3 when the named cluster is not running', async () => {
+test('subcommands exit with code 3 when the named cluster is not running', async (t) => {
+  const program = programInProcess(t);
   const verbs = ['kill', 'restart', 'pause', 'resume', 'isolate', 'partition'];
   const about = verbs.map((verb) => [verb, 'n1']);
   for (const args of [
@@ -71,7 +82,8 @@ test('subcommands exit with code 3 when the named cluster is not running', async
   }
 });
 
-test("--help and -V exit with code 0, and each subcommand's help has examples", async () => {
+test("--help and -V exit with code 0, and each subcommand's help has examples", async (t) => {
+  const program = programInProcess(t);
   const { version } = JSON.parse(
     await readFile(new URL('../../../../package.json', import.meta.url), 'utf8'),
   );
@@ -84,9 +96,4 @@ test("--help and -V exit with code 0, and each subcommand's help has examples", 
     assert.equal(code, 0);
     assert.match(stdout, /Examples:\n {2}leto-cluster /);
   }
-});
-
-test('usage errors leave no files in LETO_CLUSTER_HOME', async () => {
-  const home = join(program.home, 'home');
-  assert.deepEqual(existsSync(home) ? await readdir(home) : [], []);
 });

@@ -22,6 +22,7 @@ import {
 } from '../../../src/programs/cli/cluster/up/up-options.js';
 import { addGlobalOptions } from '../../../src/programs/cli/cluster/verbs/verb.js';
 import { fc } from '../../helpers/fast-check.js';
+import { atEnd } from '../../helpers/resources.js';
 
 /** The result of parsing a command: the cluster action that it requests, or the message of a usage error. */
 type Outcome = Intent | string;
@@ -246,7 +247,11 @@ const randomWords = fc.constantFrom(...intentVerbs).chain((verb) => {
   });
 });
 
-test("the CLI and the terminal UI's prompt parse random command lines the same way as the commander package", () => {
+test("the CLI and the terminal UI's prompt parse random command lines the same way as the commander package", (t) => {
+  // Most of these lines cause three errors, whose stacks would take longer than the parsing.
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  atEnd(t, () => Object.assign(Error, { stackTraceLimit }));
   const counts = { accepted: 0, refused: 0 };
   fc.assert(
     fc.property(randomWords, ({ name, words }) => {

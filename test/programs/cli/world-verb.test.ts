@@ -8,22 +8,25 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
+import { eventually } from '../../engines/cluster/fakes.js';
 import { quizText } from '../../screens/web/quiz-lesson.js';
+import { programInProcess } from './in-process.js';
 
-const program = Program.create(fileScope());
-
-function folderWith(name: string, files: Readonly<Record<string, string>>): string {
-  const folder = join(program.home, name);
+function folderWith(parent: string, name: string, files: Readonly<Record<string, string>>): string {
+  const folder = join(parent, name);
   mkdirSync(folder);
   for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
   return folder;
 }
 
-test('--lesson adds custom lessons to the browser simulator, replacing built-in lessons of the same name', async () => {
+test('--lesson adds custom lessons to the browser simulator, replacing built-in lessons of the same name', async (t) => {
+  const program = programInProcess(t);
   const files = { '10-Last One.md': quizText, '9-first.md': quizText, 'election.md': quizText };
-  const folder = folderWith('good', { ...files, 'README.md': 'Hello', 'notes.txt': '' });
+  const folder = folderWith(program.home, 'good', {
+    ...files,
+    'README.md': 'Hello',
+    'notes.txt': '',
+  });
   const out = join(program.home, 'some/folder/index.html');
   const { code, stderr } = await program.run(
     ...['world', '--lesson', folder, '--lesson', join(folder, '9-first.md'), '--out', out],
@@ -42,12 +45,21 @@ test('--lesson adds custom lessons to the browser simulator, replacing built-in 
   assert.ok(html.includes('content="https://example.org/a%22b/?c&amp;lt;">'));
 });
 
-test('`leto-cluster world` explains why a --lesson or --base-url is invalid, and writes no files', async () => {
+test('`leto-cluster world` explains why a --lesson or --base-url is invalid, and writes no files', async (t) => {
+  const program = programInProcess(t);
   const wrong = quizText.replace('- reply', '- replay');
   const cases = [
-    ['--lesson', folderWith('bad', { 'a.md': wrong, 'b.md': 'x' }), /a\.md:\d+: .*\n.*b\.md:1: /s],
-    ['--lesson', folderWith('twins', { '1-a.md': quizText, 'A.md': quizText }), /both be the/],
-    ['--lesson', folderWith('empty', {}), /has no lesson/],
+    [
+      '--lesson',
+      folderWith(program.home, 'bad', { 'a.md': wrong, 'b.md': 'x' }),
+      /a\.md:\d+: .*\n.*b\.md:1: /s,
+    ],
+    [
+      '--lesson',
+      folderWith(program.home, 'twins', { '1-a.md': quizText, 'A.md': quizText }),
+      /both be the/,
+    ],
+    ['--lesson', folderWith(program.home, 'empty', {}), /has no lesson/],
     ['--lesson', join(program.home, 'missing'), /can't read/],
     ['--base-url', 'javascript:alert(1)', /must be an http or https address/],
     ['--base-url', 'https://me:secret@example.org/', /^(?!.*secret).*a user name or a password/],
@@ -61,8 +73,9 @@ test('`leto-cluster world` explains why a --lesson or --base-url is invalid, and
   }
 });
 
-test('exporting the browser simulator writes index.html and break-a-rule.html, but never overwrites an existing file', async () => {
-  const site = folderWith('with-challenges', {});
+test('exporting the browser simulator writes index.html and break-a-rule.html, but never overwrites an existing file', async (t) => {
+  const program = programInProcess(t);
+  const site = folderWith(program.home, 'with-challenges', {});
   const [page, challenges] = [join(site, 'index.html'), join(site, 'break-a-rule.html')];
   const write = () => program.run('world', '--out', site, '--base-url', 'https://example.org/a');
   writeFileSync(challenges, 'mine');
@@ -76,8 +89,16 @@ test('exporting the browser simulator writes index.html and break-a-rule.html, b
   assert.match(readFileSync(challenges, 'utf8'), /"https:\/\/example\.org\/a\/break-a-rule\.html"/);
 });
 
-test('`lab break` with an unknown challenge fails and lists the valid ones', async () => {
+test('`lab break` with an unknown challenge fails and lists the valid ones', async (t) => {
+  const program = programInProcess(t);
   const { code, stderr } = await program.run('lab', 'break', 'votes');
   assert.notEqual(code, 0);
   assert.match(stderr, /no challenge "votes"; the challenges are vote-restriction, /);
+});
+
+test('`lab break` serves the challenge with the given number until Ctrl-C', async (t) => {
+  const program = programInProcess(t);
+  const { output, interrupt, ended } = program.start('lab', 'break', '1');
+  await eventually(() => output.stdout || output.stderr).finally(interrupt);
+  assert.match((await ended).stdout, /^page: http:\S+#challenge=vote-restriction\n$/);
 });
