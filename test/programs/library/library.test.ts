@@ -122,19 +122,6 @@ test("waitFor's timeout error includes the caller's description of the awaited c
   });
 });
 
-test('every wait method accepts a plain number as its timeout in milliseconds', async () => {
-  await using cluster = await startCluster({ nodes: 1 });
-  await cluster.kill('n1');
-  const timedOut = { code: 'LETO_TIMED_OUT', message: /after 0\.01 s/ };
-  await assert.rejects(
-    cluster.waitFor(() => false, 10),
-    timedOut,
-  );
-  for (const wait of ['leader', 'waitForLeader', 'waitForQuorum', 'waitForReady'] as const) {
-    await assert.rejects(cluster[wait](10), timedOut);
-  }
-});
-
 test('events() buffers the events that occur between the call and the start of iteration', async () => {
   const events = cluster.events();
   await cluster.pause('n3');

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readCheckOptions, readReplayOptions } from '../../../src/programs/library/lab-options.js';
 import { inLibraryWords } from '../../../src/programs/library/library-words.js';
 import { checkOptions, type StartOptions } from '../../../src/programs/library/options.js';
 
@@ -45,4 +46,37 @@ test('library error messages use JavaScript API names instead of CLI names, such
   );
   assert.equal(inLibraryWords('let it run: leto-cluster speed 1'), 'let it run: cluster.speed(1)');
   assert.equal(inLibraryWords('n1 is already dead'), 'n1 is already dead');
+});
+
+test('checkLab accepts both ends of the range of each option, and names an option that is wrong', () => {
+  const check = (options: object) => readCheckOptions({ command: ['go', ''], ...options });
+  check({ seed: 0, timeoutMs: 1, stages: ['kv'], cwd: '.' });
+  check({ seed: 2 ** 32 - 1, timeoutMs: 86_400_000 });
+  const wrong = {
+    command: [undefined, [], [''], ['a\0'], 'go'],
+    seed: [-1, 0.5, 2 ** 32],
+    timeoutMs: [0, 86_400_001],
+    stages: [[], ['cooking']],
+    cwd: [process.execPath],
+    failuresDir: [''],
+  };
+  for (const [name, values] of Object.entries(wrong))
+    for (const value of values)
+      assert.throws(() => check({ [name]: value }), { message: new RegExp(`^${name} is `) });
+  assert.throws(
+    () => check({ command: undefined, comand: [] }),
+    /no option comand; the nearest is command/,
+  );
+  assert.throws(() => readCheckOptions(['go'] as never), /the options must be an object/);
+});
+
+test('replayLab refuses a trace whose steps name a node that it does not have', () => {
+  const check = (nodes: number) =>
+    readReplayOptions({
+      command: ['go'],
+      trace: { nodes, seed: 1, steps: [{ type: 'restart', node: 'n3' }] } as never,
+    });
+  check(3);
+  assert.throws(() => check(2), /trace\.steps\.0 names n3, but trace\.nodes is 2/);
+  assert.throws(() => check(0), /trace\.nodes is wrong/);
 });
