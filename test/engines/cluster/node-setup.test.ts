@@ -17,14 +17,16 @@ import {
   flushingThreadsMax,
 } from '../../../src/engines/cluster/descriptor-need.js';
 import { intentsToEndFaults } from '../../../src/engines/cluster/end-faults.js';
-import { Board } from '../../../src/engines/cluster/index.js';
+import { Board, LocalCluster } from '../../../src/engines/cluster/index.js';
 import { shareAddresses } from '../../../src/engines/cluster/threads/mesh.js';
 import type { NodeHandle } from '../../../src/engines/cluster/threads/node-handle.js';
 import { toNodeSettings } from '../../../src/engines/cluster/threads/node-settings.js';
 import { readDescriptorsMax } from '../../../src/node/platform/index.js';
 import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
-import { cutLink, n1, n2, stub } from './fakes.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { cutLink, eventually, n1, n2, stub } from './fakes.js';
+import { withClient } from './fault-cluster.js';
 
 test('the ports count up from those of n1 unless they are free ones, and only n1 campaigns at once', () => {
   const settingsOf = (id: string, options: ClusterOptions) => {
@@ -135,4 +137,32 @@ test('faults are ended so that time and disks work again before any node restart
     { type: 'resume', target: 'all' },
     { type: 'restart', target: 'all' },
   ]);
+});
+
+test('a node whose data is gone stays dead and says why, instead of starting empty', async (t) => {
+  const dataDir = temporaryFolder(t);
+  await createClusterData({ dataDir, nodes: 1 }, async () => {});
+  const cluster = await endWithTest(t, LocalCluster.start({ dataDir, port: 0 }));
+  const { nodes, events } = cluster.view();
+  assert.deepEqual([nodes[0]?.state, events.map(({ event }) => event)], ['dead', ['crashed']]);
+  await assert.rejects(cluster.restart(n1), {
+    code: 'LETO_DATA_DAMAGED',
+    message: nodes[0]?.error,
+  });
+});
+
+test('a node that a full disk has crashed starts again with its data once the disk is repaired', async (t) => {
+  const ports = await clusterPorts();
+  const cluster = await endWithTest(t, LocalCluster.start({ nodes: 1, ...ports }));
+  await cluster.waitForReady();
+  const increment = () => withClient(cluster, n1, (client) => client.incr('a'));
+  await increment();
+  await cluster.disk(n1, { type: 'full' });
+  await assert.rejects(increment());
+  await eventually(() => cluster.view().events.some(({ event }) => event === 'crashed'));
+  assert.match(cluster.status().nodes[0]?.error ?? '', /disk/);
+  await cluster.disk(n1, { type: 'ok' });
+  await cluster.restart(n1);
+  await cluster.waitForReady();
+  assert.deepEqual([await increment(), cluster.status().nodes[0]?.error], [2, undefined]);
 });
