@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { isCpuBound } from './choose-files.js';
+import { isCpuBound, tierOf } from './choose-files.js';
 import type { OpenHandle } from './open-handles.js';
 import { FileRun, type Report } from './report.js';
 import type { Message } from './reporter.js';
@@ -21,6 +21,17 @@ const fastHeapFlags = [
   '--min-semi-space-size=16',
   '--max-semi-space-size=64',
   '--single-threaded-gc',
+];
+
+/**
+ * Most quick tests end before V8's optimizing compiler has repaid its work, and no core is spare for it. With these
+ * flags it starts later and does less. V8 renamed the second one after Node 20.
+ */
+const shortRunFlags = [
+  '--no-turbo-inlining',
+  process.versions.node.startsWith('20.')
+    ? '--interrupt-budget=500000'
+    : '--invocation-count-for-turbofan=12000',
 ];
 
 const isWindows = process.platform === 'win32';
@@ -129,6 +140,7 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
   const flags = [
     `--test-reporter=${reporter}`,
     ...(files.every(isCpuBound) ? fastHeapFlags : []),
+    ...(files.every((file) => tierOf(file) === 'quick') ? shortRunFlags : []),
     ...(rules.nodeFlags ?? []),
   ];
   const env = { ...process.env, ...rules.env };

@@ -28,7 +28,10 @@ test("a Raft log fixture exists for every released version of the state machine'
     ? `Version ${version} is already released, so raise the package's version with "npm version minor --no-git-tag-version", ` +
       'as in step 1 of docs/internals/releasing.md. If you are making this release, record its fixtures in step 3.'
     : 'Only the newest rule set may be unreleased, so make your change in that one instead of adding another.';
-  if (unrecorded) assert.fail(`Rule set ${unrecorded.number} needs a fixture if it is part of a release. ${remedy}`);
+  if (unrecorded)
+    assert.fail(
+      `Rule set ${unrecorded.number} needs a fixture if it is part of a release. ${remedy}`,
+    );
   allRuleSets.forEach(({ number }, at) => {
     assert.equal(number, at + 1);
   });
