@@ -90,17 +90,29 @@ test('a client can still log in after being throttled for wrong passwords, and g
 
 test('wrong passwords sent over HTTP count towards the per-address limit on password attempts', async (t) => {
   const node = await startLeader(t, { settings: { password: 'sesame' } });
-  const { port } = await HttpNode.start(t, node);
+  const http = await HttpNode.start(t, node);
   const { guesses } = node.service.access;
   const wrongFrom = t.mock.method(guesses, 'wrongFrom');
   const get = async (password: string) => {
     const headers = { authorization: `Bearer ${password}` };
-    return (await fetch(`http://127.0.0.1:${port}/db/a`, { headers })).status;
+    return (await http.ask('GET /db/a', undefined, headers)).status;
   };
   assert.equal(await get('open'), 401);
   assert.equal(wrongFrom.mock.callCount(), 1);
-  for (let count = 0; count < 2 * triesMax; count += 1) guesses.wrongFrom('127.0.0.1');
+  assert.deepEqual(wrongFrom.mock.calls[0]?.arguments, ['127.0.0.1']);
+  let turn = 'later';
+  t.mock.method(guesses, 'turnOf', () => turn);
+  const wait = t.mock.method(guesses, 'wait');
   assert.equal(await get('sesame'), 404);
-  t.mock.method(guesses, 'turnOf', () => 'never');
+  assert.equal(wait.mock.callCount(), 1);
+  turn = 'never';
   assert.equal(await get('sesame'), 429);
+});
+
+test('a throttled HELLO is answered in the protocol that it chooses', async (t) => {
+  const node = await startLeader(t, { settings: { password: 'sesame' } });
+  const client = await node.connect(t);
+  t.mock.method(node.service.access.guesses, 'turnOf', () => 'later');
+  assert.ok((await client.ask('hello 3 auth default sesame')) instanceof Map);
+  assert.ok(Array.isArray(await client.ask('hello 2 auth default sesame')));
 });

@@ -186,7 +186,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
 /** An asynchronous reply, such as to an admin command. The constructor reserves its slot in the reply queue. */
 export class PendingReply implements AnswerSlot {
-  readonly protocol: Protocol;
+  protocol: Protocol;
   readonly requestBytes = 0;
   readonly replyBytes = 0;
   readonly #origin: CommandOrigin;

@@ -68,7 +68,12 @@ function whenMayGuess(context: CommandContext, logIn: () => Reply): Reply | null
   const pending = new PendingReply(connection);
   connection.waitFor(pending);
   node.access.guesses.wait(address, {
-    check: () => pending.settle(run()),
+    check: () => {
+      const reply = run();
+      // HELLO is answered in the protocol that it has just chosen.
+      pending.protocol = connection.client.protocol;
+      pending.settle(reply);
+    },
     isGone: () => socket.destroyed,
   });
   return null;
