@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
+import type { AdminOutcome } from '../../../src/core/replica/index.js';
+import type { NodeAdminRequest } from '../../../src/node/server/index.js';
 import { n1, n2, n3 } from '../../core/raft/node.js';
 import type { TestClient } from './test-client.js';
 import { startCluster, startElected, type TestCluster } from './test-cluster.js';
@@ -133,4 +135,48 @@ test('RAFT TRANSFER to an isolated node times out, after which the leader resume
   assert.equal(await client.value(), `-${error}`);
   assert.equal(await leaderOf(client), n1);
   assert.equal(await writer.ask('set a b'), '+OK');
+});
+
+test('JOIN and LEAVE pass on their arguments, and their errors name the cause and the nodes at fault', async (t) => {
+  const node = await startLeader(t, { addresses: { n1: '127.0.0.1:1' } });
+  const client = await node.connect(t);
+  const commands: unknown[] = [];
+  let outcome: AdminOutcome = { type: 'done' };
+  t.mock.method(node.service, 'admin', ({ command, settle }: NodeAdminRequest) => {
+    commands.push(command);
+    setImmediate(settle, outcome);
+  });
+  await client.check(
+    ['join :2 n2', '+OK'],
+    ['join :3 n3 FORCE', '+OK'],
+    ['leave n2', '+OK'],
+    ['leave n3 force', '+OK'],
+  );
+  assert.deepEqual(commands, [
+    { type: 'addVoter', id: n2, address: '127.0.0.1:2' },
+    { type: 'addVoter', id: n3, address: '127.0.0.1:3', force: true },
+    { type: 'remove', id: n2 },
+    { type: 'remove', id: n3, force: true },
+  ]);
+  const noQuorum = { type: 'refused', reason: 'noQuorum' } as const;
+  const failures: [AdminOutcome, RegExp][] = [
+    [{ type: 'timedOut' }, /^-UNCERTAIN /],
+    [{ type: 'refused', reason: 'busy' }, /^-BUSY /],
+    [
+      { ...noQuorum, silent: [n2] },
+      /^-NOQUORUM no answer from n2, so the reachable voters would be no majority; /,
+    ],
+    [
+      { ...noQuorum, lagging: [n2, n3] },
+      /^-NOQUORUM a slow disk or a backlog on n2, n3, so the healthy voters /,
+    ],
+    [
+      { ...noQuorum, silent: [n1], lagging: [n2], learner: n3 },
+      /from n1 and a slow .* on n2, so the healthy .*, and n3 is only a learner; /,
+    ],
+  ];
+  for (const [failure, reply] of failures) {
+    outcome = failure;
+    await client.check(['leave n2', reply]);
+  }
 });

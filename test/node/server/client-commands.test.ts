@@ -74,3 +74,60 @@ test('CLIENT REPLY OFF suppresses all replies, and SKIP suppresses the next one'
   client.send('client reply off', 'get a', 'reset', 'get a');
   assert.deepEqual(await client.values(2), ['+RESET', '2']);
 });
+
+test('CLIENT LIST shows the switches, subscriptions and transaction of a connection, until RESET ends them', async (t) => {
+  const node = await startLeader(t);
+  const [client, observer] = [await node.connect(t), await node.connect(t)];
+  await observer.ask('acl setuser ann on nopass ~* &* +@all');
+  for (const [line, shown] of [
+    ['hello 3 auth ann x setname me', / name=me .* user=ann redir=-1 resp=3 /],
+    ['client setinfo LIB-NAME lib', / lib-name=lib lib-ver=\n/],
+    ['client setinfo lib-ver 1.2', / lib-name=lib lib-ver=1.2\n/],
+    ['client no-evict ON', / flags=e /],
+    ['client no-touch on', / flags=eT /],
+    ['client no-touch maybe', / flags=eT /],
+    ['client no-evict off', / flags=T /],
+    ['subscribe a', / flags=PT db=0 sub=1 psub=0 ssub=0 /],
+    ['psubscribe a', / sub=1 psub=1 ssub=0 /],
+    ['ssubscribe a', / sub=1 psub=1 ssub=1 /],
+    ['object ENCODING a', / cmd=object\|encoding /],
+    ['multi', / flags=PxT .* multi=0 /],
+    ['set key value', / multi=1 .* multi-mem=8 /],
+    [
+      'reset',
+      / name= .* flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 .* user=default redir=-1 resp=2 /,
+    ],
+  ] as const) {
+    await client.ask(line);
+    await observer.check(['client list id 1', shown]);
+  }
+  await observer.check(
+    ['client list id', '-ERR syntax error'],
+    ['client list type normal pubsub', '-ERR syntax error'],
+    ['client list id 1 x', '-ERR Invalid client ID'],
+    ['client unblock x', /^-ERR value is not an integer/],
+    ['client unblock 1 now', /^-ERR CLIENT UNBLOCK reason/],
+    ['client unblock 1', 0],
+    ['client unblock 9', 0],
+    ['client kill laddr 127.0.0.1:1', 0],
+    [`client kill laddr 127.0.0.1:${node.port}`, 1],
+  );
+});
+
+test('RESET logs the client out, and restores the configured modes for reads and writes', async (t) => {
+  const node = await startLeader(t, { settings: { password: 'sesame' } });
+  const client = await node.connect(t);
+  await client.check(
+    ['auth sesame', '+OK'],
+    ['raft reads local', '+OK'],
+    ['raft follower proxy', '+OK'],
+    ['reset', '+RESET'],
+    ['get a', /^-NOAUTH/],
+  );
+  const modes = [...node.service.connections].map(({ client }) => [
+    client.readMode,
+    client.followerMode,
+    client.isForwarder,
+  ]);
+  assert.deepEqual(modes, [['linearizable', 'error', false]]);
+});

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import type { Connection } from '../../../src/node/server/client/connection.js';
+import { stopTime, watchTimers } from '../runtime/stopped-time.js';
 import { HttpNode } from './http-node.js';
 import { startLeader } from './test-node.js';
 
@@ -120,4 +121,47 @@ test('CLIENT PAUSE rejects invalid arguments, and the client tracking subcommand
   ] as const)
     assert.deepEqual(await own.ask(line), reply, line);
   assert.match(String(await own.ask('client tracking on')), /^-ERR client side caching is not/);
+});
+
+test('a second CLIENT PAUSE neither shortens the first nor lets reads through, and a pause that has ended counts no more', async (t) => {
+  const pass = stopTime(t);
+  const node = await startLeader(t);
+  const { clientPause } = node.service;
+  const client = await node.connect(t);
+  const timers = watchTimers(t);
+  await client.check(['client pause 0', '+OK'], ['client pause 90000', '+OK']);
+  pass(10_000);
+  clientPause.begin('write', 5000);
+  client.send('get a');
+  await node.until(() => clientPause.postponedCount === 1);
+  timers.fire(80_000);
+  assert.equal(await client.value(), null);
+  await client.check(['client pause 70000 write', '+OK'], ['get a', null]);
+  timers.fire(70_000);
+});
+
+test('CLIENT PAUSE holds HTTP requests too, and waits for an HTTP write that is in flight', async (t) => {
+  const node = await startLeader(t);
+  const { clientPause } = node.service;
+  const [http, client] = [await HttpNode.start(t, node), await node.connect(t)];
+  const { mock } = t.mock.method(clientPause, 'run');
+  const submitted = t.mock.method(node.driver, 'request').mock;
+  node.isDiskWorking = false;
+  const early = http.ask('PUT /db/a', 'early');
+  await node.until(() => submitted.callCount() === 1);
+  client.send('client pause 90000 write');
+  await node.until(() => node.service.counters.commandsProcessed === 1);
+  const late = http.ask('PUT /db/a', 'late');
+  await node.until(() => mock.callCount() === 2);
+  assert.equal(client.received, '');
+  node.resumeDisk();
+  await early;
+  assert.equal((await http.ask('GET /db/a')).text, 'early');
+  assert.equal(await client.value(), '+OK');
+  await client.check(['client pause 90000 all', '+OK']);
+  const read = http.ask('GET /db/b');
+  await node.until(() => mock.callCount() === 4);
+  assert.equal(submitted.callCount(), 2);
+  clientPause.end();
+  assert.deepEqual([(await late).status, (await read).status], [200, 404]);
 });

@@ -167,3 +167,22 @@ test('a write above maxmemory is rejected with 507 and the OOM message of Redis'
   assert.equal((await http.ask('DELETE /db/a')).status, 200);
   assert.equal((await http.ask('PUT /db/b', 'x')).status, 200);
 });
+
+test('/readyz says why a node that knows a leader is not ready, while /healthz stays green', async (t) => {
+  const [, follower] = (await startElected(t)).nodes;
+  await (await follower.connect(t)).ask('get a');
+  const http = await HttpNode.start(t, follower);
+  const { raftState } = follower.replica;
+  follower.driver.stop();
+  for (const [change, answer] of [
+    [{}, /^200 ok$/],
+    [{ nowMs: raftState.nowMs + 60_000 }, /^503 out of touch/],
+    [{ id: 'n9' }, /^503 not a member/],
+    [{ staging: { leaderId: 'n1' } }, /^503 not caught up/],
+  ] as const) {
+    Object.assign(raftState, change);
+    const { status, text } = await http.ask('GET /readyz');
+    assert.match(`${status} ${text}`, answer);
+    assert.equal((await http.ask('GET /healthz')).status, 200);
+  }
+});

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import type { IncomingMessage } from 'node:http';
 import { test } from 'node:test';
+import { refuseForeign } from '../../../src/node/server/http/http-guard.js';
 import { HttpNode } from './http-node.js';
 import { startLeader } from './test-node.js';
 
@@ -176,4 +178,24 @@ test('every route except /healthz requires the password', async (t) => {
   }
   assert.equal(node.replica.machine.store.size, 0);
   assert.equal((await http.ask('GET /healthz')).text, 'ok');
+});
+
+test('on a public address, the Host header must name that address, unless the response is harmless', () => {
+  for (const [localAddress, host, isHarmless, isAllowed] of [
+    ['192.0.2.1', '192.0.2.1:80', false, true],
+    ['::ffff:192.0.2.1', '192.0.2.1', false, true],
+    ['2001:db8::1', '[2001:db8::1]', false, true],
+    ['192.0.2.1', '192.0.2.2', false, false],
+    ['192.0.2.1', 'example.com', true, true],
+    ['::ffff:127.0.0.1', 'example.com', true, false],
+    [undefined, 'example.com', true, false],
+  ] as const) {
+    const request = {
+      headers: { host },
+      headersDistinct: {},
+      socket: { localAddress },
+    } as IncomingMessage;
+    const refusal = refuseForeign(request, { scheme: 'http', ownHosts: [], isHarmless });
+    assert.equal(refusal === null, isAllowed, `${host} at ${localAddress}`);
+  }
 });

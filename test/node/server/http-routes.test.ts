@@ -99,7 +99,7 @@ for (const [path, key] of keys) {
 test('binary values written over HTTP are read back unchanged over HTTP and RESP', async (t) => {
   const node = await startLeader(t);
   const http = await HttpNode.start(t, node);
-  const value = Buffer.from(Array.from({ length: 512 }, (_, at) => at % 256));
+  const value = Buffer.from(Array.from({ length: 70_000 }, (_, at) => at % 257));
   await http.ask('PUT /db/a', value);
   const { body, headers } = await http.ask('GET /db/a');
   assert.deepEqual(body, value);

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { findCommand } from '../../../src/core/kv/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import type { TestClient, Value } from './test-client.js';
+import { assertFields, fieldsOf } from './test-client.js';
 import { settings, startLeader, type TestNode } from './test-node.js';
 
 const arity = (name: string) => `-ERR wrong number of arguments for '${name}' command`;
@@ -372,4 +373,92 @@ test('SLOWLOG is updated at the end of an event loop turn, even with no clients 
   const settle = t.mock.method(service.statistics.slowLog, 'settle').mock;
   service.turnEnded();
   assert.deepEqual([service.connections.size, settle.callCount()], [0, 1]);
+});
+
+test('CONFIG GET shows the defaults of Redis, and CONFIG SET changes all given parameters or none', async (t) => {
+  const [, client] = await connected(t);
+  await client.check(
+    ['config set slowlog-max-len 5 slowlog-log-slower-than -2', /must be between -1 and/],
+    ['config set slowlog-max-len 10001', /must be between 0 and 10000 inclusive$/],
+    ['config set slowlog-max-len -1', /must be between/],
+    ['config set latency-monitor-threshold -1', /must be between 0 and/],
+    ['config set slowlog-max-len 5 timeout', arity('config|set')],
+    ['config set notify-keyspace-events KQ', /Invalid event class character/],
+  );
+  assertFields(fieldsOf(await client.ask('config get *')), {
+    bind: '127.0.0.1',
+    'cluster-enabled': 'no',
+    databases: '16',
+    'hash-max-listpack-value': '64',
+    'latency-monitor-threshold': '0',
+    'list-max-listpack-size': '-2',
+    'notify-keyspace-events': '',
+    'set-max-intset-entries': '512',
+    'slowlog-log-slower-than': '10000',
+    'slowlog-max-len': '128',
+    'zset-max-listpack-entries': '128',
+    'zset-max-listpack-value': '64',
+  });
+  await client.check(
+    ['config set slowlog-max-len 10000 slowlog-log-slower-than 7', '+OK'],
+    ['config get slowlog*', ['slowlog-log-slower-than', '7', 'slowlog-max-len', '10000']],
+    ['config set slowlog-max-len 0 latency-monitor-threshold 0', '+OK'],
+  );
+  for (const [given, shown] of Object.entries({
+    Elg: 'glE',
+    Kdtexzhsl$g: 'AK',
+    mEA: 'AEm',
+    Knx: 'xnK',
+  })) {
+    await client.ask(`config set notify-keyspace-events ${given}`);
+    await client.check(['config get notify*', ['notify-keyspace-events', shown]]);
+  }
+});
+
+test('commands for operators check their arguments, and those that do not apply name an alternative', async (t) => {
+  const [, client] = await connected(t);
+  await client.check(
+    ['bgsave now', '-ERR syntax error'],
+    ['bgsave SCHEDULE', '+Background saving started'],
+    ['bgrewriteaof', '+Background append only file rewriting started'],
+    ['slaveof NO ONE', '+OK'],
+    ['replicaof 127.0.0.1 1', /^-ERR .* use FAILOVER/],
+    ['module load x', '-ERR modules are not supported'],
+    ['module unload x', '-ERR modules are not supported'],
+    ['DUMP a', /^-ERR unknown command 'DUMP'; .* leto-cluster export$/],
+    ['lolwut', /Redis ver\. 7\.2\.0\n$/],
+    ['lolwut version 5', /Redis ver/],
+    ['lolwut VERSION x', /^-ERR value is not an integer/],
+    ['waitaof x 0 0', /^-ERR value is not an integer/],
+    ['waitaof 0 -1 0', /must be positive$/],
+    ['failover to 127.0.0.1', '-ERR syntax error'],
+    ['failover timeout 5 6', '-ERR syntax error'],
+    ['failover TIMEOUT 5 FORCE', /requires connected replicas/],
+    ['raft log 1', '-ERR syntax error'],
+    ['raft log x 1', '-ERR syntax error'],
+    ['raft chunk 1 x', /^-ERR RAFT CHUNK takes/],
+    ['raft chunk 1 0 0', /^-ERR RAFT CHUNK takes/],
+    ['raft reads fast', /^-ERR RAFT READS takes/],
+    ['raft follower fast', /^-ERR RAFT FOLLOWER takes/],
+    ['select 99', /^-ERR/],
+    ['memory usage a', /^-ERR no database is selected/],
+    ['watch a', /^-ERR no database is selected/],
+    ['multi', '+OK'],
+    ['exec', /^-EXECABORT/],
+  );
+});
+
+test('DEBUG SLEEP blocks the thread for the given number of seconds', async (t) => {
+  const [, client] = await connected(t);
+  const { mock } = t.mock.method(Atomics, 'wait', () => 'timed-out');
+  await client.check(
+    ['debug sleep 0.25', '+OK'],
+    ['debug sleep 60', '+OK'],
+    ['debug sleep -1', /^-ERR/],
+    ['debug sleep x', /^-ERR/],
+  );
+  assert.deepEqual(
+    mock.calls.map((call) => call.arguments[3]),
+    [250, 60_000],
+  );
 });

@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.js';
 import { until } from '../../helpers/leto.js';
+import { watchTimers } from '../runtime/stopped-time.js';
 import { HttpNode } from './http-node.js';
 import { startElected } from './test-cluster.js';
-import type { TestNode } from './test-node.js';
+import { startLeader, TestNode } from './test-node.js';
 
 /** Three nodes that forward writes, and the user ann. */
 async function setUp(t: TestContext) {
@@ -160,4 +161,54 @@ test('a read is not refused because of a login or an ACL rule that its client se
   await admin.ask('acl setuser bob on nopass');
   admin.send('get a', 'acl setuser default -get', 'exists a', 'auth bob x');
   assert.deepEqual(await admin.values(4), [null, '+OK', 0, '+OK']);
+});
+
+/** Restarts a node whose log changes the default user's rules and the password of bob. It has no leader until the test says so. */
+async function restartWithUsers(t: TestContext) {
+  const before = await startLeader(t);
+  const admin = await before.connect(t);
+  for (const rules of [
+    'default -get',
+    'default +get -set',
+    'bob on >old ~* +@all',
+    'bob resetpass >new',
+  ])
+    await admin.check([`acl setuser ${rules}`, '+OK']);
+  await before.stop();
+  const node = await TestNode.start(t, { restarts: before, settings: { reads: 'local' } });
+  return { node, client: await node.connect(t), timers: watchTimers(t) };
+}
+
+test('a restarted node without a leader allows only what all rules in its log allow, and gives up on the rest after 3 s', async (t) => {
+  const { node, client, timers } = await restartWithUsers(t);
+  await client.check(['ping', '+PONG'], ['set a 1', /^-NOPERM/]);
+  assert.equal(timers.wasSet(3000), false);
+  client.send('get a');
+  await node.until(() => timers.wasSet(3000));
+  timers.fire(3000);
+  assert.match(String(await client.value()), /^-LOADING/);
+  await client.check(
+    ['eval_ro return 0', /^-LOADING/],
+    ['auth bob old', /^-WRONGPASS/],
+    ['auth bob new', /^-LOADING/],
+  );
+  const http = await HttpNode.start(t, node);
+  assert.equal((await http.ask('GET /db/a')).status, 503);
+  await node.lead();
+  await client.check(['auth bob new', '+OK']);
+  assert.equal((await http.ask('GET /db/a')).status, 404);
+});
+
+test('a login at a restarted node waits until the node has confirmed its users, whether the password is right or wrong', async (t) => {
+  for (const [line, reply] of [
+    ['hello 2 auth bob new', /^server,redis/],
+    ['auth bob old', /^-WRONGPASS/],
+  ] as const)
+    await t.test(line, async (t) => {
+      const { node, client, timers } = await restartWithUsers(t);
+      client.send(line);
+      await node.until(() => timers.wasSet(3000));
+      await node.lead();
+      assert.match(String(await client.value()), reply);
+    });
 });

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
@@ -10,6 +11,21 @@ import { Changes } from '../transport/changes.js';
  * -.
  */
 export type Value = string | number | null | readonly Value[] | ReadonlyMap<Value, Value>;
+
+/** A command, and its reply or a pattern for the text of its reply. */
+type Exchange = readonly [line: string, reply: Value | RegExp];
+
+/** Reads an array of alternating names and values, which is how RESP2 sends a map. */
+export function fieldsOf(reply: Value | undefined): Record<string, Value> {
+  assert.ok(Array.isArray(reply), String(reply));
+  return Object.fromEntries(reply.flatMap((item, at) => (at % 2 ? [[reply[at - 1], item]] : [])));
+}
+
+/** Compares only the fields that are expected. */
+export function assertFields(fields: Record<string, unknown>, expected: object): void {
+  const named = Object.keys(expected).map((name) => [name, fields[name]]);
+  assert.deepEqual(Object.fromEntries(named), expected);
+}
 
 /** A client that sends any bytes and parses replies strictly. */
 export class TestClient {
@@ -70,6 +86,23 @@ export class TestClient {
   async ask(line: string): Promise<Value> {
     this.send(line);
     return this.value();
+  }
+
+  /** Sends the commands one at a time, and checks each reply. */
+  async check(...exchanges: readonly Exchange[]): Promise<void> {
+    for (const [line, expected] of exchanges) {
+      const reply = await this.ask(line);
+      if (expected instanceof RegExp) assert.match(String(reply), expected, `${line}: ${reply}`);
+      else assert.deepEqual([line, reply], [line, expected]);
+    }
+  }
+
+  /** Resolves with the fields of a reply like that of INFO. Whole numbers are parsed. */
+  async info(line = 'info'): Promise<Record<string, string | number>> {
+    const lines = [...String(await this.ask(line)).matchAll(/^(\w+):(.*)\r$/gm)];
+    return Object.fromEntries(
+      lines.map(([, name, text = '']) => [name, /^\d+$/.test(text) ? Number(text) : text]),
+    );
   }
 
   /** Resolves with the next reply, in RESP2 or RESP3. */

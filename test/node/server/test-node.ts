@@ -61,6 +61,8 @@ export const settings: NodeSettings = {
 export interface TestNodeOptions {
   readonly settings?: Partial<NodeSettings>;
   readonly raft?: Partial<RaftOptions>;
+  /** A stopped node whose disk this one starts from. It must not have taken a snapshot. */
+  readonly restarts?: TestNode;
   readonly voters?: readonly NodeId[];
   readonly addresses?: AddressesById;
   /** Receives the node's messages; without it they are lost. */
@@ -91,7 +93,9 @@ export class TestNode {
     const all = { ...settings, ...options.settings };
     this.id = all.id;
     const { voters = [all.id], addresses } = options;
-    this.#store = storeOf({ voters, ...(addresses ? { addresses } : {}) });
+    this.#store = options.restarts
+      ? options.restarts.#store
+      : storeOf({ voters, ...(addresses ? { addresses } : {}) });
     const { id, prngSeed, maxMemoryBytes } = all;
     const own = { ...replicaDefaults, id, prngSeed, maxMemoryBytes };
     const replicaOptions = { ...defaultRaftOptions, ...options.raft, ...own };
@@ -195,4 +199,18 @@ export async function startLeader(
   const node = await TestNode.start(t, options);
   await node.lead();
   return node;
+}
+
+/**
+ * Starts a leader, and freezes it in a state whose figures all differ, so that a report cannot mix them up unnoticed: term
+ * 11, a snapshot at index 2, entries of term 1 up to index 6, commitIndex 5 and lastApplied 4. It holds three keys.
+ */
+export async function startFrozen(t: TestContext): Promise<[TestNode, TestClient]> {
+  const node = await startLeader(t, { raft: { trailingBytesMax: 0 } });
+  const client = await node.connect(t);
+  for (const line of ['set a 1', 'snapshot', 'set a 2', 'set a 3', 'set b 1', 'set c 1'])
+    await client.check([line, '+OK']);
+  node.driver.stop();
+  Object.assign(node.replica.raftState, { currentTerm: 11, commitIndex: 5, lastApplied: 4 });
+  return [node, client];
 }

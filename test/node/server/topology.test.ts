@@ -1,9 +1,12 @@
 /** Tests how clients of Redis Cluster and Redis Sentinel find the leader. */
 
 import assert from 'node:assert/strict';
+import type { TestContext } from 'node:test';
 import { test } from 'node:test';
-import { n1 } from '../../core/raft/node.js';
+import { n1, n2, n3 } from '../../core/raft/node.js';
+import { assertFields, fieldsOf, type Value } from './test-client.js';
 import { startCluster, startElected } from './test-cluster.js';
+import { settings } from './test-node.js';
 
 const moved = { settings: { follower: 'moved' } } as const;
 
@@ -113,4 +116,146 @@ test('a leader that steps down disconnects only clients that asked for followers
   assert.match(String(await client.line()), /^-UNCERTAIN/);
   await client.ended();
   assert.equal(await other.ask('ping'), '+PONG');
+});
+
+/** A frozen cluster that has committed index 3. The learner n3 has only index 1, and has been silent for 1.9 s. */
+async function startWithLaggard(t: TestContext) {
+  const cluster = await startElected(t, moved);
+  const [leader, follower] = cluster.nodes;
+  const [atLeader, atFollower] = [await leader.connect(t), await follower.connect(t)];
+  await atLeader.check(['wait 2 0', 2]);
+  cluster.isolate(n3);
+  await atLeader.check(['incr n', 1], ['incr n', 2]);
+  await atFollower.check(['get n', '2']);
+  const ids = [];
+  for (const node of cluster.nodes) {
+    node.driver.stop();
+    t.mock.method(node.service.health, 'silentMs', (id: string) => (id === n3 ? 1900 : 0));
+    Object.defineProperty(node.replica.raftState, 'configuration', {
+      value: { voters: [n1, n2], learners: [n3] },
+    });
+    ids.push(await (await node.connect(t)).ask('sentinel myid'));
+  }
+  return { atLeader, atFollower, ids, ports: cluster.nodes.map(({ port }) => port) };
+}
+
+test('INFO and CLUSTER report how far each member has replicated the log', async (t) => {
+  const { atLeader, atFollower, ids, ports } = await startWithLaggard(t);
+  const ip = '127.0.0.1';
+  const common = { master_replid: ids[0], master_repl_offset: 3 };
+  assert.deepEqual(await atLeader.info('info replication'), {
+    ...common,
+    role: 'master',
+    connected_slaves: 2,
+    slave0: `ip=${ip},port=${ports[1]},state=online,offset=3,lag=0`,
+    slave1: `ip=${ip},port=${ports[2]},state=online,offset=1,lag=1`,
+  });
+  assert.deepEqual(await atFollower.info('info replication'), {
+    ...common,
+    role: 'slave',
+    master_host: ip,
+    master_port: ports[0],
+    master_link_status: 'up',
+    master_sync_in_progress: 0,
+    slave_repl_offset: 3,
+    slave_read_only: 1,
+    connected_slaves: 0,
+  });
+  assert.deepEqual(await atLeader.info('cluster info'), {
+    cluster_state: 'ok',
+    cluster_slots_assigned: 16384,
+    cluster_slots_ok: 16384,
+    cluster_slots_pfail: 0,
+    cluster_slots_fail: 0,
+    cluster_known_nodes: 3,
+    cluster_size: 1,
+    cluster_current_epoch: 1,
+    cluster_my_epoch: 1,
+  });
+  const { slots, nodes } = fieldsOf(((await atLeader.ask('cluster shards')) as Value[])[0]);
+  assert.deepEqual(slots, [0, 16383]);
+  assert.deepEqual(
+    (nodes as Value[]).map(fieldsOf),
+    [3, 3, 1].map((offset, at) => ({
+      id: ids[at],
+      port: ports[at],
+      ip,
+      endpoint: ip,
+      role: at === 0 ? 'master' : 'replica',
+      'replication-offset': offset,
+      health: 'online',
+    })),
+  );
+  await atFollower.check(
+    [`cluster replicas ${ids[1]}`, '-ERR The specified node is not a master'],
+    ['cluster countkeysinslot 16383', 0],
+    ['cluster countkeysinslot -1', '-ERR Invalid slot'],
+    ['hello', /,mode,cluster,role,replica,/],
+    ['replicaof no one', /^-ERR a node follows/],
+    ['config get cluster-enabled', ['cluster-enabled', 'yes']],
+  );
+});
+
+test('SENTINEL describes the master and its replicas, and gives a learner the priority 0', async (t) => {
+  const { atLeader, ids, ports } = await startWithLaggard(t);
+  assert.deepEqual(fieldsOf(await atLeader.ask('sentinel master shop')), {
+    name: 'shop',
+    ip: '127.0.0.1',
+    port: `${ports[0]}`,
+    runid: ids[0],
+    flags: 'master',
+    'last-ok-ping-reply': '0',
+    'down-after-milliseconds': `${settings.electionTimeoutMsMax + 1500}`,
+    'role-reported': 'master',
+    'config-epoch': '1',
+    'num-slaves': '2',
+    'num-other-sentinels': '2',
+    quorum: '2',
+  });
+  const [voter, learner] = (await atLeader.ask('sentinel slaves shop')) as Value[];
+  assertFields(fieldsOf(voter), {
+    port: `${ports[1]}`,
+    'master-port': `${ports[0]}`,
+    'master-link-status': 'ok',
+    'slave-priority': '100',
+    'slave-repl-offset': '3',
+  });
+  assertFields(fieldsOf(learner), {
+    runid: ids[2],
+    'last-ok-ping-reply': '1900',
+    'slave-priority': '0',
+    'slave-repl-offset': '1',
+  });
+  await atLeader.check(['sentinel ckquorum shop', /^\+OK 2 usable/]);
+});
+
+test('a follower that has lost the leader and the majority names no master to Sentinel clients', async (t) => {
+  const cluster = await startElected(t, moved);
+  const [, follower] = cluster.nodes;
+  const client = await follower.connect(t);
+  cluster.isolate(n2);
+  follower.clock.advance(settings.electionTimeoutMsMax);
+  await follower.until(() => follower.replica.raftState.leaderId === null);
+  assertFields(await client.info('cluster info'), {
+    cluster_slots_ok: 0,
+    cluster_slots_pfail: 0,
+    cluster_slots_fail: 16384,
+  });
+  await client.check(
+    ['sentinel ckquorum x', '-NOQUORUM there is no leader'],
+    ['sentinel master x', /failover_in_progress/],
+    ['sentinel replicas x', /(master-link-status,err.*){2}/],
+    ['info replication', /master_link_status:down/],
+  );
+  follower.service.health.lost(n3);
+  assertFields(await client.info('cluster info'), {
+    cluster_slots_pfail: 16384,
+    cluster_slots_fail: 0,
+  });
+  await client.check(
+    ['sentinel get-master-addr-by-name x', null],
+    ['sentinel masters', []],
+    ['sentinel master x', /^-ERR No such master/],
+    ['cluster failover force', /^-NOQUORUM/],
+  );
 });

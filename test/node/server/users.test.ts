@@ -4,8 +4,12 @@
  */
 
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { type TestContext, test } from 'node:test';
+import { restoreDefaultUser } from '../../../src/node/server/index.js';
+import { startSecond, stopTime } from '../runtime/stopped-time.js';
 import { HttpNode } from './http-node.js';
+import { assertFields, fieldsOf, type Value } from './test-client.js';
 import { startElected } from './test-cluster.js';
 import { startLeader } from './test-node.js';
 
@@ -121,15 +125,201 @@ test('ACL LOG groups repeated denials and keeps at most 128 entries', async (t) 
 
 test('HTTP requests have the permissions of their user', async (t) => {
   const node = await startLeader(t);
-  const { port } = await HttpNode.start(t, node);
+  const http = await HttpNode.start(t, node);
   const admin = await node.connect(t);
   await admin.ask('acl setuser ann on >sesame +get ~k*');
   const get = async (key: string, credentials: string) => {
     const headers = { authorization: `Basic ${Buffer.from(credentials).toString('base64')}` };
-    return (await fetch(`http://127.0.0.1:${port}/db/${key}`, { headers })).status;
+    return (await http.ask(`GET /db/${key}`, undefined, headers)).status;
   };
   assert.equal(await get('k', 'ann:sesame'), 404);
   assert.equal(await get('x', 'ann:sesame'), 403);
   assert.equal(await get('k', 'ann:open'), 401);
   assert.equal(await get('x', 'anybody:open'), 404);
+  const headers = { authorization: `Basic ${btoa('ann:sesame')}` };
+  for (const [line, rule] of Object.entries({ 'PUT /db/k': '+set', 'DELETE /db/k': '+del' })) {
+    assert.equal((await http.ask(line, '', headers)).status, 403);
+    await admin.ask(`acl setuser ann ${rule}`);
+    assert.equal((await http.ask(line, '', headers)).status, 200);
+  }
+});
+
+const hashOf = (password: string) => createHash('sha256').update(password).digest('hex');
+
+test('ACL GETUSER, LIST and DRYRUN show the rules that ACL SETUSER has set', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  await client.check(
+    ['acl setuser eve on >one >two <one ~k* &news +get +publish (+set ~a ~b) (+ping)', '+OK'],
+    ['acl setuser bob nopass', '+OK'],
+    ['acl users', ['bob', 'default', 'eve']],
+    ['acl list', /^user bob off nopass .*,user default on nopass ~\* &\* \+@all,user eve on #/],
+    ['acl getuser bob', /^flags,off,nopass,passwords,,/],
+    ['acl getuser nobody', null],
+    ['acl dryrun eve get k', '+OK'],
+    ['acl dryrun eve set b 1', '+OK'],
+    ['acl dryrun eve get x', "This user has no permissions to access the 'x' key"],
+    ['acl dryrun eve publish x 1', "This user has no permissions to access the 'x' channel"],
+    ['acl dryrun eve del k', "This user has no permissions to run the 'del' command"],
+    ['acl dryrun eve get', "-ERR wrong number of arguments for 'get' command"],
+    ['acl dryrun eve nonsense', "-ERR Command 'nonsense' not found"],
+    ['acl dryrun nobody get k', "-ERR User 'nobody' not found"],
+  );
+  assert.deepEqual(fieldsOf(await client.ask('acl getuser eve')), {
+    flags: ['on'],
+    passwords: [hashOf('two')],
+    commands: '-@all +get +publish',
+    keys: '~k*',
+    channels: '&news',
+    selectors: [
+      ['commands', '-@all +set', 'keys', '~a ~b', 'channels', ''],
+      ['commands', '-@all +ping', 'keys', '', 'channels', ''],
+    ],
+  });
+  await client.check(
+    ['auth bob x', /^-WRONGPASS/],
+    ['auth eve one', /^-WRONGPASS/],
+    ['auth eve two', '+OK'],
+    ['publish x 1', /^-NOPERM .* one of the channels/],
+  );
+});
+
+test('invalid ACL commands are refused, and append nothing to the log', async (t) => {
+  const node = await startLeader(t);
+  const client = await node.connect(t);
+  for (const rule of ['+nonsense', '-@nonsense', '(~a +nonsense)', '+nonsense|get'])
+    await client.check([
+      `acl setuser ann ${rule}`,
+      `-ERR Error in ACL SETUSER modifier '${rule}': Unknown command or category name in ACL`,
+    ]);
+  await client.check(
+    [
+      'acl setuser ann (+get ~a',
+      /^-ERR Unmatched parenthesis in acl selector starting at '\(\+get/,
+    ],
+    ['acl setuser ann on <secret', /^-ERR Error in ACL SETUSER modifier '<secret': The password/],
+    ['acl setuser ann maybe', "-ERR Error in ACL SETUSER modifier 'maybe': Syntax error"],
+    ['acl setuser a\tb', /^-ERR Usernames can't contain/],
+    ['acl setuser ', /^-ERR Usernames can't contain/],
+    ['acl deluser ann default', "-ERR The 'default' user cannot be removed"],
+    ['acl cat nonsense', "-ERR Unknown category 'nonsense'"],
+    ['acl log x', /^-ERR value is not an integer/],
+    ['acl load', /^-ERR there is no ACL file/],
+  );
+  assert.equal(node.replica.raftState.log.lastIndex, 1);
+});
+
+test('ACL GENPASS returns one hex digit for every four bits, rounded up', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  for (const [bits, digits] of Object.entries({
+    '': 64,
+    ' 1': 1,
+    ' 4': 1,
+    ' 5': 2,
+    ' 9': 3,
+    ' 4096': 1024,
+  }))
+    await client.check([`acl genpass${bits}`, new RegExp(`^[0-9a-f]{${digits}}$`)]);
+  for (const bits of ['0', '4097', '-1', 'x'])
+    await client.check([`acl genpass ${bits}`, /^-ERR ACL GENPASS argument/]);
+});
+
+test('ACL LOG groups only denials that agree in reason, context, object and user, and are less than a minute apart', async (t) => {
+  const pass = stopTime(t);
+  const node = await startLeader(t);
+  const [admin, ann] = [await node.connect(t), await node.connect(t)];
+  const logged = async (line: string) => ((await admin.ask(line)) as Value[]).map(fieldsOf);
+  await admin.ask('acl setuser ann on nopass +@all -set resetchannels');
+  for (const line of [
+    'auth bob x',
+    'auth eve x',
+    'auth ann x',
+    'get x',
+    'publish x 1',
+    'set x 1',
+    'multi',
+    'get x',
+    'discard',
+  ])
+    await ann.ask(line);
+  for (const ms of [59_999, 60_000]) {
+    pass(ms);
+    await ann.ask('get x');
+  }
+  pass(1500);
+  const entries = await logged('acl log');
+  const names = ['entry-id', 'count', 'reason', 'context', 'object', 'username'];
+  assert.deepEqual(
+    entries.map((entry) =>
+      names
+        .map((name) => entry[name])
+        .join(' ')
+        .toLowerCase(),
+    ),
+    [
+      '6 1 key toplevel x ann',
+      '2 2 key toplevel x ann',
+      '5 1 key multi x ann',
+      '4 1 command toplevel set ann',
+      '3 1 channel toplevel x ann',
+      '1 1 auth toplevel auth eve',
+      '0 1 auth toplevel auth bob',
+    ],
+  );
+  assertFields(entries[1] ?? {}, {
+    'age-seconds': '61.5',
+    'timestamp-created': startSecond * 1000,
+    'timestamp-last-updated': startSecond * 1000 + 59_999,
+  });
+  for (const key of 'abcd') await ann.ask(`get ${key}`);
+  for (const [count, length] of Object.entries({ '': 10, ' 2': 2, ' -1': 0 }))
+    assert.equal((await logged(`acl log${count}`)).length, length);
+});
+
+test('only an ACL rule about passwords overrides the configured password, until the default user is restored', async (t) => {
+  // A password file with a byte order mark has two readings.
+  const node = await startLeader(t, { settings: { password: 'raw', passwordAlias: 'decoded' } });
+  const { access } = node.service;
+  const admin = await node.connect(t);
+  await admin.check(['auth raw', '+OK']);
+  const accepted = () =>
+    ['raw', 'decoded', 'new', 'any'].filter((text) => access.logIn('default', text)).join(' ');
+  for (const [rules, passwords, override] of [
+    ['-get', 'raw decoded', null],
+    ['off', '', null],
+    ['>new', 'raw decoded new', 'otherPasswords'],
+    ['resetpass >new', 'new', 'otherPasswords'],
+    ['>new <decoded', 'new', 'otherPasswords'],
+    ['<raw >decoded', 'decoded', 'otherPasswords'],
+    ['<raw', '', 'locked'],
+    ['resetpass', '', 'locked'],
+    ['nopass', 'raw decoded new any', 'open'],
+    ['nopass configpass', 'raw decoded', null],
+  ] as const) {
+    await admin.check([`acl setuser default ${rules}`, '+OK']);
+    assert.deepEqual(
+      [rules, accepted(), access.passwordOverride, access.isOpen],
+      [rules, passwords, override, override === 'open'],
+    );
+    assert.equal(await restoreDefaultUser(node.service), true);
+    assert.equal(accepted(), 'raw decoded');
+    await admin.check(['get a', null]);
+  }
+});
+
+test('a subscriber to patterns or shard channels stays connected only while its user may hear all of them', async (t) => {
+  const node = await startLeader(t);
+  const admin = await node.connect(t);
+  for (const [line, allowing, denying] of [
+    ['psubscribe a* b', '&a* (&b)', '&a? &b'],
+    ['ssubscribe ab b', '&a? (&b)', '&ab'],
+  ] as const) {
+    await admin.ask('acl setuser ann reset on nopass +@all allchannels');
+    const ann = await node.connect(t);
+    ann.send('auth ann x', line);
+    await ann.values(3);
+    await admin.check([`acl setuser ann resetchannels ${allowing}`, '+OK']);
+    await ann.check(['ping', ['pong', '']]);
+    await admin.check([`acl setuser ann resetchannels clearselectors ${denying}`, '+OK']);
+    await ann.closed();
+  }
 });

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { watchTimers } from '../runtime/stopped-time.js';
 import { startElected } from './test-cluster.js';
 import { startLeader, type TestNode } from './test-node.js';
 
@@ -233,5 +234,24 @@ test("a blocking command's timeout does not start over after a leader change", a
     const left = [...shown.matchAll(form)].map(([, timeout]) => Number(timeout));
     assert.equal(left.length, 2, wait);
     for (const timeout of left) assert.ok(timeout < given, `${wait} became ${timeout}`);
+  }
+});
+
+test('BLPOP counts its timeout in seconds, and XREAD and WAIT count theirs in milliseconds', async (t) => {
+  const node = await startLeader(t);
+  const client = await node.connect(t);
+  const { waitingClients, replicaWaits } = node.service;
+  const timers = watchTimers(t);
+  for (const [line, timeoutMs, reply] of [
+    ['blpop a 90.5', 90_500, null],
+    ['xread block 91000 streams a $', 91_000, null],
+    ['wait 1 92000', 92_000, 0],
+    // Node would fire a longer timer at once.
+    ['blpop a 9000000', 2 ** 31 - 1, null],
+  ] as const) {
+    client.send(line);
+    await node.until(() => waitingClients.size + replicaWaits.size === 1);
+    timers.fire(timeoutMs);
+    assert.equal(await client.value(), reply);
   }
 });

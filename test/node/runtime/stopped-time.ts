@@ -1,0 +1,32 @@
+/** Controls the real clocks and timers, so that a test can assert exact durations and dates. */
+import assert from 'node:assert/strict';
+import type { TestContext } from 'node:test';
+
+/** The Unix time, in seconds, at which the clocks stop. */
+export const startSecond = 1_800_000_000;
+
+/** Stops `performance.now` and `Date.now`, and returns a function that advances both. Timers keep running. */
+export function stopTime(t: TestContext): (ms: number) => void {
+  let passedMs = 0;
+  t.mock.method(performance, 'now', () => 1_000_000 + passedMs);
+  t.mock.method(Date, 'now', () => startSecond * 1000 + Math.floor(passedMs));
+  return (ms) => {
+    passedMs += ms;
+  };
+}
+
+/** Watches `setTimeout`, and lets a test fire one timer early without affecting the others. */
+export function watchTimers(t: TestContext) {
+  const { mock } = t.mock.method(globalThis, 'setTimeout');
+  const latest = (delayMs: number) => mock.calls.findLast((call) => call.arguments[1] === delayMs);
+  return {
+    wasSet: (delayMs: number) => latest(delayMs) !== undefined,
+    /** Fires the latest timer that was set with exactly this delay. */
+    fire(delayMs: number): void {
+      const call = latest(delayMs);
+      assert.ok(call, `no timer was set for ${delayMs} ms`);
+      clearTimeout(call.result);
+      (call.arguments[0] as () => void)();
+    },
+  };
+}
