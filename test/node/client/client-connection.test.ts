@@ -2,7 +2,16 @@ import assert from 'node:assert/strict';
 import { getEventListeners, once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { test } from 'node:test';
+import {
+  arrayReply,
+  bulkReply,
+  errorReply,
+  integerReply,
+  okReply,
+} from '../../../src/core/base/index.js';
 import { ClientConnection } from '../../../src/node/client/index.js';
+import { logIn } from '../../../src/node/client/log-in.js';
+import { fieldsIn, integerIn, itemsIn, stringIn } from '../../../src/node/client/reply-parts.js';
 import { endWithTest } from '../../helpers/resources.js';
 
 test('connections that share an abort signal add only one listener, and all close on abort', async (t) => {
@@ -32,4 +41,64 @@ test('ClientConnection rejects every further command once the server has closed 
   const connection = await ClientConnection.open(address, 60_000);
   await assert.rejects(connection.ask(['ping']), /the connection closed/);
   await assert.rejects(connection.ask(['ping']), /the connection closed/);
+});
+
+test('a connection collects the replies to a pipeline, and closes after an extra reply or bytes that are not RESP', async (t) => {
+  const answers = [':1\r\n-ERR no\r\n', ':2\r\n:3\r\n', 'HTTP/1.1 400 Bad Request\r\n'];
+  const server = endWithTest(
+    t,
+    createServer((socket) =>
+      socket.on('error', () => {}).on('data', () => socket.write(answers.shift() ?? '')),
+    ),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const open = () =>
+    endWithTest(
+      t,
+      ClientConnection.open(
+        { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
+        60_000,
+      ),
+    );
+  const connection = await open();
+  assert.deepEqual(await connection.askAll([['one'], ['two']]), [
+    integerReply(1),
+    errorReply('ERR no'),
+  ]);
+  assert.equal(connection.isOpen, true);
+  assert.deepEqual(await connection.ask(['three']), integerReply(2));
+  assert.equal(connection.isOpen, false);
+  await assert.rejects((await open()).ask(['four']), { foreignStart: 'HTTP/1.1 400 Bad' });
+});
+
+test('a login tries the second reading of a password file only after WRONGPASS', async () => {
+  const wrong = errorReply('WRONGPASS invalid');
+  for (const [password, passwordAlias, reply, expected] of [
+    [null, null, okReply, []],
+    ['ä', 'b', okReply, ['auth \xc3\xa4']],
+    ['a', 'b', wrong, ['auth a', 'auth b']],
+    ['a', null, wrong, ['auth a']],
+    ['a', 'b', errorReply('LOADING'), ['auth a']],
+  ] as const) {
+    const sent: string[] = [];
+    await logIn({ password, passwordAlias }, async (words) => {
+      sent.push(words.join(' '));
+      return reply;
+    });
+    assert.deepEqual(sent, expected);
+  }
+});
+
+test('a reply that is missing or of another type reads as empty', () => {
+  const replies = [bulkReply('a'), integerReply(7), okReply, errorReply('ERR')];
+  assert.deepEqual([...replies, undefined].map(stringIn), ['a', '', 'OK', '', '']);
+  assert.deepEqual([...replies, undefined].map(integerIn), [0, 7, 0, 0, 0]);
+  assert.deepEqual([...replies, undefined].flatMap(itemsIn), []);
+  assert.deepEqual(
+    [...fieldsIn(arrayReply(replies))],
+    [
+      ['a', replies[1]],
+      ['OK', replies[3]],
+    ],
+  );
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
 import {
   checkPathNames,
@@ -16,6 +16,8 @@ import {
   renamePathSync,
 } from '../../../src/node/platform/index.js';
 import { deviceOf } from '../../../src/node/platform/special-paths.js';
+import { isOnPath, shellWord } from '../../../src/node/platform/typed-commands.js';
+import { writeWhole } from '../../../src/node/platform/write-whole.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
@@ -108,4 +110,34 @@ test('/dev/null and /dev/stdout are recognized on every platform, and NUL only o
   const devicesOn = (onWindows: boolean) => paths.map((path) => deviceOf(path, onWindows));
   assert.deepEqual(devicesOn(true), ['null', 'stdout', 'null', undefined]);
   assert.deepEqual(devicesOn(false), ['null', 'stdout', undefined, undefined]);
+});
+
+test('writeWhole replaces a file completely or not at all, and leaves no other file', async (t) => {
+  const folder = temporaryFolder(t);
+  const path = join(folder, 'report');
+  for (const text of ['first', 'second']) await writeWhole(path, text);
+  failCalls(t, { call: 'renameSync', code: 'ENOSPC', path: /report/ });
+  await assert.rejects(writeWhole(path, 'third'), { code: 'ENOSPC' });
+  assert.deepEqual([readdirSync(folder), readFileSync(path, 'utf8')], [['report'], 'second']);
+});
+
+test('a suggested command quotes a path only where the shell needs it', () => {
+  for (const [word, onUnix, onWindows] of [
+    ['./für-1/a_b:c', './für-1/a_b:c', './für-1/a_b:c'],
+    ['C:\\a', "'C:\\a'", 'C:\\a'],
+    ["ann's data", "'ann'\\''s data'", '"ann\'s data"'],
+    ['', "''", '""'],
+  ] as const)
+    assert.deepEqual([shellWord(word, false), shellWord(word, true)], [onUnix, onWindows]);
+});
+
+test('a program counts as on the PATH only outside the folders that npm adds', (t) => {
+  const { PATH } = process.env;
+  t.after(() => Object.assign(process.env, { PATH }));
+  const folder = temporaryFolder(t);
+  const added = join(folder, 'node_modules');
+  mkdirSync(added);
+  for (const path of [join(folder, 'global'), join(added, 'local')]) writeFileSync(path, '');
+  process.env.PATH = [added, folder].join(delimiter);
+  assert.deepEqual(['global', 'local', 'missing'].filter(isOnPath), ['global']);
 });

@@ -17,9 +17,14 @@ import {
   findCommand,
   StateMachine,
 } from '../../../src/core/kv/index.js';
+import { encodeConfiguration } from '../../../src/core/raft/configuration.js';
+import { nodeId } from '../../../src/core/raft/index.js';
 import {
   backupFolder,
+  clusterIdIn,
   describeData,
+  holdsNodeData,
+  nodeIdIn,
   restoreBackup,
   writeBackup,
 } from '../../../src/node/runtime/index.js';
@@ -173,4 +178,80 @@ test('when applying a log entry throws, the reported error names the index and c
     assert.match(message, /at index 7 \(EXEC\): \w/);
     assert.doesNotMatch(message, /secret|object/);
   }
+});
+
+test('verifying a data folder describes its owner, vote, snapshot, log and latest members', async (t) => {
+  const folder = await writeData(t, [entryOf('set', 'a', '1')]);
+  const changes = entries(4, 3, 6).map((entry) => {
+    const members = { voters: [nodeId('n1')], learners: [nodeId(`n${entry.index}`)] };
+    return {
+      ...entry,
+      kind: 'configuration' as const,
+      data: encodeConfiguration({
+        ...members,
+        addresses: { n1: 'a:1', [`n${entry.index}`]: 'b:2' },
+      }),
+    };
+  });
+  await withData(dataOptions(folder), async ({ store }) => {
+    await store.persist(logWrite(hardState(6), changes));
+    // A new leader overwrites the last change.
+    await store.persist(
+      logWrite(
+        hardState(7, 'n3'),
+        entries(6, 1, 7).map((entry) => ({ ...entry, kind: 'noop', data: '' })),
+      ),
+    );
+  });
+  assert.deepEqual(await describeData('n1', folder), [
+    `n1 of cluster c1, in ${folder}`,
+    'format version 2, 3 writes',
+    'term 7, voted for n3',
+    `snapshot at index 2 of term 1, ${emptySnapshot.length} bytes in 1 chunks`,
+    'log from 2 to 6, in 3 runs',
+    'voters: n1 at a:1',
+    'learners: n5 at b:2',
+    'ok',
+  ]);
+  await assert.rejects(describeData('n2', folder), {
+    code: 'LETO_DATA_FOREIGN',
+    message: /holds data of n1, not of n2/,
+  });
+});
+
+test('the folder of a node that has written nothing has an owner, but nothing to back up', async (t) => {
+  const folder = temporaryFolder(t);
+  const owner = async () => [
+    holdsNodeData(folder),
+    await clusterIdIn(folder),
+    await nodeIdIn(folder),
+  ];
+  assert.deepEqual(await owner(), [false, null, null]);
+  await withData(dataOptions(folder), async () => {});
+  assert.deepEqual(await owner(), [true, 'c1', 'n1']);
+  assert.match(
+    (await describeData('n1', folder)).join('\n'),
+    /term 0, no vote\n.*\nlog is empty, in 0 runs\nvoters: n1, n2, n3\nok$/,
+  );
+  await assert.rejects(backUp(t, folder), { code: 'LETO_NODE_STATE' });
+  await assert.rejects(backUp(t, folder, 1), /its log ends at index 0; choose another node$/);
+});
+
+test('a backup of many chunks restores a folder with the given members, which can be backed up again', async (t) => {
+  const folder = await writeData(t, [
+    entryOf('setrange', 'a', '2100000', 'x'),
+    entryOf('set', 'b', '1'),
+  ]);
+  const file = `${folder}.backup`;
+  const { bytes } = await writeBackup(file, { replaces: false }, async (writer) => {
+    // A backup starts over when the snapshot that it reads is replaced.
+    await writer.begin({ ...point(1, 1), ...source });
+    await writer.add({ data: 'x'.repeat(2_200_000), checksum: 0, isLast: false });
+    return backupFolder(folder, writer, source);
+  });
+  assert.equal(bytes, readFileSync(file).length);
+  const restored = dataOptions(`${folder}-restored`, { voters: ['n1'], addresses: { n1: 'a:1' } });
+  await restoreBackup(file, () => [restored]);
+  assert.ok((await describeData('n1', restored.folder)).includes('voters: n1 at a:1'));
+  assert.deepEqual(await backUp(t, restored.folder), { index: 4, keys: 2 });
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate as turnOfTheLoop } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
+import type { ForcedEvent, StepReport } from '../../../src/core/control/index.js';
 import { defaultRaftOptions, type Message } from '../../../src/core/raft/index.js';
 import type { Replica } from '../../../src/core/replica/index.js';
 import { ClockReader } from '../../../src/node/runtime/clock-reader.js';
@@ -438,4 +439,43 @@ test('a leader warns its followers just before a long task blocks its event loop
   node.driver.runLong(100_000, run);
   await turns(4);
   assert.deepEqual(lastSent, ['LongTurn', 'LongTurn', 'LongTurn']);
+});
+
+test('a single step delays, loses or delivers one held message, or fires the earliest timer', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  setSpeed(node, 0);
+  t.mock.method(node.handlers, 'persist', (_: unknown, onPersisted: () => void) => onPersisted());
+  const transport = {
+    nextDueMs: 1,
+    deliverNext(): void {
+      this.nextDueMs = Infinity;
+    },
+  };
+  const timed = {
+    ...node,
+    transport: transport as unknown as FaultyTransport,
+    counts: { sent: new Map(), received: new Map() },
+  };
+  const step = (event: ForcedEvent | null) =>
+    new Promise<StepReport>((resolve) => forceEvent(timed, event, resolve));
+  for (const term of [1, 2, 3]) node.driver.message(appendEntries(n2, n1, term));
+  let report = await step(null);
+  for (const [type, term, heldTerms] of [
+    ['delay', 0, [2, 3, 1]],
+    ['lose', 0, [3, 1]],
+    ['message', 3, [1]],
+  ] as const) {
+    report = await step({ type, number: report.held[0]?.number ?? assert.fail() });
+    assert.deepEqual(
+      [report.term, report.held.map(({ message }) => message.term), report.nextTimerAtMs],
+      [term, heldTerms, 1],
+    );
+  }
+  report = await step({ type: 'timer' });
+  assert.deepEqual(
+    [report.role, report.nextTimerAtMs],
+    ['follower', node.replica.raftState.electionDeadlineMs],
+  );
+  node.clock.advanceTo(report.nextTimerAtMs);
+  assert.equal((await step({ type: 'timer' })).role, 'preCandidate');
 });

@@ -1,13 +1,20 @@
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { Address, NodeSettings } from '../../../src/core/control/index.js';
 import { type NodeId, nodeId } from '../../../src/core/raft/index.js';
 import { untilAllAreBlank } from '../../../src/node/runtime/first-start.js';
+import { untilConversionIsSafe } from '../../../src/node/runtime/index.js';
 import { type HistoryClaim, TcpTransport } from '../../../src/node/transport/index.js';
+import { appendEntries } from '../../core/raft/messages.js';
+import { until } from '../../helpers/leto.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { settings } from '../server/test-node.js';
+import { dataOptions, withData } from '../storage/fixtures.js';
+import { copyVersion1Folder } from '../storage/version-1-data.js';
 import { Changes } from '../transport/changes.js';
+import { framed, frameOf, helloFrame, RawClient } from '../transport/raw-peer.js';
 import { firstRuleSet, open } from '../transport/tcp-network.js';
 
 const host = '127.0.0.1';
@@ -114,4 +121,43 @@ test("waiting for peers at a node's first start can be cancelled with an AbortSi
 test("waiting for peers at a node's first start throws AbortError if the AbortSignal is already aborted", async (t) => {
   const { start } = await threeMembers(t);
   await assert.rejects(start('a', AbortSignal.abort()), { name: 'AbortError' });
+});
+
+test('a node with data of an older format waits for a majority or a leader before it may convert the data', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'n1');
+  copyVersion1Folder(dataDir);
+  const [raftPort, peerPort] = [await reservePorts(1), await reservePorts(1)];
+  const { id, clusterId } = settings;
+  const notices: string[] = [];
+  /** Lets peers connect, and then cancels the wait. Resolves with whether it had ended by itself. */
+  const endsAfter = async (peers: string[], ...frames: Buffer[]) => {
+    const stopping = new AbortController();
+    t.after(() => stopping.abort());
+    const options = { signal: stopping.signal, notice: (text: string) => notices.push(text) };
+    const waiting = untilConversionIsSafe({ ...settings, dataDir, raftPort }, options);
+    for (const peer of peers) {
+      await until(() => RawClient.connect(t, raftPort).then(Boolean, () => false));
+      const client = await RawClient.connect(t, raftPort);
+      const advertisedAddresses = { raft: { host, port: peerPort }, resp: null, http: null };
+      client.write(
+        Buffer.concat([
+          helloFrame({ clusterId, from: nodeId(peer), to: id, advertisedAddresses }),
+          ...frames,
+        ]),
+      );
+      await until(() => client.socket.bytesRead > 0 || client.socket.destroyed);
+    }
+    stopping.abort();
+    return waiting.then(
+      () => true,
+      () => false,
+    );
+  };
+  // The voters in this folder are n8 and n2.
+  assert.equal(await endsAfter(['n2', 'n5']), false);
+  assert.match(notices[0] ?? '', /^n1 has data of an older version .* the others \(n8, n2\)/);
+  assert.equal(await endsAfter(['n2', 'n8']), true);
+  assert.equal(await endsAfter(['n5'], framed(frameOf(appendEntries(nodeId('n5'), id, 9)))), true);
+  await withData(dataOptions(dataDir), async () => {});
+  assert.equal(await endsAfter([]), true);
 });

@@ -7,14 +7,17 @@ import {
   type ElectionTimer,
   type WatchLevel,
 } from '../../../src/core/control/index.js';
+import type { RaftState } from '../../../src/core/raft/index.js';
 import { busyTicksMax } from '../../../src/node/runtime/adaptive-timer.js';
 import { ClientWatch } from '../../../src/node/runtime/telemetry/client-watch.js';
 import { NodeTelemetry } from '../../../src/node/runtime/telemetry/node-telemetry.js';
+import { timerReadingMs } from '../../../src/node/runtime/telemetry/timer-reading.js';
 import { report } from '../../core/control/fixtures.js';
 import { connection } from '../../core/replica/replica-node.js';
 import { vote } from '../transport/messages.js';
 import { drive } from './driven-node.js';
 import { request } from './requests.js';
+import { stopTime } from './stopped-time.js';
 
 /** Returns the telemetry of a node that has been idle for a while. */
 function watchIdle(t: TestContext, level: WatchLevel, timer = (): ElectionTimer | null => null) {
@@ -94,4 +97,45 @@ test('an idle node samples telemetry every 100 ms while its election timer count
   assert.equal(wakeUpsIn(10_000), 10);
   move = () => ({ leftMs: timer.timeoutMs + 1, timeoutMs: timer.timeoutMs + 1 });
   assert.equal(wakeUpsIn(10_000), 10);
+});
+
+test('the reported election timer stays full while heartbeats are punctual, except in slow motion', () => {
+  for (const [electionTimeoutMsMin, nowMs, speed, readingMs] of [
+    [300, 1100, 1, 1000],
+    [300, 1101, 1, 1101],
+    [300, 1010, 0.5, 1010],
+    [90, 1070, 2, 1000],
+    [90, 1071, 2, 1071],
+  ] as const) {
+    const raft = {
+      electionDeadlineMs: 1400,
+      electionTimeoutMs: 400,
+      options: { heartbeatIntervalMs: 50, electionTimeoutMsMin },
+    } as RaftState;
+    assert.equal(timerReadingMs(raft, { nowMs, speed }), readingMs);
+  }
+});
+
+test('a node counts its messages, except lost ones, and times its syncs in milliseconds', (t) => {
+  const { telemetry } = watchIdle(t, 'none');
+  for (const isLost of [false, true, false, false]) telemetry.messageSent(vote(1), isLost);
+  for (const term of [1, 2]) telemetry.messageReceived(vote(term));
+  const pass = stopTime(t);
+  const timesMs: number[] = [];
+  const onSynced = telemetry.timedSync((ms) => timesMs.push(ms));
+  pass(8);
+  onSynced();
+  const { messagesSent, messagesReceived, syncedWrites, syncMsP99, counts } = telemetry;
+  assert.deepEqual(
+    [messagesSent, messagesReceived, syncedWrites, syncMsP99, timesMs],
+    [3, 2, 1, 8, [8]],
+  );
+  assert.deepEqual(
+    [...counts.sent, ...counts.received],
+    [
+      ['n2', 3],
+      ['n1', 2],
+    ],
+  );
+  telemetry.stop();
 });

@@ -21,9 +21,11 @@ import { temporaryFolder } from '../../helpers/resources.js';
 import {
   crashImage,
   dataOptions,
+  entries,
   hardState,
   logWrite,
   point,
+  segmentIn,
   snapshotWrites,
   withData,
 } from './fixtures.js';
@@ -167,4 +169,18 @@ test('after the disk loses an unsynced snapshot, the next snapshot survives a re
     await install(data, 4, large('fourth'));
   });
   assert.deepEqual(await withData(options, piecesOf), large('fourth'));
+});
+
+test('a chunk or a log entry that is damaged while the store is open is not handed out', async (t) => {
+  const { folder, options, file } = await withFirst(t);
+  await withData(options, async (data) => {
+    await data.store.persist(logWrite(null, entries(2, 1, 1, 'two')));
+    for (const [path, message] of [
+      [file, /checksum of a chunk/],
+      [segmentIn(folder, 1), /checksum of a run/],
+    ] as const) {
+      writeFileSync(path, readFileSync(path, 'latin1').replace('two', 'too'), 'latin1');
+      await assert.rejects(piecesOf(data), { code: 'LETO_DATA_DAMAGED', message });
+    }
+  });
 });

@@ -12,6 +12,7 @@ import { ByteWriter } from '../../../src/node/codec/index.js';
 import { DataFolder } from '../../../src/node/storage/data-folder.js';
 import type { DiskStore } from '../../../src/node/storage/disk-store.js';
 import { encodePersist } from '../../../src/node/storage/log/encoded-persist.js';
+import { hasRoomFor } from '../../../src/node/storage/snapshots/headroom.js';
 import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
@@ -104,4 +105,17 @@ test('the previous snapshot survives a power failure on a disk that ignored fsyn
   assert.equal(await writeChunk(store, 0), 'failed');
   await store.discardUnsynced();
   assert.equal(await secondChunkOf(store, 2), 'of 2');
+});
+
+test('an optional snapshot must leave 1 MiB free, unless the file system reports no size', (t) => {
+  const statfs = countCalls(t, 'statfsSync');
+  statfs.mockImplementation(() => ({ blocks: 999, bavail: 257, bsize: 4096 }));
+  assert.deepEqual([hasRoomFor('.', 4096), hasRoomFor('.', 4097)], [true, false]);
+  for (const report of [
+    () => ({ blocks: 0, bavail: 0, bsize: 4096 }),
+    () => assert.fail('unsupported'),
+  ]) {
+    statfs.mockImplementation(report);
+    assert.equal(hasRoomFor('.', 4097), true);
+  }
 });

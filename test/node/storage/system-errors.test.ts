@@ -4,16 +4,26 @@
  */
 
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, truncateSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Level } from 'level';
 import type { LetoError } from '../../../src/core/base/index.js';
-import { toDataError } from '../../../src/node/storage/data-errors.js';
+import { levelDbMissing, toDataError } from '../../../src/node/storage/data-errors.js';
 import { deleteUnusedData, verifyFolder, whileUnused } from '../../../src/node/storage/index.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, entries, fileListing, hardState, logWrite, withData } from './fixtures.js';
+import {
+  dataOptions,
+  entries,
+  fileListing,
+  hardState,
+  logWrite,
+  markIn,
+  point,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
 
 const written = entries(1, 2, 1);
 
@@ -125,4 +135,73 @@ test('stray files such as .DS_Store in a data folder are ignored', async (t) => 
     for (const name of names) writeFileSync(join(folder, place, name), 'leto-version of nothing');
   assert.equal((await verifyFolder(folder)).lastIndex, 2);
   assert.deepEqual(await entriesIn(folder), written);
+});
+
+test('an error of the system comes with the advice that fits its cause', () => {
+  for (const [error, advice] of [
+    [
+      toDataError(
+        '/x',
+        new Error('failed', { cause: levelError('IO error: Too many open files') }),
+      ),
+      /ulimit -n/,
+    ],
+    [toDataError('/x', levelError('Disk quota exceeded')), /with free space/],
+    [toDataError('/x', levelError('busy', 'EBUSY')), /virus scanner/],
+    [toDataError('/x', levelError('failed', 'EIO')), /check the disk/],
+    [toDataError('/x', levelError('held', 'LEVEL_LOCKED')), /stop that process/],
+    [
+      levelDbMissing(new Error('No native build was found')),
+      /has no prebuilt binary .* "npm rebuild classic-level"/,
+    ],
+    [levelDbMissing(new Error('bad file\nat somewhere')), /cannot be loaded \(bad file\)/],
+  ] as const)
+    assert.match(error.message, advice);
+});
+
+test('writes wait while the process has no free file descriptor, and say so once', async (t) => {
+  await withData(dataOptions(temporaryFolder(t)), async ({ store }) => {
+    const onShortage = t.mock.fn();
+    store.onShortage = onShortage;
+    failCalls(t, { call: 'openSync', code: 'EMFILE', path: /\.segment$/, times: 2 });
+    await store.persist(logWrite(hardState(1), written));
+    assert.equal(onShortage.mock.callCount(), 1);
+    t.mock.method(
+      Level.prototype,
+      'batch',
+      () => Promise.reject(levelError('Too many open files')),
+      { times: 1 },
+    );
+    const reopened = t.mock.method(Level.prototype, 'open').mock;
+    for (const write of snapshotWrites(point(1, 1), ['state'], point(1, 1)))
+      await store.persist(write);
+    assert.deepEqual([onShortage.mock.callCount(), reopened.callCount()], [2, 1]);
+    assert.deepEqual((await store.load()).entries, written.slice(1));
+  });
+});
+
+test('a running store notices that a file is gone or that an older copy has overwritten it, and then writes nothing more', async (t) => {
+  const folder = join(temporaryFolder(t), 'n1');
+  const identity = () => readFileSync(join(folder, 'node.json'), 'utf8');
+  const removed = { code: 'LETO_DISK_FAILED', message: /^[^(]* was deleted, moved or replaced/ };
+  const before = await withData(dataOptions(folder), async (data) => {
+    const olderMark = readFileSync(markIn(folder));
+    for (const write of [
+      logWrite(hardState(1), written),
+      ...snapshotWrites(point(2, 1), ['x'.repeat(300_000), 'in a file']),
+    ])
+      await data.store.persist(write);
+    for (const path of [/n1$/, /node\.json$/, /CURRENT$/, /\.segment$/, /\.chunks$/, /\.mark$/])
+      for (const code of ['ENOENT', 'EIO']) {
+        const failing = failCalls(t, { call: 'statSync', code, path });
+        if (code === 'EIO') data.checkInPlace();
+        else assert.throws(() => data.checkInPlace(), removed, `${path}`);
+        failing.end();
+      }
+    writeFileSync(markIn(folder), olderMark);
+    await assert.rejects(data.store.persist(logWrite(hardState(2), [])), removed);
+    assert.deepEqual([data.store.hasFailed, data.store.records], [true, 1]);
+    return identity();
+  });
+  assert.equal(identity(), before);
 });

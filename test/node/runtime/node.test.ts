@@ -1,0 +1,240 @@
+/** Tests how a node's parts are wired together. The nodes run in this thread, with real disks and ports and a manual clock. */
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type TestContext, test } from 'node:test';
+import { MessageChannel } from 'node:worker_threads';
+import type { FromNode, NodeSettings } from '../../../src/core/control/index.js';
+import { activityText, loadHttp, startNode } from '../../../src/node/runtime/index.js';
+import type { DataOptions } from '../../../src/node/storage/index.js';
+import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
+import { n1, n2 } from '../../core/raft/node.js';
+import { until } from '../../helpers/leto.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { ask } from '../server/http-node.js';
+import { assertFields, TestClient } from '../server/test-client.js';
+import { settings } from '../server/test-node.js';
+import { dataOptions } from '../storage/fixtures.js';
+import { ManualClock } from './manual-clock.js';
+
+/** Opens a disk, and returns a function that connects a starting node to it. */
+function openDisk(t: TestContext, options: Partial<DataOptions> = { voters: [n1] }) {
+  const { port1, port2 } = endWithTest(t, new MessageChannel());
+  new DiskServer(port2, dataOptions(temporaryFolder(t), options));
+  atEnd(t, () => {
+    port1.on('message', () => {}).postMessage({ type: 'close' });
+    return once(port1, 'close');
+  });
+  return () => {
+    const link = endWithTest(t, new MessageChannel());
+    port1.postMessage({ type: 'attach', port: link.port2 }, [link.port2]);
+    return link.port1;
+  };
+}
+
+async function start(t: TestContext, given: Partial<NodeSettings> = {}, attach = openDisk(t)) {
+  // Disk writes are timed in real time, so the election timeout must outlast any stall.
+  const own = {
+    ...settings,
+    httpPort: 0,
+    electionTimeoutMsMin: 60_000,
+    electionTimeoutMsMax: 120_000,
+    ...given,
+  };
+  const posted: FromNode[] = [];
+  const lines: string[] = [];
+  const notices: string[] = [];
+  const node = await startNode(own, attach(), {
+    clock: new ManualClock(),
+    http: await loadHttp(own),
+    post: (message) => {
+      posted.push(message);
+      if (message.type === 'hasUsers') notices.push('has users');
+      for (const event of message.type === 'events' ? message.events : [])
+        if (event.type === 'warned') notices.push(event.reason.message);
+    },
+    onDiskFailed: assert.ifError,
+    onOpen: (when) => notices.push(`open ${when}`),
+    observer: {
+      wantsCommands: true,
+      observe: (activity) => lines.push(activityText(own.id, activity)),
+    },
+  });
+  atEnd(t, () => node.stop());
+  const latest = <Type extends FromNode['type']>(type: Type) =>
+    posted.findLast(
+      (message): message is Extract<FromNode, { type: Type }> => message.type === type,
+    );
+  const { respPort, httpPort } = latest('running') ?? assert.fail();
+  const lead = async () => {
+    node.handle({ type: 'forceEvent', number: 0, event: { type: 'electionTimeout' } });
+    await until(async () => (await ask(httpPort ?? 0, 'GET /readyz')).status === 200);
+  };
+  return {
+    node,
+    lines,
+    notices,
+    latest,
+    lead,
+    respPort,
+    httpPort: httpPort ?? 0,
+    client: await TestClient.connect(t, respPort),
+  };
+}
+
+test('a node logs its clients without their values, and counts their work in its status and metrics', async (t) => {
+  const { node, client, lines, lead, latest, respPort, httpPort } = await start(t);
+  assert.equal(node.isBlank, true);
+  await lead();
+  assert.deepEqual([node.isBlank, node.mayHaveLeft], [false, false]);
+  for (const line of ['MSET a secret b secret', `get ${'k'.repeat(65)}`, 'secret'])
+    await client.ask(line);
+  const { raft_synced_writes: writes } = await client.info();
+  const status = JSON.parse((await ask(httpPort, 'GET /status')).text);
+  assertFields(status, { id: n1, role: 'leader', commitIndex: 2, respPort, httpPort });
+  await until(() => latest('report')?.report.keys === 2);
+  assertFields(
+    { ...latest('report')?.report },
+    { clients: 1, sessions: 0, usedBytes: 2 * (1 + 6 + 120) },
+  );
+  const { text } = await ask(httpPort, 'GET /metrics');
+  assert.ok(Number(writes) >= 2);
+  assert.match(text, new RegExp(`^leto_disk_sync_seconds_count ${writes}$`, 'm'));
+  assert.match(text, /^leto_command_seconds_count 2$/m);
+  const expected = [
+    `connected from 127.0.0.1:${client.socket.localPort}`,
+    'sent mset a',
+    `sent get ${'k'.repeat(64)}...`,
+    'sent an unknown command',
+    'sent info',
+    'disconnected',
+  ];
+  client.socket.end();
+  await until(() => lines.length >= expected.length);
+  assert.deepEqual(
+    lines,
+    expected.map((line) => `n1's client 1 ${line}`),
+  );
+});
+
+test('a node tells its operator once when its password is overridden or clients stop needing one, and again at a reload', async (t) => {
+  const { node, client, notices, lead, latest } = await start(t, { password: 'old' });
+  const expect = (pattern: RegExp) => assert.match(notices.splice(0).join('\n'), pattern);
+  await lead();
+  node.protect({ password: 'new', tls: null });
+  await client.check(['auth old', /^-WRONGPASS/], ['auth new', '+OK']);
+  assert.deepEqual(
+    [null, 'new'].map((password) => node.isOpenWith({ password })),
+    [true, false],
+  );
+  expect(/^$/);
+  await client.ask('acl setuser default nopass');
+  expect(/^open later\n.*configpass.*\nhas users$/);
+  await client.ask('acl setuser ann on');
+  expect(/^$/);
+  node.protect({ password: 'new', tls: null });
+  expect(/^.*configpass.*$/);
+  node.handle({ type: 'restoreDefaultUser', number: 7 });
+  await until(() => latest('defaultUserRestored') !== undefined);
+  assertFields({ ...latest('defaultUserRestored') }, { number: 7, isDone: true });
+  node.protect({ password: null, tls: null });
+  expect(/^clients now need no password.*$/);
+});
+
+test('a restarted node restores a snapshot of several chunks, and applies the log after it', async (t) => {
+  const attach = openDisk(t);
+  const before = await start(t, {}, attach);
+  assert.deepEqual(before.notices, ['open atStart']);
+  await before.lead();
+  await before.client.check(
+    ['setrange a 399999 x', 400_000],
+    ['snapshot', '+OK'],
+    ['raft chunk 2 1', /,0$/],
+    ['append a y', 400_001],
+  );
+  await before.node.stop();
+  const { client, lead } = await start(t, {}, attach);
+  await client.check(['raft reads local', '+OK'], ['strlen a', 400_000]);
+  await lead();
+  await client.check(['getrange a 399999 -1', 'xy']);
+});
+
+test('a node reports its requests and keys only while it is watched', async (t) => {
+  const { node, client, lead, latest } = await start(t);
+  const shown = () => JSON.stringify(latest('clientSide')?.change);
+  await lead();
+  await client.ask('set early 1');
+  assert.equal(shown(), undefined);
+  node.handle({ type: 'watch', level: 'changes' });
+  assert.match(shown(), /early/);
+  await client.ask('set late 1');
+  await until(() => /late.*OK/.test(shown()));
+  node.handle({ type: 'watch', level: 'none' });
+  await client.ask('set last 1');
+  assert.deepEqual(latest('clientSide')?.change, { requests: null, store: null });
+});
+
+/** Starts two nodes that find each other over TCP, by the addresses in their configuration. The first one leads. */
+async function startPair(t: TestContext) {
+  const [host, port] = ['127.0.0.1', await reservePorts(2)];
+  const members = {
+    voters: [n1, n2],
+    addresses: { n1: `${host}:${port}`, n2: `${host}:${port + 1}` },
+  };
+  const startAt = (id: typeof n1, raftPort: number) => {
+    const advertised = {
+      raft: { host, port: raftPort },
+      respHost: host,
+      httpHost: `${id}.example`,
+    };
+    return start(
+      t,
+      { id, transport: 'tcp', raftPort, advertised },
+      openDisk(t, { ...members, nodeId: id }),
+    );
+  };
+  const [leader, follower] = [await startAt(n1, port), await startAt(n2, port + 1)];
+  await until(
+    () =>
+      leader.lines.includes('n2 connected to n1') && follower.lines.includes('n1 connected to n2'),
+  );
+  await leader.lead();
+  return { leader, follower };
+}
+
+test("standalone nodes learn each other's addresses and rule sets, pass on messages, and hand over at a stop", async (t) => {
+  const { leader, follower } = await startPair(t);
+  await follower.client.check([
+    'set a 1',
+    `-not leader, leader is n1 at 127.0.0.1:${leader.respPort}`,
+  ]);
+  assert.equal(
+    (await ask(follower.httpPort, 'DELETE /db/a')).headers.location,
+    `http://n1.example:${leader.httpPort}/db/a`,
+  );
+  await follower.client.check(['subscribe news', ['subscribe', 'news', 1]]);
+  await leader.client.check(['set a 1', '+OK'], ['publish news hello', 0]);
+  assert.deepEqual(await follower.client.value(), ['message', 'news', 'hello']);
+  await follower.client.ask('reset');
+  const info = await leader.client.info();
+  assert.equal(info.raft_rule_set, info.raft_rule_set_max);
+  assert.ok(Number(info.raft_messages_sent) >= 4);
+  await until(
+    async () =>
+      (await leader.client.info()).raft_messages_sent ===
+      (await follower.client.info()).raft_messages_received,
+  );
+
+  await leader.client.ask('quit');
+  await leader.node.handOver();
+  await follower.client.check(['incr a', 2]);
+  await leader.node.stop();
+  await until(() => follower.lines.includes('n2 lost its connection to n1'));
+  await follower.client.check(['info replication', /connected_slaves:0/]);
+});
+
+test('a node that has removed itself knows that it has left', async (t) => {
+  const { leader, follower } = await startPair(t);
+  await leader.client.check(['leave n1 force', '+OK']);
+  assert.deepEqual([leader.node.mayHaveLeft, follower.node.mayHaveLeft], [true, false]);
+});
