@@ -75,7 +75,7 @@ test('an inline command of exactly 64 KiB is accepted', () => {
 });
 
 test('a line over 64 KiB is a protocol error, even if it is unterminated or arrives in pieces', () => {
-  const line = 'x'.repeat(70 * 1024);
+  const line = 'x'.repeat(64 * 1024 + 1);
   for (const text of [line, `${line}\r\n`, `"${line}`]) {
     const expected = {
       requests: [['PING']],

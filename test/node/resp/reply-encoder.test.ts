@@ -40,6 +40,9 @@ const forms: readonly (readonly [what: string, reply: Reply, resp2: string, resp
   ],
   ['the largest integer', integerReply(2n ** 63n - 1n), ':9223372036854775807\r\n'],
   ['the smallest integer', integerReply(-(2n ** 63n)), ':-9223372036854775808\r\n'],
+  ['a bigint that overflows', integerReply(2n ** 64n - 2n), ':-2\r\n'],
+  ['a number beyond 53 bits', integerReply(2 ** 62), ':4611686018427387904\r\n'],
+  ['a number that overflows', integerReply(2 ** 63), ':-9223372036854775808\r\n'],
   ['a bulk string', bulkReply('a\r\n\0\u00ff'), '$5\r\na\r\n\0\u00ff\r\n'],
   ['an empty bulk string', bulkReply(''), '$0\r\n\r\n'],
   ['null', nullReply, '$-1\r\n', '_\r\n'],
@@ -96,7 +99,8 @@ test('an error reply replaces U+010D and U+010A with dots, because they would be
 });
 
 test('a long error reply is truncated', () => {
-  const text = encodeReply(errorReply('x'.repeat(1024 * 1024)), 2);
+  assert.match(encodeReply(errorReply('x'.repeat(1024)), 2), /^-x{1024}\r\n$/);
+  const text = encodeReply(errorReply('x'.repeat(1025)), 2);
   assert.equal(text, `-${'x'.repeat(1024)}...\r\n`);
 });
 

@@ -1,20 +1,30 @@
 /** Tests how a node's parts are wired together. The nodes run in this thread, with real disks and ports and a manual clock. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { get } from 'node:https';
 import { type TestContext, test } from 'node:test';
 import { MessageChannel } from 'node:worker_threads';
-import type { FromNode, NodeSettings } from '../../../src/core/control/index.js';
-import { activityText, loadHttp, startNode } from '../../../src/node/runtime/index.js';
+import { okReply } from '../../../src/core/base/index.js';
+import type { FromNode, NodeSettings, TlsSettings } from '../../../src/core/control/index.js';
+import { ClientConnection } from '../../../src/node/client/index.js';
+import {
+  activityText,
+  loadHttp,
+  probePort,
+  startNode,
+  toTlsDialOptions,
+} from '../../../src/node/runtime/index.js';
 import type { DataOptions } from '../../../src/node/storage/index.js';
 import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
 import { n1, n2 } from '../../core/raft/node.js';
 import { until } from '../../helpers/leto.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { ask } from '../server/http-node.js';
+import { ask, replyTo } from '../server/http-node.js';
 import { assertFields, TestClient } from '../server/test-client.js';
 import { settings } from '../server/test-node.js';
 import { dataOptions } from '../storage/fixtures.js';
+import { selfSigned } from '../transport/self-signed.js';
 import { ManualClock } from './manual-clock.js';
 
 /** Opens a disk, and returns a function that connects a starting node to it. */
@@ -237,4 +247,38 @@ test('a node that has removed itself knows that it has left', async (t) => {
   const { leader, follower } = await startPair(t);
   await leader.client.check(['leave n1 force', '+OK']);
   assert.deepEqual([leader.node.mayHaveLeft, follower.node.mayHaveLeft], [true, false]);
+});
+
+test('all three ports use TLS, and switch to renewed certificates', async (t) => {
+  const [old, renewed] = [selfSigned(), selfSigned()];
+  const { node, client, latest, respPort, httpPort } = await start(t, {
+    tls: old,
+    transport: 'tcp',
+  });
+  client.send('ping');
+  await client.closed();
+  const { host } = settings;
+  const portsOpenTo = async (identity: TlsSettings) => {
+    const tls = toTlsDialOptions(identity);
+    const attempts = await Promise.allSettled([
+      endWithTest(t, ClientConnection.open({ host, port: respPort, tls }, 60_000)).then(
+        async (connection) => assert.deepEqual(await connection.ask(['quit']), okReply),
+      ),
+      replyTo(
+        get(`https://${host}:${httpPort}/status`, {
+          ...identity,
+          checkServerIdentity: () => undefined,
+          agent: false,
+        }),
+      ),
+      probePort({ host, port: latest('running')?.raftPort ?? 0 }, identity).then((kind) =>
+        assert.notEqual(kind, 'other'),
+      ),
+    ]);
+    return attempts.filter(({ status }) => status === 'fulfilled').length;
+  };
+  assert.equal(await portsOpenTo(old), 3);
+  node.protect({ password: null, tls: renewed });
+  assert.equal(await portsOpenTo(renewed), 3);
+  assert.equal(await portsOpenTo({ ...old, ca: renewed.ca }), 0);
 });

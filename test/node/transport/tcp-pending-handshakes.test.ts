@@ -4,10 +4,13 @@
  */
 
 import assert from 'node:assert/strict';
+import type { Socket } from 'node:net';
+import { PassThrough } from 'node:stream';
 import { mock, type TestContext, test } from 'node:test';
 import { nodeId } from '../../../src/core/raft/index.js';
 import { ByteWriter } from '../../../src/node/codec/index.js';
 import { encodeFrame } from '../../../src/node/transport/tcp-frames.js';
+import { PendingHandshakes } from '../../../src/node/transport/tcp-pending-handshakes.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender, vote } from './messages.js';
 import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
@@ -162,4 +165,22 @@ test('200 silent connections do not prevent a real peer from connecting', async 
   await endpoint.receivedTerm(2);
   peer.write(voteFrame(3));
   await endpoint.receivedTerm(3);
+});
+
+test('beyond 64 unfinished handshakes, the address with the most loses its oldest one', (t) => {
+  const pending = new PendingHandshakes();
+  t.after(() => pending.destroyAll());
+  const sockets = Array.from({ length: 67 }, (_, remotePort) => {
+    const socket = Object.assign(new PassThrough(), {
+      remotePort,
+      remoteAddress: remotePort < 10 ? 'few' : 'many',
+    }) as unknown as Socket;
+    pending.add(socket);
+    if (remotePort === 10) pending.release(socket);
+    return socket;
+  });
+  assert.deepEqual(
+    sockets.filter(({ destroyed }) => destroyed).map(({ remotePort }) => remotePort),
+    [11, 12],
+  );
 });

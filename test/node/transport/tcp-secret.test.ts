@@ -5,15 +5,19 @@ import { createServer, type Socket } from 'node:net';
 import { mock, type TestContext, test } from 'node:test';
 import { listen } from '../../../src/node/platform/index.js';
 import type { Protection } from '../../../src/node/transport/index.js';
-import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
+import { probePort } from '../../../src/node/transport/index.js';
+import { encodeHelloAnswer, readHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
 import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.js';
 import { makeNonce } from '../../../src/node/transport/tcp-proof.js';
+import { until } from '../../helpers/leto.js';
 import { endWithTest } from '../../helpers/resources.js';
+import { watchTimers } from '../runtime/stopped-time.js';
 import { Changes } from './changes.js';
 import { append, mebibyte, receiver, vote } from './messages.js';
 import { callingPair, DialingEndpoint, start } from './pair.js';
 import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
 import { relay, type Tampering } from './relay.js';
+import { selfSigned } from './self-signed.js';
 import { host, open } from './tcp-network.js';
 
 function withSecret(secret: string): Protection {
@@ -201,4 +205,69 @@ test('small and large messages arrive intact when a secret is set', async (t) =>
   const sent = [append(4 * mebibyte, 1), vote(2), append(64 * mebibyte, 3), vote(4)];
   fromA.send(sent);
   assert.deepEqual(await b.received(4), sent);
+});
+
+test('two nodes connect if either one has the secret as the second reading of its file', async (t) => {
+  const withAlias = { ...withSecret('with a byte order mark'), secretAlias: secret };
+  for (const [caller, called] of [
+    [withAlias, protection],
+    [protection, withAlias],
+  ] as const) {
+    const { a, fromA, call } = await callingPair(t, caller, called);
+    call();
+    await until(() => fromA.isLinked(receiver));
+    assert.deepEqual(a.reasons, []);
+  }
+});
+
+test('with TLS, both ends need a certificate that the other trusts', async (t) => {
+  const [own, foreign] = [selfSigned(), selfSigned()];
+  for (const [tls, reason] of [
+    [own, null],
+    [{ ...own, ca: foreign.ca }, /the TLS handshake failed/],
+    [{ ...foreign, ca: own.ca }, /TLS/],
+    [null, /both nodes use TLS/],
+  ] as const) {
+    const { a, b, fromA, call } = await callingPair(
+      t,
+      { secret: null, tls },
+      { secret: null, tls: own },
+    );
+    call();
+    fromA.send([vote(1)]);
+    if (reason) assert.match(String(await a.refused()), reason);
+    else await b.receivedTerm(1);
+    assert.equal(b.messages.length, reason ? 0 : 1);
+  }
+});
+
+test('a probe tells a Raft port, even one with a secret, from another program and from a port that is silent for 2 s', async (t) => {
+  const probe = ({ port }: { port: number }) => probePort({ host, port }, null);
+  assert.equal(await probe(await start(t, new DialingEndpoint(receiver), protection)), 'raft');
+  for (const answer of [Buffer.from('hello'), encodeHelloAnswer({ type: 'pulse' })])
+    assert.equal(await probe(await impostor(t, () => answer)), 'other');
+  const timers = watchTimers(t);
+  const silent = endWithTest(
+    t,
+    createServer((socket) => socket.on('error', () => {}).once('data', () => timers.fire(2000))),
+  );
+  assert.equal(
+    await probe({ port: await listen(silent, { host, port: 0, flag: '--port' }) }),
+    'silent',
+  );
+});
+
+test('the answers to a handshake keep the numbers that other releases know, and must have their exact length', () => {
+  const reasons = [
+    'version',
+    'cluster',
+    'node',
+    'secretMissing',
+    'secretUnexpected',
+    'secretMismatch',
+  ] as const;
+  for (const [number, reason] of reasons.entries())
+    assert.deepEqual([...encodeHelloAnswer({ type: 'refusal', reason })], [3, number]);
+  for (const bytes of [[], [0, 0], [1, 0], [2, 0], [3], [3, 6], [3, 0, 0], [4]])
+    assert.throws(() => readHelloAnswer(Uint8Array.from(bytes)), { code: 'LETO_DATA_DAMAGED' });
 });
