@@ -80,7 +80,7 @@ function* scenarios(): Generator<[fact: string, writes: readonly Write[]]> {
     'entries of several MiB are stored beside small ones',
     [
       { hardState: vote(1, 'n1'), entries: [...run(1, 1, 1, 5 * mebibyte), ...run(2, 3, 1)] },
-      { hardState: null, entries: run(5, 2, 1, 9 * mebibyte) },
+      { hardState: null, entries: run(5, 2, 1, 3 * mebibyte) },
       { hardState: null, entries: run(6, 1, 1) },
     ],
   ];

@@ -11,7 +11,10 @@ import {
   requestLimits,
 } from '../../../src/node/resp/index.js';
 
-const turnBytes = 4096;
+const turnBytes = 65_536;
+
+/** A chunk for each byte value, because making millions of them would take longer than decoding them. */
+const singleBytes = Array.from({ length: 256 }, (_, byte) => Buffer.of(byte));
 
 export function bytes(text: ByteString): Buffer {
   return Buffer.from(text, 'latin1');
@@ -26,7 +29,9 @@ export function decodePieces(
   const requests: RawRequest[] = [];
   let last: DecodedRequests = { requests, error: null, isAttack: false };
   for (const piece of pieces) {
-    last = decoder.decode(bytes(piece));
+    last = decoder.decode(
+      piece.length === 1 ? (singleBytes[piece.charCodeAt(0)] as Buffer) : bytes(piece),
+    );
     requests.push(...last.requests);
   }
   return { ...last, requests };
@@ -35,11 +40,11 @@ export function decodePieces(
 /** Decodes byte by byte. It yields to the event loop, so that a test's timeout can end it. */
 export async function decodeBytes(text: ByteString): Promise<readonly RawRequest[]> {
   const decoder = new RequestDecoder(requestLimits);
-  const all = bytes(text);
   const requests: RawRequest[] = [];
-  for (let at = 0; at < all.length; at += 1) {
+  for (let at = 0; at < text.length; at += 1) {
     if (at % turnBytes === 0) await setImmediate();
-    requests.push(...decoder.decode(all.subarray(at, at + 1)).requests);
+    for (const request of decoder.decode(singleBytes[text.charCodeAt(at)] as Buffer).requests)
+      requests.push(request);
   }
   return requests;
 }

@@ -130,7 +130,9 @@ test('an array header that declares 2^40 items does not allocate memory for them
 test('a reply of more than 128 MiB is refused', () => {
   const decoder = new ReplyDecoder();
   const header = '$67108864\r\n';
-  const value = bytes(`${header}${'x'.repeat(67_108_864)}\r\n`);
+  const value = Buffer.alloc(header.length + 67_108_864 + 2);
+  value.write(header);
+  value.write('\r\n', value.length - 2);
   assert.deepEqual(decoder.decode(bytes('*3\r\n')), []);
   assert.deepEqual(decoder.decode(value), []);
   assert.throws(() => decoder.decode(value), { code: 'LETO_DATA_DAMAGED' });

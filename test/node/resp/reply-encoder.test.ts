@@ -121,5 +121,8 @@ test('a reply of more than 128 MiB becomes an error, however deep its large part
     const text = encodeReply(reply, 2);
     assert.equal(text.slice(0, 100), '-ERR the reply is too large: ask for less at once\r\n');
   }
-  assert.equal(encodeReply(arrayReply([value]), 2).slice(0, 15), '*1\r\n$67108864\r\n');
+  assert.equal(
+    encodeReply(arrayReply([value]), 2).length,
+    '*1\r\n$67108864\r\n\r\n'.length + 67_108_864,
+  );
 });

@@ -67,7 +67,7 @@ test('a command is returned only when its last byte arrives', () => {
 
 test('100,000 pipelined commands in one chunk are decoded in order', () => {
   const requests = Array.from({ length: 100_000 }, (_, at) => ['SET', `key:${at}`, `${at}`]);
-  assert.deepEqual(decodeAll(encodeAll(requests)).requests, requests);
+  assert.ok(JSON.stringify(decodeAll(encodeAll(requests)).requests) === JSON.stringify(requests));
 });
 
 test('a mix of RESP arrays, inline commands and empty commands is decoded in order', () => {

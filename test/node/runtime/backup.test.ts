@@ -238,10 +238,10 @@ test('the folder of a node that has written nothing has an owner, but nothing to
 });
 
 test('a backup of many chunks restores a folder with the given members, which can be backed up again', async (t) => {
-  const folder = await writeData(t, [
-    entryOf('setrange', 'a', '2100000', 'x'),
-    entryOf('set', 'b', '1'),
-  ]);
+  const folder = await writeData(
+    t,
+    [...'abc'].map((key) => entryOf('setrange', key, '700000', 'x')),
+  );
   const file = `${folder}.backup`;
   const { bytes } = await writeBackup(file, { replaces: false }, async (writer) => {
     // A backup starts over when the snapshot that it reads is replaced.
@@ -253,5 +253,5 @@ test('a backup of many chunks restores a folder with the given members, which ca
   const restored = dataOptions(`${folder}-restored`, { voters: ['n1'], addresses: { n1: 'a:1' } });
   await restoreBackup(file, () => [restored]);
   assert.ok((await describeData('n1', restored.folder)).includes('voters: n1 at a:1'));
-  assert.deepEqual(await backUp(t, restored.folder), { index: 4, keys: 2 });
+  assert.deepEqual(await backUp(t, restored.folder), { index: 5, keys: 3 });
 });

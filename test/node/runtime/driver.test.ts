@@ -74,29 +74,40 @@ test('requests that arrive during a disk write are batched into the next write',
 
 /** Submits `count` reads at once. A few thousand of them take far longer than the time budget of one event loop turn. */
 function flood({ driver }: ReturnType<typeof drive>, count: number): void {
-  const client = connection('local');
-  const line = `mget ${'a '.repeat(50)}a`;
-  for (let at = 0; at < count; at += 1) driver.request(request(client, line));
+  const read = request(connection('local'), `mget ${'a '.repeat(50)}a`);
+  for (let at = 0; at < count; at += 1) driver.request({ ...read });
+}
+
+/** Lets a millisecond pass whenever the clock is read, so that a few hundred requests are a flood on any machine. */
+function slowDown(t: TestContext): void {
+  let nowMs = 0;
+  t.mock.method(performance, 'now', () => {
+    nowMs += 1;
+    return nowMs;
+  });
 }
 
 test('a flood of requests is spread over several event loop turns', async (t) => {
   const node = drive(t);
-  flood(node, 20_000);
+  slowDown(t);
+  flood(node, 500);
   await turns(2);
   const answered = node.handlers.answers.length;
   assert.ok(answered > 0);
-  assert.ok(answered < 20_000, 'all were taken in one turn');
-  while (node.handlers.answers.length < 20_000) await turnOfTheLoop();
+  assert.ok(answered < 500, 'all were taken in one turn');
+  while (node.handlers.answers.length < 500) await turnOfTheLoop();
   assert.ok(node.handlers.batches.length > 2);
 });
 
 test('requests spread over several event loop turns are handled in their order of arrival', async (t) => {
   const node = drive(t);
   const client = connection('local');
-  const sent = Array.from({ length: 20_000 }, () => request(client, `mget ${'a '.repeat(50)}a`));
+  slowDown(t);
+  const sent = Array.from({ length: 500 }, () => request(client, 'get a'));
   for (const each of sent) node.driver.request(each);
   while (node.handlers.answers.length < sent.length) await turnOfTheLoop();
   assert.ok(node.handlers.answers.every((answer, at) => answer.request === sent[at]));
+  assert.ok(node.handlers.batches.length > 2);
 });
 
 test('a leader sends its heartbeats during a flood of requests', async (t) => {
@@ -134,8 +145,7 @@ test('after the thread was blocked, heartbeats that arrived meanwhile are handle
 
 /** Blocks the thread, as a long garbage collection would. */
 function stall(ms: number): void {
-  const endMs = performance.now() + ms;
-  while (performance.now() < endMs);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
 test('the election timer fires even when no input arrives', async (t) => {

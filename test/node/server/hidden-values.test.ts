@@ -48,17 +48,19 @@ const word = fc.oneof(
 );
 
 test('no command shows an argument that is not a key while values are hidden', () => {
+  const samples = fc.sample(fc.array(word, { maxLength: 20, size: 'max' }), 100);
   for (const spec of allCommands()) {
     const hasMovingKeys = spec.findKeys !== undefined || spec.keys?.countAt !== undefined;
-    const property = fc.property(fc.array(word, { maxLength: 20, size: 'max' }), (drawn) => {
+    if (spec.internalTo === 'EXEC') continue;
+    for (const drawn of hasMovingKeys ? samples : samples.slice(0, 5)) {
       const args = drawn.map((text, at) => text ?? `<${at}>`);
       const keys = keysOf(spec, args).map(({ key }) => key);
       const values = args.filter((arg) => arg.startsWith('<') && !keys.includes(arg));
       for (const [place, text] of Object.entries(shownIn([spec.name, ...args])))
         for (const value of values)
-          assert.ok(!text.includes(value), `${place} shows ${value} of ${spec.name}: ${text}`);
-    });
-    if (spec.internalTo !== 'EXEC') fc.assert(property, { numRuns: hasMovingKeys ? 100 : 5 });
+          if (text.includes(value))
+            assert.fail(`${place} shows ${value} of ${spec.name} ${args}: ${text}`);
+    }
   }
 });
 

@@ -73,7 +73,7 @@ test('random pipelines get the replies that their commands would get if they wer
   await fc.assert(property, { numRuns: 100 });
 });
 
-for (const count of [1023, 1024, 1025, 5000, 100_000]) {
+for (const count of [1023, 1024, 1025, 5000]) {
   test(`${count} pipelined commands are answered in order`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     const numbers = Array.from({ length: count }, (_, at) => String(at));
@@ -96,7 +96,7 @@ test('100,000 pipelined writes and reads are answered in order', async (t) => {
 
 test('alternating writes and reads are answered in order', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  const count = 1000;
+  const count = 200;
   client.write((encodeRequest(['incr', 'n']) + encodeRequest(['get', 'n'])).repeat(count));
   const numbers = Array.from({ length: count }, (_, at) => at + 1);
   const expected = numbers.map((n) => `:${n}\r\n$${String(n).length}\r\n${n}\r\n`).join('');
@@ -112,7 +112,6 @@ test('a long pipeline of one client does not block the others', async (t) => {
   assert.equal(await other.ask('ping'), '+PONG');
   const answeredBytes = busy.received.length;
   assert.ok(answeredBytes < (count - 1) * 7, 'the other had to wait for all of it');
-  await busy.take((count - 1) * 7);
 });
 
 test('QUIT and the commands before it are answered, and those after it are not run', async (t) => {

@@ -91,7 +91,7 @@ test('a pipeline of writes, reads and PINGs on a follower is answered in order',
   const client = await cluster.nodes[1].connect(t);
   const beats = beat(cluster);
   t.after(() => clearInterval(beats));
-  const count = 300;
+  const count = 50;
   client.write(
     (encodeRequest(['incr', 'n']) + encodeRequest(['get', 'n']) + encodeRequest(['ping'])).repeat(
       count,

@@ -12,6 +12,9 @@ import { Changes } from '../transport/changes.js';
  */
 export type Value = string | number | null | readonly Value[] | ReadonlyMap<Value, Value>;
 
+/** Yields a condition to wait for whenever it lacks bytes. A promise for each item would make long replies slow. */
+type Parser<T> = Generator<() => boolean, T, void>;
+
 /** A command, and its reply or a pattern for the text of its reply. */
 type Exchange = readonly [line: string, reply: Value | RegExp];
 
@@ -106,8 +109,34 @@ export class TestClient {
   }
 
   /** Resolves with the next reply, in RESP2 or RESP3. */
-  async value(): Promise<Value> {
-    const line = await this.line();
+  value(): Promise<Value> {
+    return this.#parse(this.#value());
+  }
+
+  /** Resolves with the next `count` replies. */
+  values(count: number): Promise<Value[]> {
+    return this.#parse(this.#values(count));
+  }
+
+  /** Resolves with the next line, without its CRLF. */
+  line(): Promise<string> {
+    return this.#parse(this.#line());
+  }
+
+  /** Resolves with the next `length` bytes. */
+  take(length: number): Promise<ByteString> {
+    return this.#parse(this.#take(length));
+  }
+
+  async #parse<T>(parser: Parser<T>): Promise<T> {
+    for (let step = parser.next(); ; step = parser.next()) {
+      if (step.done) return step.value;
+      await this.#changes.until(step.value);
+    }
+  }
+
+  *#value(): Parser<Value> {
+    const line = yield* this.#line();
     const count = Number(line.slice(1));
     switch (line[0]) {
       case '+':
@@ -118,40 +147,37 @@ export class TestClient {
       case '_':
         return null;
       case '$':
-        return count < 0 ? null : (await this.take(count + 2)).slice(0, -2);
+        return count < 0 ? null : (yield* this.#take(count + 2)).slice(0, -2);
       case '*':
       case '>':
-        return count < 0 ? null : this.values(count);
+        return count < 0 ? null : yield* this.#values(count);
       case '%':
-        return this.#pairs(count);
+        return yield* this.#pairs(count);
       default:
         throw new Error(`not a reply: ${line}`);
     }
   }
 
-  /** Resolves with the next `count` replies. */
-  async values(count: number): Promise<Value[]> {
+  *#values(count: number): Parser<Value[]> {
     const values: Value[] = [];
-    while (values.length < count) values.push(await this.value());
+    while (values.length < count) values.push(yield* this.#value());
     return values;
   }
 
-  async #pairs(count: number): Promise<Map<Value, Value>> {
+  *#pairs(count: number): Parser<Map<Value, Value>> {
     const pairs = new Map<Value, Value>();
-    while (pairs.size < count) pairs.set(await this.value(), await this.value());
+    while (pairs.size < count) pairs.set(yield* this.#value(), yield* this.#value());
     return pairs;
   }
 
-  /** Resolves with the next line, without its CRLF. */
-  async line(): Promise<string> {
-    await this.#changes.until(() => this.#received.includes('\r\n'));
-    const text = await this.take(this.#received.indexOf('\r\n') + 2);
-    return text.slice(0, -2);
+  *#line(): Parser<string> {
+    const hasLine = () => this.#received.includes('\r\n');
+    if (!hasLine()) yield hasLine;
+    return (yield* this.#take(this.#received.indexOf('\r\n') + 2)).slice(0, -2);
   }
 
-  /** Resolves with the next `length` bytes. */
-  async take(length: number): Promise<ByteString> {
-    await this.#changes.until(() => this.#received.length >= length);
+  *#take(length: number): Parser<ByteString> {
+    if (this.#received.length < length) yield () => this.#received.length >= length;
     const taken = this.#received.slice(0, length);
     this.#received = this.#received.slice(length);
     return taken;

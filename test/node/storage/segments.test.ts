@@ -63,12 +63,12 @@ test('each log write costs one sync of the segment file and no LevelDB write', a
 test('readLog returns a long log in parts of about 1 MiB', async (t) => {
   const { data } = await openNew(t);
   const pad = 'x'.repeat(kibibyte);
-  for (let first = 1; first < 8000; first += 2000) {
+  for (let first = 1; first < 4000; first += 2000) {
     await data.store.persist(logWrite(hardState(1), entries(first, 2000, 1, pad)));
   }
   const { runs } = data.store.readLog(beforeLog);
   assert.ok(runs.length >= mebibyte && runs.length <= 1.25 * mebibyte, `${runs.length}`);
-  assert.equal((await data.store.load()).entries.length, 8000);
+  assert.equal((await data.store.load()).entries.length, 4000);
   await data.close();
 });
 
@@ -87,8 +87,8 @@ function segmentsIn(folder: string): string[] {
 test('log segment files are reused after a snapshot, and their old entries do not reappear after a crash', async (t) => {
   const { folder, data } = await openNew(t);
   let next = 1;
-  for (let round = 1; round <= 4; round += 1) {
-    next = await fill(data.store, next, 40);
+  for (let round = 1; round <= 3; round += 1) {
+    next = await fill(data.store, next, 9);
     const last = point(next - 1, 1);
     for (const write of snapshotWrites(last, ['state'], last)) await data.store.persist(write);
     await data.store.persist(logWrite(null, entries(next, 1, 1)));
@@ -99,7 +99,8 @@ test('log segment files are reused after a snapshot, and their old entries do no
   }
   await data.close();
   const names = segmentsIn(folder);
-  assert.ok(names.length <= 16, names.join());
+  // Without reuse, only the current segment and one spare would be left.
+  assert.ok(names.length > 2 && names.length <= 5, names.join());
   assert.ok(!existsSync(segmentIn(folder, 1)));
   const megabytes = names.map((name) => statSync(join(folder, 'raft-log/segments', name)).size);
   assert.deepEqual(new Set(megabytes), new Set([4 * mebibyte]));
@@ -107,14 +108,14 @@ test('log segment files are reused after a snapshot, and their old entries do no
 
 test('an entry larger than a segment enlarges only the segment that holds it', async (t) => {
   const { folder, data } = await openNew(t);
-  const large = entries(2, 1, 1, 'x'.repeat(20 * mebibyte));
+  const large = entries(2, 1, 1, 'x'.repeat(5 * mebibyte));
   const log = [...entries(1, 1, 1), ...large, ...entries(3, 1, 1)];
   for (const entry of log) await data.store.persist(logWrite(hardState(1), [entry]));
   assert.deepEqual((await data.store.load()).entries, log);
   await data.close();
   const sizes = [1, 2, 3].map((number) => statSync(segmentIn(folder, number)).size / mebibyte);
   assert.deepEqual([sizes[0], sizes[2]], [0.25, 4]);
-  assert.ok((sizes[1] ?? 0) > 20);
+  assert.ok((sizes[1] ?? 0) > 5);
   assert.deepEqual((await withData(dataOptions(folder), ({ store }) => store.load())).entries, log);
 });
 

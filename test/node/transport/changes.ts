@@ -16,6 +16,7 @@ export class Changes {
 
   /** Resolves when `holds` returns true; rejects after a minute. */
   until(holds: () => boolean): Promise<void> {
+    if (holds()) return Promise.resolve();
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => settle(() => reject(timeoutError(holds))), timeoutMs);
       const settle = (finish: () => void) => {
@@ -27,7 +28,6 @@ export class Changes {
         if (holds()) settle(resolve);
       };
       this.#checks.add(check);
-      check();
     });
   }
 }

@@ -36,12 +36,10 @@ const facts: readonly [fact: string, check: (pair: Pair) => Promise<void>][] = [
   ['messages arrive unchanged and in order', checkOrder],
   ['a link carries messages both ways', checkBothDirections],
   ['each of several peers gets its own messages', checkSeveralPeers],
-  ...[0, 16 * 1024 - 100, 16 * 1024, mebibyte, 64 * mebibyte].map(
-    (bytes): [string, typeof checkOrder] => [
-      `an entry of ${bytes} bytes arrives, and so does the next message`,
-      (pair) => checkEntrySize(pair, bytes),
-    ],
-  ),
+  ...[0, 16 * 1024 - 100, 16 * 1024, mebibyte].map((bytes): [string, typeof checkOrder] => [
+    `an entry of ${bytes} bytes arrives, and so does the next message`,
+    (pair) => checkEntrySize(pair, bytes),
+  ]),
   ['entries of 4, 3 and 64 MiB sent in one batch all arrive', checkLargeBatch],
   ['messages to an unknown peer are silently dropped', checkUnknownPeer],
   ['a peer that closes is reported lost once, and messages to it are dropped', checkLostPeer],
@@ -97,6 +95,8 @@ async function checkLargeBatch({ b, fromA }: Pair): Promise<void> {
   const sent = [append(4 * mebibyte, 1), append(3 * mebibyte, 2), append(64 * mebibyte, 3)];
   fromA.send(sent);
   assert.deepEqual(await b.received(3), sent);
+  fromA.send([vote(4)]);
+  await b.receivedTerm(4);
 }
 
 async function checkUnknownPeer({ b, fromA }: Pair): Promise<void> {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
-import { nodeId } from '../../../src/core/raft/index.js';
+import { nodeId, type Term } from '../../../src/core/raft/index.js';
 import { PortTransport } from '../../../src/node/transport/index.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { Endpoint } from './endpoint.js';
@@ -17,7 +17,7 @@ function linked(t: TestContext) {
   const { port1, port2 } = endWithTest(t, new MessageChannel());
   transport.link(receiver, port1);
   endWithTest(t, transport);
-  return { endpoint, transport, port: port2 };
+  return { endpoint, transport, port: port2, ownPort: port1 };
 }
 
 function* waiting(port: MessagePort): Generator<Uint8Array> {
@@ -37,11 +37,14 @@ test('a batch of messages to one peer is posted as a single string frame', (t) =
 });
 
 test('the send queue for an unresponsive peer is bounded, and excess messages are dropped', (t) => {
-  const { transport, port } = linked(t);
+  const { transport, ownPort } = linked(t);
+  let frames = 0;
+  ownPort.postMessage = () => {
+    frames += 1;
+  };
   const message = append(mebibyte);
   for (let count = 0; count < 300; count += 1) transport.send([message]);
-  const frames = [...waiting(port)].length;
-  assert.ok(frames >= 64 && frames <= 130, `${frames} frames wait`);
+  assert.equal(frames, 128);
 });
 
 test('the MessagePort transport delivers 200 MiB without loss to a peer that keeps reading', async (t) => {
@@ -50,12 +53,13 @@ test('the MessagePort transport delivers 200 MiB without loss to a peer that kee
   const other = new PortTransport(receiver, peer);
   t.after(() => other.close());
   other.link(sender, port);
+  const message = append(mebibyte);
   for (let term = 1; term <= 200; term += 1) {
-    transport.send([append(mebibyte, term)]);
+    transport.send([{ ...message, term: term as Term }]);
     await peer.receivedTerm(term);
+    assert.equal(peer.messages.splice(0).length, 1);
     await setImmediate();
   }
-  assert.equal(peer.messages.length, 200);
 });
 
 test("connecting a restarted peer through a new MessagePort closes the peer's previous port", async (t) => {

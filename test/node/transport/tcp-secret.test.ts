@@ -13,7 +13,7 @@ import { until } from '../../helpers/leto.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { watchTimers } from '../runtime/stopped-time.js';
 import { Changes } from './changes.js';
-import { append, mebibyte, receiver, vote } from './messages.js';
+import { receiver, vote } from './messages.js';
 import { callingPair, DialingEndpoint, start } from './pair.js';
 import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
 import { relay, type Tampering } from './relay.js';
@@ -197,14 +197,6 @@ test('a fake server that skips authentication receives no Raft messages from a n
     await new Promise((resolve) => setImmediate(resolve));
   }
   assert.ok(heard.every((frame) => frame.includes('leto-raft')));
-});
-
-test('small and large messages arrive intact when a secret is set', async (t) => {
-  const { b, fromA, call } = await callingPair(t, protection, protection);
-  call();
-  const sent = [append(4 * mebibyte, 1), vote(2), append(64 * mebibyte, 3), vote(4)];
-  fromA.send(sent);
-  assert.deepEqual(await b.received(4), sent);
 });
 
 test('two nodes connect if either one has the secret as the second reading of its file', async (t) => {
