@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { bulkReply, mapReply } from '../../../src/core/base/index.js';
+import { arrayReply, bulkReply, mapReply } from '../../../src/core/base/index.js';
 import {
   encodeReply,
   encodeReplyPieces,
@@ -12,6 +12,7 @@ import {
   requestLimits,
 } from '../../../src/node/resp/index.js';
 import { bufferedBytesMax } from '../../../src/node/resp/large-request.js';
+import { longBulksOf } from '../../../src/node/resp/reply-encoder.js';
 import { fc } from '../../helpers/fast-check.js';
 import { bytes, decodeAll, decodePieces, encodeAll } from './decoding.js';
 
@@ -89,4 +90,12 @@ test('a map reply with a large value is encoded in pieces of at most 64 KiB', ()
     assert.equal(pieces.join(''), encodeReply(reply, protocol));
     assert.ok(pieces.every(({ length }) => length <= 64 * 1024));
   }
+});
+
+test('the long strings of a reply are found at any depth, unless the reply is too large to be sent', () => {
+  const nested = arrayReply([bulkReply('abc'), mapReply([[bulkReply('ab'), bulkReply('abcd')]])]);
+  assert.deepEqual(longBulksOf(nested, 3), ['abc', 'abcd']);
+  const tooLarge = arrayReply(Array(129).fill(bulkReply('x'.repeat(1024 * 1024))));
+  assert.equal(longBulksOf(tooLarge, 3).length, 0);
+  assert.match(String(encodeReplyPieces(tooLarge, 2).next().value), /^-ERR the reply is too large/);
 });

@@ -137,7 +137,11 @@ test('a second CLIENT PAUSE neither shortens the first nor lets reads through, a
   timers.fire(80_000);
   assert.equal(await client.value(), null);
   await client.check(['client pause 70000 write', '+OK'], ['get a', null]);
+  client.send('nonsense', 'set', 'publish news x');
+  assert.match(String(await client.values(2)), /^-ERR unknown command.*-ERR wrong number/);
+  await node.until(() => clientPause.postponedCount === 1);
   timers.fire(70_000);
+  assert.equal(await client.value(), 0);
 });
 
 test('CLIENT PAUSE holds HTTP requests too, and waits for an HTTP write that is in flight', async (t) => {

@@ -194,3 +194,9 @@ test('a graceful stop replies to in-flight commands and runs no new ones', async
   await finished;
   assert.equal(node.replica.machine.store.value('a'), '1');
 });
+
+test('a client that begins a TLS handshake on a plain port is disconnected without a reply', async (t) => {
+  const [, client] = await connected(t);
+  client.write('\x16\x03\x01');
+  assert.equal(await client.closed(), '');
+});

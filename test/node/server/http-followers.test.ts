@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
+import type { Message } from '../../../src/core/raft/index.js';
 import { n1 } from '../../core/raft/node.js';
+import { stopTime } from '../runtime/stopped-time.js';
 import { HttpNode, replyTo } from './http-node.js';
 import { startCluster, startElected, type TestCluster } from './test-cluster.js';
 import { startLeader } from './test-node.js';
@@ -185,4 +187,21 @@ test('/readyz says why a node that knows a leader is not ready, while /healthz s
     assert.match(`${status} ${text}`, answer);
     assert.equal((await http.ask('GET /healthz')).status, 200);
   }
+});
+
+test('an HTTP write during a leadership transfer waits, and is then redirected to the new leader', async (t) => {
+  stopTime(t);
+  const cluster = await startElected(t);
+  const [leader] = cluster.nodes;
+  const [old, next] = await httpOf(t, cluster);
+  const held: Message[] = [];
+  cluster.shouldDrop = (message) => message.type === 'TimeoutNow' && held.push(message) > 0;
+  (await leader.connect(t)).send('raft transfer n2');
+  await leader.until(() => held.length > 0);
+  const submitted = t.mock.method(leader.driver, 'request').mock;
+  const reply = old.ask('DELETE /db/a');
+  await leader.until(() => submitted.callCount() === 1);
+  cluster.shouldDrop = () => false;
+  cluster.deliver(held);
+  assert.equal((await reply).headers.location, `http://127.0.0.1:${next.port}/db/a`);
 });

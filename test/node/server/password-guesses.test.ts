@@ -64,7 +64,10 @@ test('while logins are throttled, a wrong password delays the next attempt, but 
 
 test('the queue of throttled password attempts is limited per address', (t) => {
   const { guesses, wait } = throttledAddress(t);
-  for (let count = 0; count < waitingMax; count += 1) wait('x');
+  for (let count = 0; count < waitingMax; count += 1) {
+    assert.equal(guesses.turnOf('10.0.0.1'), 'later');
+    wait('x');
+  }
   assert.equal(guesses.turnOf('10.0.0.1'), 'never');
   assert.equal(guesses.turnOf(other), 'now');
 });
@@ -73,6 +76,12 @@ test('IPv6 addresses in the same /64 share one limit on password attempts', (t) 
   const { guesses } = throttledAddress(t, '2001:db8::1');
   assert.equal(guesses.turnOf('2001:db8:0:0:7::2'), 'later');
   assert.equal(guesses.turnOf('2001:db8:0:1::1'), 'now');
+  assert.equal(guesses.turnOf('2001:db8::1:2:3:4:5'), 'now');
+  // IPv4 clients of a port that also serves IPv6 all have the same prefix.
+  for (let count = 0; count < triesMax; count += 1) guesses.wrongFrom('::ffff:10.0.0.1');
+  assert.equal(guesses.turnOf('::ffff:10.0.0.2'), 'now');
+  for (const address of ['2001:db8::', '2001:db8:0:0:1:2:3:4'])
+    assert.equal(guesses.turnOf(address), 'later');
 });
 
 test('a client can still log in after being throttled for wrong passwords, and gets its replies in order', async (t) => {

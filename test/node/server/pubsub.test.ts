@@ -126,6 +126,11 @@ test('SUBSCRIBE beyond the subscription limit is rejected', async (t) => {
   const names = Array.from({ length: subscriptionsMax + 1 }, (_, at) => at).join(' ');
   assert.match(String(await client.ask(`subscribe ${names}`)), /^-ERR too many subscriptions/);
   assert.equal(await client.ask('get a'), null);
+  await client.ask('psubscribe a');
+  await client.check(
+    [`subscribe${' a'.repeat(subscriptionsMax)}`, /^-ERR too many/],
+    [`subscribe${' a'.repeat(subscriptionsMax - 1)}`, ['subscribe', 'a', 2]],
+  );
 });
 
 test('a subscriber that does not read is disconnected before it uses much memory', async (t) => {

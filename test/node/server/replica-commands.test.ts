@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { n1, n2 } from '../../core/raft/node.js';
+import { stopTime, watchTimers } from '../runtime/stopped-time.js';
 import { startElected } from './test-cluster.js';
 
 test('WAIT returns the number of followers that have stored the writes of the connection', async (t) => {
@@ -98,4 +99,20 @@ test('FAILOVER TO transfers leadership to the named follower', async (t) => {
   assert.equal(await client.value(), '+OK');
   assert.match(String(await client.ask('failover')), /^-ERR FAILOVER is not valid when server/);
   assert.notEqual(other.replica.raftState.leaderId, n1);
+});
+
+test('a WAIT that moves to a new leader keeps the rest of its timeout, and can be ended there with an error', async (t) => {
+  const pass = stopTime(t);
+  const [old, next] = (await startElected(t, { settings: { follower: 'proxy' } })).nodes;
+  const [client, admin] = [await old.connect(t), await old.connect(t)];
+  const timers = watchTimers(t);
+  client.send('wait 3 90000');
+  await old.until(() => old.service.replicaWaits.size === 1);
+  pass(20_000);
+  await admin.check(['raft transfer n2', '+OK']);
+  await next.until(() => next.service.replicaWaits.size === 1);
+  assert.ok(timers.wasSet(70_000));
+  const forwarded = [...next.service.connections].find(({ isWaiting }) => isWaiting);
+  await (await next.connect(t)).check([`client unblock ${forwarded?.client.id} error`, 1]);
+  assert.match(String(await client.value()), /^-UNBLOCKED client unblocked/);
 });

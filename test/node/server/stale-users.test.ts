@@ -212,3 +212,28 @@ test('a login at a restarted node waits until the node has confirmed its users, 
       assert.match(String(await client.value()), reply);
     });
 });
+
+test('a node that joins a cluster with users serves nobody until it has caught up', async (t) => {
+  const node = await TestNode.start(t, { settings: { joinsClusterWithUsers: true } });
+  const http = await HttpNode.start(t, node);
+  const timers = watchTimers(t);
+  const reply = http.ask('GET /db/a?relaxed=true');
+  await node.until(() => timers.wasSet(3000));
+  await node.lead();
+  assert.equal((await reply).status, 404);
+});
+
+test('a node that catches up ends a monitor and refuses a waiting script that were admitted under outdated rules', async (t) => {
+  const { cluster, follower, admin, logIn, catchUp } = await setUp(t);
+  const ann = await logIn(follower);
+  cluster.shouldDrop = ({ to, type }) => to === follower.id && type === 'AppendEntries';
+  await admin.ask('acl setuser ann -monitor -get');
+  follower.clock.advance(5);
+  const monitor = await logIn(follower);
+  await monitor.check(['monitor', '+OK']);
+  ann.send("eval_ro return(redis.call('get','a')) 0");
+  assert.match(String(await monitor.value()), /eval_ro/);
+  await catchUp();
+  assert.equal(await ann.value(), '-NOPERM the ACL rules changed while this command was waiting');
+  await monitor.closed();
+});

@@ -288,3 +288,32 @@ test('a rejected EXEC discards the transaction and replies EXECABORT', async (t)
     null,
   ]);
 });
+
+test('a transaction may hold the quick commands of the server, but not CLIENT LIST or CLIENT REPLY', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  for (const line of [
+    'echo a',
+    'time',
+    'role',
+    'lastsave',
+    'lolwut',
+    'unwatch',
+    'config get save',
+    'slowlog len',
+    'client id',
+    'client unblock 9',
+    'spublish a b',
+  ])
+    await client.check(['multi', '+OK'], [line, '+QUEUED'], ['exec', /^[^-]/]);
+  for (const line of ['client LIST', 'client reply off'])
+    await client.check(
+      ['multi', '+OK'],
+      [line, '-ERR Command not allowed inside a transaction'],
+      ['exec', /^-EXECABORT/],
+    );
+});
+
+test('an EXEC that a follower refuses gets the error, not the null that means a changed key', async (t) => {
+  const client = await (await startElected(t)).nodes[1].connect(t);
+  await client.check(['multi', '+OK'], ['set a 1', '+QUEUED'], ['exec', /^-not leader/]);
+});

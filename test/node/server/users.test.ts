@@ -323,3 +323,28 @@ test('a subscriber to patterns or shard channels stays connected only while its 
     await ann.closed();
   }
 });
+
+test("the nodes' own user needs their shared secret, which exists only once there are users", async (t) => {
+  const node = await startLeader(t);
+  const { access } = node.service;
+  assert.equal(access.logInNode(' node', ''), null);
+  await (await node.connect(t)).ask('acl setuser ann on');
+  const [, name = '', secret = ''] = access.login() ?? [];
+  assert.match(secret, /^[0-9a-f]{64}$/);
+  assert.ok(access.logInNode(name, secret));
+  assert.deepEqual(
+    [access.logInNode(name, 'wrong'), access.logInNode('ann', secret)],
+    [null, null],
+  );
+});
+
+test('a blocked client is disconnected when its user is deleted', async (t) => {
+  const node = await startLeader(t);
+  const [admin, ann] = [await node.connect(t), await node.connect(t)];
+  await admin.ask('acl setuser ann on nopass ~* +@all');
+  await ann.ask('auth ann x');
+  ann.send('blpop a 0');
+  await node.until(() => node.service.waitingClients.size === 1);
+  await admin.ask('acl deluser ann');
+  assert.equal(await ann.closed(), '');
+});

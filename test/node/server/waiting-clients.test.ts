@@ -255,3 +255,25 @@ test('BLPOP counts its timeout in seconds, and XREAD and WAIT count theirs in mi
     assert.equal(await client.value(), reply);
   }
 });
+
+test('a timeout during the retry of a blocked command loses no element, and ends the wait if the retry finds none', async (t) => {
+  const node = await startLeader(t);
+  const [client, other] = [await node.connect(t), await node.connect(t)];
+  const timers = watchTimers(t);
+  for (const [line, reply] of [
+    ['rpush a x', ['a', 'x']],
+    ['set b x', null],
+  ] as const) {
+    client.send('blpop a 90');
+    await node.until(() => node.service.waitingClients.size === 1);
+    // Hold back the write and the retry, so that the timeout comes before their results.
+    const held = t.mock.method(node.driver, 'request', () => {}).mock;
+    other.send(line);
+    await node.until(() => held.callCount() === 1);
+    node.service.waitingClients.tryAll();
+    timers.fire(90_000);
+    held.restore();
+    for (const call of held.calls) Reflect.apply(node.driver.request, node.driver, call.arguments);
+    assert.deepEqual(await client.value(), reply);
+  }
+});

@@ -29,6 +29,7 @@ import {
   snapshotWrites,
   withData,
 } from './fixtures.js';
+import { writtenOnce } from './written-once.js';
 
 /**
  * Returns the chunks of a large snapshot. The first is as large as the part that LevelDB stores, so the `filed` chunks
@@ -58,14 +59,23 @@ async function piecesOf({ store }: DataFolder): Promise<string[]> {
  * Creates a data folder that holds the snapshot `first` at log index 1. The store alternates between two snapshot
  * slots, and this one is in slot 1.
  */
-async function withFirst(t: TestContext) {
+const copyOfFirst = writtenOnce(async (t) => {
   const folder = join(temporaryFolder(t), 'n1');
   const options = dataOptions(folder);
   await withData(options, async (data) => {
     await data.store.persist(logWrite(hardState(1), []));
     await install(data, 1, first);
   });
-  return { folder, options, file: join(folder, databaseName, chunkFileNames[1]) };
+  return folder;
+});
+
+async function withFirst(t: TestContext) {
+  const folder = await copyOfFirst(t);
+  return {
+    folder,
+    options: dataOptions(folder),
+    file: join(folder, databaseName, chunkFileNames[1]),
+  };
 }
 
 test('a kill while a large snapshot is being written leaves the last complete snapshot readable', async (t) => {

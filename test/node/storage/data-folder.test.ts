@@ -34,6 +34,7 @@ import { temporaryFolder } from '../../helpers/resources.js';
 import { countCalls } from './count-calls.js';
 import { crashImage, dataOptions, entries, hardState, logWrite, withData } from './fixtures.js';
 import { startWriter } from './start-writer.js';
+import { writtenOnce } from './written-once.js';
 
 const oneWrite = logWrite(hardState(1, 'n1'), entries(1, 1, 1));
 
@@ -46,6 +47,8 @@ async function writeData(options: DataOptions): Promise<string> {
 function nodeFolder(t: TestContext): string {
   return join(temporaryFolder(t), 'n1');
 }
+
+const copyOfData = writtenOnce((t) => writeData(dataOptions(nodeFolder(t))));
 
 async function checkRefused(options: DataOptions, code: string, message: RegExp): Promise<void> {
   await assert.rejects(DataFolder.open(options), (error: LetoError) => {
@@ -76,7 +79,7 @@ test('a node can store its data in an existing folder that contains unrelated fi
 });
 
 test('a data folder keeps its stored initial voters when it is reopened with a different list of voters', async (t) => {
-  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const folder = await copyOfData(t);
   const { base } = await withData(dataOptions(folder, { voters: ['n1', 'n7'] }), ({ store }) =>
     store.load(),
   );
@@ -84,7 +87,7 @@ test('a data folder keeps its stored initial voters when it is reopened with a d
 });
 
 test('opening a data folder that belongs to another cluster fails', async (t) => {
-  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const folder = await copyOfData(t);
   const options = dataOptions(folder, { clusterId: 'c2' });
   await checkRefused(
     options,
@@ -94,7 +97,7 @@ test('opening a data folder that belongs to another cluster fails', async (t) =>
 });
 
 test('opening a data folder that belongs to another node fails', async (t) => {
-  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const folder = await copyOfData(t);
   const options = dataOptions(folder, { nodeId: 'n2' });
   await checkRefused(options, 'LETO_DATA_FOREIGN', /another node \(n1, not n2\); choose another/);
 });
@@ -122,13 +125,13 @@ test('a node refuses to open its data folder if the database inside was deleted,
     },
   ];
   for (const change of changes) {
-    const folder = await writeData(dataOptions(nodeFolder(t)));
+    const folder = await copyOfData(t);
     change(join(folder, 'raft-log'));
     for (let start = 1; start <= 2; start += 1) {
       await checkRefused(dataOptions(folder), 'LETO_DATA_DAMAGED', /missing; this node stays down/);
     }
   }
-  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const folder = await copyOfData(t);
   rmSync(join(folder, 'raft-log'), { recursive: true });
   await DiskStore.create(join(folder, 'raft-log'), 'another');
   await checkRefused(dataOptions(folder), 'LETO_DATA_FOREIGN', /database of another node/);
@@ -141,7 +144,7 @@ test('a missing data folder of an existing node is an error and is not recreated
 });
 
 test('a data folder is rejected as damaged if it has a Raft log but no metadata file (node.json)', async (t) => {
-  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const folder = await copyOfData(t);
   rmSync(join(folder, 'node.json'));
   await checkRefused(
     dataOptions(folder),
@@ -151,7 +154,7 @@ test('a data folder is rejected as damaged if it has a Raft log but no metadata 
 });
 
 test('a corrupt node.json is rejected as damaged', async (t) => {
-  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const folder = await copyOfData(t);
   const path = join(folder, 'node.json');
   const text = readFileSync(path, 'utf8');
   for (const damaged of ['', '{', 'null', '17', '[]', '{}', text.replace('n1', 'n2')]) {
@@ -247,7 +250,7 @@ for (const { after, leave } of interruptions) {
 }
 
 test('a restore interrupted before it moves the database into place is finished on the next start', async (t) => {
-  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const folder = await copyOfData(t);
   const { storeId } = JSON.parse(readFileSync(join(folder, 'node.json'), 'utf8'));
   renameSync(join(folder, 'raft-log'), join(folder, `raft-log.new-${storeId}`));
   assert.equal((await verifyFolder(folder)).lastIndex, 1);
@@ -257,7 +260,7 @@ test('a restore interrupted before it moves the database into place is finished 
 });
 
 test('a data folder whose deletion was interrupted opens without a damage error', async (t) => {
-  const folder = await writeData(dataOptions(nodeFolder(t)));
+  const folder = await copyOfData(t);
   const images: string[] = [];
   const { rm } = promises;
   const unlink = unlinkSync;

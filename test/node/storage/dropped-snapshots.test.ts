@@ -119,3 +119,11 @@ test('an optional snapshot must leave 1 MiB free, unless the file system reports
     assert.equal(hasRoomFor('.', 4097), true);
   }
 });
+
+test("a leader's snapshot is never dropped: if it cannot be written, the disk has failed", async (t) => {
+  const { store } = await open(t);
+  store.setFault({ type: 'full' });
+  await assert.rejects(store.persist(snapshotAt(5)[0] ?? assert.fail()), {
+    code: 'LETO_DISK_FAILED',
+  });
+});

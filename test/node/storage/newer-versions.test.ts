@@ -29,6 +29,7 @@ import {
   snapshotWrites,
   withData,
 } from './fixtures.js';
+import { writtenOnce } from './written-once.js';
 
 const source = { takenAt: '2026-01-02T03:04:05.000Z', writtenBy: '9.0.0' };
 const emptySnapshot = new StateMachine().beginSnapshot().take(1024).data;
@@ -56,6 +57,8 @@ async function writeData(
   });
   return folder;
 }
+
+const copyOfData = writtenOnce(writeData);
 
 async function backUp(t: TestContext, folder: string): Promise<void> {
   const writer = await BackupWriter.create(join(temporaryFolder(t), 'backup'), { replaces: false });
@@ -142,7 +145,7 @@ const damaged = { code: 'LETO_DATA_DAMAGED', message: / is damaged: / };
 
 for (const [what, setVersion] of Object.entries(versionChanges)) {
   test(`if ${what} has a newer format version, the data folder is rejected as too new and left unchanged`, async (t) => {
-    const folder = await writeData(t);
+    const folder = await copyOfData(t);
     await setVersion(folder, true);
     const before = fileListing(folder);
     for (const read of readers) await assert.rejects(read(t, folder), newer);
@@ -150,14 +153,14 @@ for (const [what, setVersion] of Object.entries(versionChanges)) {
   });
 
   test(`if ${what} has a corrupted version field, the data folder is rejected as damaged`, async (t) => {
-    const folder = await writeData(t);
+    const folder = await copyOfData(t);
     await setVersion(folder, false);
     for (const read of readers) await assert.rejects(read(t, folder), damaged);
   });
 }
 
 test("the offline verify and backup tools reject snapshots and log entries in a newer release's format", async (t) => {
-  const sound = await writeData(t);
+  const sound = await copyOfData(t);
   for (const read of readers) await read(t, sound);
   const command = { spec: assertPresent(findCommand('del'), 'there is no DEL'), args: ['key'] };
   const withRuleSet = encodeCommand(command, { logTimeMs: 0, session: null, ruleSet: 99 });

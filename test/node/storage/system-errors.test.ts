@@ -4,7 +4,14 @@
  */
 
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  truncateSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Level } from 'level';
@@ -13,6 +20,7 @@ import { levelDbMissing, toDataError } from '../../../src/node/storage/data-erro
 import { deleteUnusedData, verifyFolder, whileUnused } from '../../../src/node/storage/index.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { temporaryFolder } from '../../helpers/resources.js';
+import { countCalls } from './count-calls.js';
 import {
   dataOptions,
   entries,
@@ -21,6 +29,7 @@ import {
   logWrite,
   markIn,
   point,
+  segmentIn,
   snapshotWrites,
   withData,
 } from './fixtures.js';
@@ -204,4 +213,32 @@ test('a running store notices that a file is gone or that an older copy has over
     return identity();
   });
   assert.equal(identity(), before);
+});
+
+test('a write that the system takes only in part is continued', async (t) => {
+  const folder = temporaryFolder(t);
+  await withData(dataOptions(folder), async ({ store }) => {
+    const write = writeSync;
+    const writes = countCalls(t, 'writeSync');
+    writes.mockImplementationOnce(
+      (descriptor: number, bytes: Buffer, at: number, _length: number, position: number) =>
+        write(descriptor, bytes, at, 7, position),
+    );
+    await store.persist(logWrite(hardState(1), written));
+  });
+  assert.deepEqual(await entriesIn(folder), written);
+});
+
+test('a start on a full disk makes room by deleting spare segments, and keeps the log', async (t) => {
+  const folder = await usedFolder(t);
+  writeFileSync(segmentIn(folder, 2), '');
+  const native = Level.prototype as unknown as { _open(): Promise<void> };
+  t.mock.method(
+    native,
+    '_open',
+    () => Promise.reject(levelError('IO error: No space left on device')),
+    { times: 1 },
+  );
+  assert.deepEqual(await entriesIn(folder), written);
+  assert.equal(existsSync(segmentIn(folder, 2)), false);
 });

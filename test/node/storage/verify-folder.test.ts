@@ -1,7 +1,7 @@
 /** Tests the offline check of a data folder, and that it changes nothing. */
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
@@ -20,6 +20,7 @@ import {
   segmentIn,
   snapshotWrites,
 } from './fixtures.js';
+import { writtenOnce } from './written-once.js';
 
 /**
  * Writes a snapshot at index 4 and log entries 3 to 12. The store is reopened midway, so LevelDB has both table files
@@ -40,8 +41,10 @@ async function writeData(t: TestContext): Promise<string> {
   return folder;
 }
 
+const copyOfData = writtenOnce(writeData);
+
 test('verifyFolder describes valid data without changing any file', async (t) => {
-  const folder = await writeData(t);
+  const folder = await copyOfData(t);
   const before = fileListing(folder);
   const { identity, configuration, ...data } = await verifyFolder(folder);
   assert.deepEqual(fileListing(folder), before);
@@ -65,6 +68,11 @@ const damages: readonly [what: string, damage: (folder: string) => void, message
     /\.ldb is damaged: .*checksum/,
   ],
   [
+    'with a truncated LevelDB table',
+    (folder) => truncateSync(fileOf(folder, '.ldb'), 100),
+    /\.ldb is damaged: it is cut short to 100 of/,
+  ],
+  [
     'whose database holds fewer writes than node.json records',
     (folder) => replaceFields(join(folder, 'node.json'), { writes: 1000 }),
     /^\S+raft-log is damaged: it holds only \d+ of its 1000 writes: .*; this node stays down/,
@@ -83,7 +91,7 @@ const damages: readonly [what: string, damage: (folder: string) => void, message
 
 for (const [what, damage, message] of damages) {
   test(`a data folder ${what} fails verification and is left unchanged`, async (t) => {
-    const folder = await writeData(t);
+    const folder = await copyOfData(t);
     damage(folder);
     const before = fileListing(folder);
     await assert.rejects(verifyFolder(folder), { code: 'LETO_DATA_DAMAGED', message });
