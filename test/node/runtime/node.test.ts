@@ -26,6 +26,7 @@ import { settings } from '../server/test-node.js';
 import { dataOptions } from '../storage/fixtures.js';
 import { selfSigned } from '../transport/self-signed.js';
 import { ManualClock } from './manual-clock.js';
+import { watchTimers } from './stopped-time.js';
 
 /** Opens a disk, and returns a function that connects a starting node to it. */
 function openDisk(t: TestContext, options: Partial<DataOptions> = { voters: [n1] }) {
@@ -258,6 +259,8 @@ test('all three ports use TLS, and switch to renewed certificates', async (t) =>
   client.send('ping');
   await client.closed();
   const { host } = settings;
+  // Do not let a probe give up.
+  watchTimers(t, 2000);
   const portsOpenTo = async (identity: TlsSettings) => {
     const tls = toTlsDialOptions(identity);
     const attempts = await Promise.allSettled([
@@ -272,7 +275,7 @@ test('all three ports use TLS, and switch to renewed certificates', async (t) =>
         }),
       ),
       probePort({ host, port: latest('running')?.raftPort ?? 0 }, identity).then((kind) =>
-        assert.notEqual(kind, 'other'),
+        assert.equal(kind, 'raft'),
       ),
     ]);
     return attempts.filter(({ status }) => status === 'fulfilled').length;

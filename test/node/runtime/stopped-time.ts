@@ -15,9 +15,15 @@ export function stopTime(t: TestContext): (ms: number) => void {
   };
 }
 
-/** Watches `setTimeout`, and lets a test fire one timer early without affecting the others. */
-export function watchTimers(t: TestContext) {
-  const { mock } = t.mock.method(globalThis, 'setTimeout');
+/**
+ * Watches `setTimeout`, and lets a test fire one timer early without affecting the others. A timer with the delay `heldMs`
+ * fires only in that way, however busy the machine is.
+ */
+export function watchTimers(t: TestContext, heldMs?: number) {
+  const real = setTimeout;
+  const { mock } = t.mock.method(globalThis, 'setTimeout', (run: () => void, delayMs = 0) =>
+    real(run, delayMs === heldMs ? 2 ** 31 - 1 : delayMs),
+  );
   const latest = (delayMs: number) => mock.calls.findLast((call) => call.arguments[1] === delayMs);
   return {
     wasSet: (delayMs: number) => latest(delayMs) !== undefined,

@@ -32,11 +32,12 @@ test('CLIENT PAUSE WRITE allows reads and blocks writes until CLIENT UNPAUSE', a
 
 test('CLIENT PAUSE blocks all commands until its timeout expires', async (t) => {
   const { own, other, postponed } = await start(t);
-  // The pause is long enough for both commands to arrive during it, even on a busy machine.
-  await own.ask('client pause 3000');
+  const timers = watchTimers(t);
+  await own.ask('client pause 90000');
   own.send('client unpause');
   other.send('ping');
   await postponed(2);
+  timers.fire(90_000);
   assert.deepEqual([await own.value(), await other.value()], ['+OK', '+PONG']);
 });
 

@@ -2,7 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allCommands, encodeCommand, findCommand, keysOf } from '../../../src/core/kv/index.js';
+import {
+  allCommands,
+  type CommandSpec,
+  encodeCommand,
+  findCommand,
+  keysOf,
+} from '../../../src/core/kv/index.js';
 import { beforeLog, type Entry } from '../../../src/core/raft/index.js';
 import { ClientRequests } from '../../../src/core/telemetry/client-requests.js';
 import { describeEntry, describeRequest } from '../../../src/core/telemetry/log-lines.js';
@@ -47,20 +53,22 @@ const word = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('-1', '', 'streams', 'store', 'storedist') },
 );
 
+function checkHidden(spec: CommandSpec, drawn: readonly (string | null)[]): void {
+  const args = drawn.map((text, at) => text ?? `<${at}>`);
+  const keys = keysOf(spec, args).map(({ key }) => key);
+  const values = args.filter((arg) => arg.startsWith('<') && !keys.includes(arg));
+  for (const [place, text] of Object.entries(shownIn([spec.name, ...args])))
+    for (const value of values)
+      if (text.includes(value))
+        assert.fail(`${place} shows ${value} of ${spec.name} ${args}: ${text}`);
+}
+
 test('no command shows an argument that is not a key while values are hidden', () => {
   const samples = fc.sample(fc.array(word, { maxLength: 20, size: 'max' }), 100);
   for (const spec of allCommands()) {
     const hasMovingKeys = spec.findKeys !== undefined || spec.keys?.countAt !== undefined;
     if (spec.internalTo === 'EXEC') continue;
-    for (const drawn of hasMovingKeys ? samples : samples.slice(0, 5)) {
-      const args = drawn.map((text, at) => text ?? `<${at}>`);
-      const keys = keysOf(spec, args).map(({ key }) => key);
-      const values = args.filter((arg) => arg.startsWith('<') && !keys.includes(arg));
-      for (const [place, text] of Object.entries(shownIn([spec.name, ...args])))
-        for (const value of values)
-          if (text.includes(value))
-            assert.fail(`${place} shows ${value} of ${spec.name} ${args}: ${text}`);
-    }
+    for (const drawn of hasMovingKeys ? samples : samples.slice(0, 5)) checkHidden(spec, drawn);
   }
 });
 

@@ -3,6 +3,7 @@ import { mock, type TestContext, test } from 'node:test';
 import type { Message } from '../../../src/core/raft/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { n1, n2 } from '../../core/raft/node.js';
+import { stopTime } from '../runtime/stopped-time.js';
 import { startCluster, startElected, type TestCluster } from './test-cluster.js';
 import type { TestNodeOptions } from './test-node.js';
 
@@ -138,6 +139,7 @@ test('a follower with no leader holds a write and forwards it once a leader is e
 });
 
 test('a write forwarded to an isolated leader fails with UNCERTAIN', async (t) => {
+  const pass = stopTime(t);
   const cluster = await proxying(t);
   const [leader, follower] = cluster.nodes;
   const client = await follower.connect(t);
@@ -145,6 +147,10 @@ test('a write forwarded to an isolated leader fails with UNCERTAIN', async (t) =
   client.send('set a b');
   await leader.until(() => leader.replica.raftState.log.lastIndex === 2);
   leader.clock.advance(1000);
+  // The follower tries again on new connections, for 5 s.
+  await leader.until(() => leader.service.counters.connectionsReceived > 2);
+  assert.equal(client.received, '');
+  pass(5000);
   assert.match(await client.line(), /^-UNCERTAIN/);
 });
 

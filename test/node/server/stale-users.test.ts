@@ -176,7 +176,7 @@ async function restartWithUsers(t: TestContext) {
     await admin.check([`acl setuser ${rules}`, '+OK']);
   await before.stop();
   const node = await TestNode.start(t, { restarts: before, settings: { reads: 'local' } });
-  return { node, client: await node.connect(t), timers: watchTimers(t) };
+  return { node, client: await node.connect(t), timers: watchTimers(t, 3000) };
 }
 
 test('a restarted node without a leader allows only what all rules in its log allow, and gives up on the rest after 3 s', async (t) => {
@@ -216,7 +216,7 @@ test('a login at a restarted node waits until the node has confirmed its users, 
 test('a node that joins a cluster with users serves nobody until it has caught up', async (t) => {
   const node = await TestNode.start(t, { settings: { joinsClusterWithUsers: true } });
   const http = await HttpNode.start(t, node);
-  const timers = watchTimers(t);
+  const timers = watchTimers(t, 3000);
   const reply = http.ask('GET /db/a?relaxed=true');
   await node.until(() => timers.wasSet(3000));
   await node.lead();

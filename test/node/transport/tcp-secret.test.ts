@@ -234,11 +234,11 @@ test('with TLS, both ends need a certificate that the other trusts', async (t) =
 });
 
 test('a probe tells a Raft port, even one with a secret, from another program and from a port that is silent for 2 s', async (t) => {
+  const timers = watchTimers(t, 2000);
   const probe = ({ port }: { port: number }) => probePort({ host, port }, null);
   assert.equal(await probe(await start(t, new DialingEndpoint(receiver), protection)), 'raft');
   for (const answer of [Buffer.from('hello'), encodeHelloAnswer({ type: 'pulse' })])
     assert.equal(await probe(await impostor(t, () => answer)), 'other');
-  const timers = watchTimers(t);
   const silent = endWithTest(
     t,
     createServer((socket) => socket.on('error', () => {}).once('data', () => timers.fire(2000))),
