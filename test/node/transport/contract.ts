@@ -92,6 +92,10 @@ async function checkEntrySize({ b, fromA }: Pair, bytes: number): Promise<void> 
 }
 
 async function checkLargeBatch({ b, fromA }: Pair): Promise<void> {
+  // Let the handshake finish first. On a busy machine, it could time out while the batch is encoded.
+  fromA.send([vote(1)]);
+  await b.receivedTerm(1);
+  b.messages.length = 0;
   const sent = [append(4 * mebibyte, 1), append(3 * mebibyte, 2), append(64 * mebibyte, 3)];
   fromA.send(sent);
   assert.deepEqual(await b.received(3), sent);
