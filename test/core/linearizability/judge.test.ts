@@ -1,11 +1,9 @@
-/**
- * Tests the linearizability checker on fixed histories. random-histories.slow.test.ts has random
- * ones.
- */
+/** Tests the linearizability checker on fixed and small random histories. The slow tier also has large ones. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { judge, type Operation } from '../../../src/core/linearizability/index.js';
+import { testAgainstBruteForce } from './brute-force-tests.js';
 import { append, cas, del, expiring, failed, get, incr, on, set, unknown } from './operations.js';
 
 const bounds = { configurationsMax: 100_000, isOverdue: () => false };
@@ -91,6 +89,13 @@ const good: readonly (readonly [name: string, history: readonly Operation[]])[] 
   [
     'a write of the current value that must be ordered after a concurrent DEL',
     [set('a', 1, 10), del('1', 3, 12), set('a', 5, 21), get('a', 7, 11), del('1', 8, 19)],
+  ],
+  ...['9223372036854775808', '-9223372036854775809', '01', '-0', '1 ', ''].map(
+    (value) => [`INCR of "${value}" fails`, [set(value, 1, 2), incr(notAnInteger, 3, 4)]] as const,
+  ),
+  [
+    'an unacknowledged write that begins at the instant a read of it ends',
+    [get('a', 1, 2), unknown(set('a', 2, 3))],
   ],
   ['two keys with separate histories', [set('a', 1, 2), on('other', get(null, 3, 4))]],
   [
@@ -293,3 +298,5 @@ test('the linearizability checker reaches a verdict on a history with 200 unackn
   const stale = get('v0', 9000, 9001);
   assert.equal(judge([...history, stale], bounds).type, 'NOT linearizable');
 });
+
+testAgainstBruteForce(1 / 3);
