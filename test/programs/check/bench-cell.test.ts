@@ -12,10 +12,10 @@ import { FakeNode } from './fake-node.js';
 const { signal } = new AbortController();
 const cell: BenchCell = { op: 'set', clients: 3, pipeline: 4, valueBytes: 64 };
 
-/** Runs the benchmark with one load configuration against a fake server, whose replies come from `react`. */
+/** Runs the shortest benchmark, of at least one pipeline, against a fake server, whose replies come from `react`. */
 async function measure(change: Partial<BenchCell>, react: (args: string[]) => Reply) {
   await using node = await FakeNode.listen(react);
-  const figures = await runCell(async () => node.address, { ...cell, ...change }, 0.1, signal);
+  const figures = await runCell(async () => node.address, { ...cell, ...change }, 0, signal);
   return { figures, commands: node.commands };
 }
 
@@ -51,12 +51,13 @@ test('each benchmark SET uses a unique, incompressible value', async () => {
 test('a GET benchmark reads existing keys with values of the configured size', async () => {
   const member = new FakeMember('n1');
   const sizes = new Set<number>();
-  await measure({ op: 'get', valueBytes: 1024 }, (args) => {
+  await measure({ op: 'get', valueBytes: 10, clients: 1, pipeline: 1001 }, (args) => {
     const reply = member.answer(args);
     if (args[0] === 'GET') sizes.add(reply.type === 'bulk' ? reply.bytes.length : 0);
     return reply;
   });
-  assert.deepEqual([...sizes], [1024]);
+  assert.deepEqual([...sizes], [10]);
+  assert.equal(member.machine.store.size, 10_000);
 });
 
 test('a benchmark counts pipelines that get a "not leader" error, but excludes them from throughput and latency', async () => {
@@ -69,7 +70,10 @@ test('a benchmark counts pipelines that get a "not leader" error, but excludes t
 test('a non-retryable error such as OOM aborts the benchmark run', async () => {
   const refuse = () => errorReply('OOM command not allowed');
   for (const op of ['set', 'get'] as const) {
-    await assert.rejects(measure({ op }, refuse), { code: 'LETO_NODE_STATE', message: /OOM/ });
+    await assert.rejects(measure({ op, clients: 1 }, refuse), {
+      code: 'LETO_NODE_STATE',
+      message: /OOM/,
+    });
   }
 });
 

@@ -10,6 +10,7 @@ import { RespAddresses } from '../../../src/programs/check/cluster-under-test.js
 import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
 import { Workload } from '../../../src/programs/check/workload.js';
 import { clusterView, nodeView } from '../../core/control/fixtures.js';
+import { fakeClock } from './fake-clock.js';
 import { FakeNode } from './fake-node.js';
 
 /**
@@ -45,7 +46,8 @@ function isWrite([name]: readonly string[]): boolean {
   return name !== 'GET';
 }
 
-test('a load-generating client sends all writes to the leader after being redirected once', async () => {
+test('a load-generating client sends all writes to the leader after being redirected once', async (t) => {
+  fakeClock(t);
   await using leader = await FakeNode.listen(() => okReply);
   const { host, port } = leader.address;
   const redirect = errorReply(`not leader, leader is n1 at ${host}:${port}`);
@@ -58,14 +60,16 @@ test('a load-generating client sends all writes to the leader after being redire
   assert.ok(leader.commands.every(isWrite));
 });
 
-test('a load-generating client spreads its reads over all nodes', async () => {
+test('a load-generating client spreads its reads over all nodes', async (t) => {
+  fakeClock(t);
   await using one = await FakeNode.listen(() => okReply);
   await using other = await FakeNode.listen(() => okReply);
   await runUntil(60, [one, other], false);
   for (const node of [one, other]) assert.ok(node.commands.some(([name]) => name === 'GET'));
 });
 
-test("the consistency checker's client can read each acknowledged write back from another node", async () => {
+test("the consistency checker's client can read each acknowledged write back from another node", async (t) => {
+  fakeClock(t);
   // The client sends one command at a time, so this list has the same order as the history.
   const receivers: string[] = [];
   const listen = (name: string) =>
@@ -89,7 +93,8 @@ test("the consistency checker's client can read each acknowledged write back fro
   }
 });
 
-test('a load-generating client keeps sending commands after the server closes its connection', async () => {
+test('a load-generating client keeps sending commands after the server closes its connection', async (t) => {
+  fakeClock(t);
   let count = 0;
   const react = () => {
     count += 1;

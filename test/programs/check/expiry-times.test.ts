@@ -67,3 +67,21 @@ test('the linearizability checker allows a key to expire late if fault injection
 test('the linearizability checker does not require a key to expire if its TTL outlasts the test run', () => {
   assert.equal(expiryOf(20_000).toMs, 0);
 });
+
+test('a pause of 250 ms between writes, or a stop of the clock outside the TTL, does not widen the window of an expiry', () => {
+  assert.equal(expiryOf(2000, always, [2000, 2240]).toMs, 4001);
+  assert.equal(expiryOf(2000, always, [2000, 2250]).toMs, 4261);
+  const stop = (fromMs: number, toMs: number) => [
+    { fromNs: fromMs * msNs, speed: 0 },
+    { fromNs: toMs * msNs, speed: 1 },
+  ];
+  assert.deepEqual(
+    expiryOf(2000, [...always, ...stop(500, 1000), ...stop(4001, 5000)]),
+    expiryOf(2000),
+  );
+  assert.equal(expiryOf(2000, [...always, ...stop(3001, 3101)]).toMs, 4101);
+  assert.equal(
+    expiryOf(2000, always, [0, 0], [{ fromNs: 3001 * msNs, toNs: 3101 * msNs }]).toMs,
+    4101,
+  );
+});

@@ -13,7 +13,13 @@ import {
   toStatus,
 } from '../../../src/core/control/index.js';
 import { FaultRunner } from '../../../src/programs/check/fault-runner.js';
-import { type FaultName, faultGenerators, faultNames } from '../../../src/programs/check/faults.js';
+import {
+  defaultFaults,
+  type FaultName,
+  faultGenerators,
+  faultNames,
+  faultsFor,
+} from '../../../src/programs/check/faults.js';
 import type { ClusterUnderTest } from '../../../src/programs/check/index.js';
 import { clusterView, faultyLinksAfter, nodeView } from '../../core/control/fixtures.js';
 
@@ -185,4 +191,31 @@ test('the fault injector generates no pause when all nodes are dead, and no netw
   const alone = { ...clusterView(), nodes: clusterView().nodes.slice(0, 1) };
   assert.equal(faultGenerators.partition(prng, toStatus(alone, 0)), null);
   assert.equal(faultGenerators.link(prng, toStatus(alone, 0)), null);
+});
+
+test('a fault that the engine lacks is left out by default, and refused if it is asked for', () => {
+  const engine = { supports: ['kill', 'isolate', 'add'] } as const;
+  assert.deepEqual(faultsFor({}, defaultFaults), ['kill', 'pause', 'partition', 'link']);
+  assert.deepEqual(faultsFor(engine, defaultFaults), ['kill', 'partition']);
+  assert.deepEqual(faultsFor(engine, ['member']), ['member']);
+  assert.throws(() => faultsFor(engine, ['kill', 'pause']), /does not support pause/);
+});
+
+test('faults keep a cluster between two and seven nodes, and a partition splits all nodes into two groups', () => {
+  const prng = new Prng(1);
+  const drawn = (name: FaultName, size: number) => {
+    const nodes = Array.from({ length: size }, (_, at) => nodeView(`n${at + 1}`));
+    const status = toStatus({ ...clusterView(), nodes }, 0);
+    return Array.from(
+      { length: 50 },
+      () => faultGenerators[name](prng, status)?.intents ?? [],
+    ).flat();
+  };
+  const changes = (size: number) =>
+    [...new Set(drawn('member', size).map(({ type }) => type))].sort().join();
+  assert.deepEqual([2, 3, 6, 7].map(changes), ['add', 'add,remove', 'add,remove', 'remove']);
+  const splits = drawn('partition', 3).flatMap((intent) =>
+    intent.type === 'partition' ? intent.groups.map(({ length }) => length).join() : [],
+  );
+  assert.deepEqual(new Set(splits), new Set(['1,2', '2,1']));
 });

@@ -6,6 +6,7 @@ import { errorReply, okReply, type Reply } from '../../../src/core/base/index.js
 import type { Address } from '../../../src/core/control/index.js';
 import { insertEntries } from '../../../src/programs/check/insert-entries.js';
 import { stressEntries } from '../../../src/programs/check/stress-entries.js';
+import { fakeClock } from './fake-clock.js';
 import { FakeMember } from './fake-member.js';
 import { deadAddress, FakeNode, type Reaction } from './fake-node.js';
 
@@ -87,4 +88,20 @@ test('a stress test can be aborted even when no node is reachable', async () => 
   const inserting = insert([await deadAddress()], stopping.signal);
   stopping.abort(new Error('enough'));
   await assert.rejects(inserting, { message: 'enough' });
+});
+
+test('a stress run resends only the refused writes of a batch, and gives up after 60 s', async (t) => {
+  const clock = fakeClock(t, 20_000);
+  let refusedUntilMs = 60_000;
+  await using node = await FakeNode.listen(([, key]) =>
+    key !== 'entry:1' && clock.nowMs < refusedUntilMs ? errorReply('BUSY now') : okReply,
+  );
+  const insertThree = () =>
+    insertEntries([node.address], { entries: 3, clients: 1, batch: 5 }, signal, () => {});
+  assert.deepEqual(await insertThree(), { insertMs: 60_000, resent: 6 });
+  refusedUntilMs = clock.nowMs + 60_001;
+  await assert.rejects(insertThree(), {
+    code: 'LETO_TIMED_OUT',
+    message: 'a batch was not acknowledged within 60 s: BUSY now',
+  });
 });

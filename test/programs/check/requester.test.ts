@@ -4,7 +4,8 @@
  */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { Socket } from 'node:net';
+import { mock, test } from 'node:test';
 import {
   bulkReply,
   errorReply,
@@ -26,9 +27,16 @@ function planOf(op: OperationKind, value: string | null = null) {
 }
 
 async function perform(reaction: Reaction, op: OperationKind, value: string | null = null) {
-  await using node = await FakeNode.listen(() => reaction);
+  const timeouts = mock.method(Socket.prototype, 'setTimeout');
+  using _ = { [Symbol.dispose]: () => timeouts.mock.restore() };
+  await using node = await FakeNode.listen(() => {
+    // Let the client's timeout expire as soon as its command has arrived.
+    const call = timeouts.mock.calls.find(({ arguments: [ms] }) => ms === replyTimeoutMs);
+    if (reaction === 'silence' && call?.this instanceof Socket) call.this.emit('timeout');
+    return reaction;
+  });
   const recorder = new HistoryRecorder();
-  const requester = new Requester(recorder, reaction === 'silence' ? 1000 : replyTimeoutMs);
+  const requester = new Requester(recorder, replyTimeoutMs);
   const operation = await requester.perform(planOf(op, value), node.address);
   requester.close();
   assert.deepEqual(recorder.history, [operation]);
@@ -77,6 +85,7 @@ const refusals = [
   'not leader',
   'not leader, leader is n1 at 127.0.0.1:5379',
   'MOVED 3999 127.0.0.1:5379',
+  "READONLY You can't write against a read only replica.",
   'CLUSTERDOWN no leader',
   'BUSY too many writes wait for a quorum',
   "OOM command not allowed when used memory > 'maxmemory'.",

@@ -3,10 +3,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LetoError } from '../../../src/core/base/errors.js';
-import { errorReply, type Reply } from '../../../src/core/base/index.js';
+import { errorReply, nullReply, type Reply } from '../../../src/core/base/index.js';
 import { type ClusterEvent, type NodeState, toStatus } from '../../../src/core/control/index.js';
 import { findCommand, StateMachine } from '../../../src/core/kv/index.js';
 import { judge, type Operation } from '../../../src/core/linearizability/index.js';
+import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
 import {
   type CheckOptions,
   type ClusterUnderTest,
@@ -15,8 +16,9 @@ import {
 import { WriteGaps } from '../../../src/programs/check/write-gaps.js';
 import { exampleClusterEvent } from '../../core/control/example-events.js';
 import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { get, incr, set } from '../../core/linearizability/operations.js';
+import { failed, get, incr, set, unknown } from '../../core/linearizability/operations.js';
 import { n1, n2 } from '../../core/raft/node.js';
+import { fakeClock } from './fake-clock.js';
 import { FakeNode } from './fake-node.js';
 
 const bounds = { configurationsMax: 100_000, isOverdue: () => false };
@@ -41,6 +43,7 @@ async function checkNodes(
   changes: Partial<ClusterUnderTest & CheckOptions> = {},
 ) {
   const stopping = new AbortController();
+  if (commandCount === 0) stopping.abort();
   let count = 0;
   const counted = (react: (args: string[]) => Reply) => (args: string[]) => {
     count += 1;
@@ -83,7 +86,7 @@ test('the linearizability check fails when one node serves stale reads', async (
   const react = (args: string[]) => run(machine, args);
   const isRead = ([name]: readonly string[]) => name === 'GET';
   const lag = (args: string[]) => run(isRead(args) ? behind : machine, args);
-  const { history } = await checkNodes([react, lag], 500);
+  const { history } = await checkNodes([react, lag], 200);
   assert.equal(judge(history, bounds).type, 'NOT linearizable');
 });
 
@@ -117,7 +120,8 @@ test('the linearizability check reports which nodes crashed and why', async () =
   assert.deepEqual(crashes, ['n2 crashed: out of memory']);
 });
 
-test('the linearizability check aborts if injecting a fault throws an error', async () => {
+test('the linearizability check aborts if injecting a fault throws an error', async (t) => {
+  fakeClock(t);
   const machine = new StateMachine();
   const dispatch = async () => {
     throw new LetoError('LETO_CLUSTER_GONE', 'the cluster hung up');
@@ -137,7 +141,10 @@ test('the linearizability check counts the time before the first write and after
   assert.equal(longestGapMs(history, 30), 15);
   assert.equal(longestGapMs(history, 50), 25);
   assert.equal(longestGapMs([set('a', 1, 40)], 50), 40);
-  assert.equal(longestGapMs([get('a', 12, 13)], 50), 50);
+  assert.equal(
+    longestGapMs([get('a', 12, 13), failed(set('a', 1, 20)), unknown(set('a', 1, 30))], 50),
+    50,
+  );
 });
 
 test('the linearizability check reports how much of the longest write outage was spent without a quorum', () => {
@@ -161,4 +168,26 @@ test('the linearizability check reports how much of the longest write outage was
     longestMsWithoutWrite: 90,
     longestGapMsWithoutMajority: 25,
   });
+});
+
+test('the final reads try the nodes in turn for 30 s, and count the keys that none would return', async (t) => {
+  const clock = fakeClock(t, 10_000);
+  t.mock.method(HistoryRecorder.prototype, 'nowNs', () => clock.nowMs * 1e6);
+  const refuse = () => errorReply('CLUSTERDOWN no leader');
+  const { history, unreadKeys } = await checkNodes([refuse, () => nullReply], 0, { keys: 4 });
+  assert.deepEqual(
+    history.map(({ key, ok }) => `${key} ${ok}`),
+    ['run:r0.0 false', 'run:r0.0 true', 'run:c0.0 false', 'run:c0.0 true', 'run:a0.0 false'],
+  );
+  assert.equal(unreadKeys, 2);
+  await assert.rejects(checkNodes([], 0), /no node of the cluster serves clients/);
+});
+
+test('faults end after three quarters of a short check, and 3 s before the end of a long one', async (t) => {
+  const timers = t.mock.method(globalThis, 'setTimeout');
+  for (const seconds of [8, 60]) await checkNodes([() => nullReply], 0, { seconds, keys: 0 });
+  assert.deepEqual(
+    timers.mock.calls.map((call) => call.arguments[1]),
+    [6000, 8000, 57_000, 60_000],
+  );
 });

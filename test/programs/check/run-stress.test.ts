@@ -165,3 +165,13 @@ test('an AbortSignal stops a stress run before its next step', async (t) => {
   await assert.rejects(run(cluster, stopping.signal), { message: 'enough' });
   assert.ok(!cluster.intents.includes('kill n2'));
 });
+
+test('a stress run leaves the cluster alone if its nodes already differ after the inserts', async (t) => {
+  await using cluster = await FakeCluster.start(t);
+  cluster.members[1]?.machine.store.set('stray', 'x');
+  const { stages } = await run(cluster);
+  assert.deepEqual(
+    [stages.map(({ differences }) => differences), cluster.intents],
+    [[['n2: 41 keys, not 40']], []],
+  );
+});
