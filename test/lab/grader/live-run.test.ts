@@ -2,11 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Intent, leaderOf, parseVerbLine } from '../../../src/core/control/index.js';
+import { type Intent, leaderOf, nodeId, parseVerbLine } from '../../../src/core/control/index.js';
 import { readLabCommand } from '../../../src/lab/grader/live/lab-commands.js';
 import { LiveBoard } from '../../../src/lab/grader/live/live-board.js';
 import { LiveEngine } from '../../../src/lab/grader/live/live-engine.js';
 import { liveLimits } from '../../../src/lab/grader/live/live-limits.js';
+import { LiveLinks } from '../../../src/lab/grader/live/live-links.js';
 import { LiveRun } from '../../../src/lab/grader/live/live-run.js';
 import { PacedClock } from '../../../src/lab/grader/live/paced-clock.js';
 import {
@@ -83,15 +84,17 @@ test('when the leader dies, a pending write fails with UNCERTAIN and a pending r
 });
 
 test('requests to an isolated or paused node fail with an error instead of hanging', () => {
-  const { act, ask, logs, board } = liveLab();
+  const { act, ask, send, run, logs, board } = liveLab();
   act('isolate n3');
   assert.equal(ask('n3', 'set', 'a', '1'), '-CLUSTERDOWN no leader');
   assert.deepEqual(logs(), [0, 0, 0]);
   act('isolate n1');
-  assert.match(ask('n1', 'set', 'a', '1'), /^-UNCERTAIN no quorum answered in time/);
-  assert.match(ask('n1', 'get', 'a'), /^-CLUSTERDOWN/);
   act('pause n2');
+  const [write, read] = [send('n1', 'set', 'a', '1'), send('n1', 'get', 'a')];
   assert.equal(ask('n2', 'get', 'a'), '-CLUSTERDOWN n2 is paused');
+  assert.match(write.reply, /^-UNCERTAIN no quorum answered in time/);
+  assert.equal(read.reply, '-CLUSTERDOWN no quorum answered in time');
+  run.refresh();
   assert.equal(board.view.nodes[0]?.requests?.waitingCount, 0);
 });
 
@@ -150,12 +153,14 @@ test("the lab reports a Leader Completeness violation when a student's Raft elec
 });
 
 test('a lab cluster whose Raft log is full rejects writes with OOM and still serves reads', () => {
-  const { ask } = liveLab();
+  const { ask, logs } = liveLab();
   const value = '\x01'.repeat(liveLimits.textBytesMax);
   let reply = '+OK';
   for (let count = 0; reply === '+OK' && count < 1000; count += 1)
     reply = ask('n1', 'set', 'a', value);
-  assert.match(reply, /^-OOM the log is full/);
+  assert.match(reply, /^-OOM the log is full.* SET ends at 5000 entries or 512 KiB/);
+  // In JSON each of these bytes takes six characters, so a write takes just over 6 KiB.
+  assert.equal(logs()[0], 85);
   assert.equal(ask('n1', 'get', 'a'), `$1024\r\n${value}`);
 });
 
@@ -218,4 +223,85 @@ test("the lab shows a hint with the stderr of a student's nodes until one of the
   assert.deepEqual(run.harms, []);
   nodesOfClass(PaperRaft)(run.take({ type: 'restart', node: 'n1' }));
   assert.equal(board.view.faults.advice, null);
+});
+
+test('a lab node answers the greetings of Redis clients itself, and checks the number of arguments', () => {
+  const { ask } = liveLab();
+  for (const [line, reply] of Object.entries({
+    'PING hi': /^\$2\r\nhi$/,
+    'echo hi': /^\$2\r\nhi$/,
+    info: /loading:0/,
+    'select 0': /^\+OK/,
+    'client SETNAME a': /^\+OK/,
+    'client setinfo a b': /^\+OK/,
+    echo: /^-ERR unknown command/,
+    'select 1': /^-ERR unknown command/,
+    'client list': /^-ERR unknown command/,
+    'set a': /^-ERR wrong number of arguments/,
+    'get a b c': /^-ERR wrong number of arguments/,
+    'get \xff': /must be UTF-8/,
+  }))
+    assert.match(ask('n1', ...line.split(' ')), reply, line);
+});
+
+test('a write is uncertain as soon as its leader is deposed or cut off, and waits 5 s at a paused node', () => {
+  for (const [fault, why] of [
+    ['timeout n2', 'leadership lost'],
+    ['timeout n3', 'leadership lost'],
+    ['cut n1 n2', 'the connection to the leader was lost'],
+  ] as const) {
+    const { act, send, pass } = liveLab();
+    const write = send('n2', 'set', 'a', '1');
+    act(fault);
+    pass(5);
+    assert.ok(write.reply.startsWith(`-UNCERTAIN ${why}`), `${fault}: ${write.reply}`);
+  }
+  const { act, send, pass, board } = liveLab();
+  act('stop n3');
+  assert.equal(board.view.events.at(-1)?.text, 'n3 stopped');
+  assert.equal(send('n3', 'get', 'a').reply, '-CLUSTERDOWN n3 is dead');
+  act('pause n1');
+  act('pause n2');
+  const write = send('n1', 'set', 'a', '1');
+  pass(4999);
+  assert.equal(write.reply, '');
+  pass(1);
+  assert.equal(write.reply, '-CLUSTERDOWN n1 is paused');
+});
+
+test('a faulty link of the lab adds its delay and jitter and loses its share of messages, in one direction', () => {
+  const links = new LiveLinks(1);
+  const fault = {
+    from: nodeId('n1'),
+    to: nodeId('n2'),
+    cut: false,
+    drop: 0.25,
+    delayMs: 100,
+    jitterMs: 3,
+  };
+  const body = { type: 'RequestVoteReply', term: 1, voteGranted: true } as const;
+  const message = (src = 'n1', dest = 'n2') => ({ src, dest, body, number: 1, sentAtMs: 0 });
+  const early = message();
+  links.setFaults([fault], [early]);
+  assert.deepEqual(
+    [early, message('n2', 'n1'), message('n1', 'n3')].map((each) => links.latencyOf(each)),
+    [5, 5, 5],
+  );
+  const latencies = Array.from({ length: 400 }, () => links.latencyOf(message()) ?? []).flat();
+  assert.deepEqual(new Set(latencies.map(Math.floor)), new Set([105, 106, 107]));
+  assert.ok(Math.abs(latencies.length - 300) < 30);
+  assert.equal(links.connects('n1', 'n2'), true);
+  links.setFaults([{ ...fault, drop: 1 }], []);
+  assert.deepEqual([links.connects('n1', 'n2'), links.connects('n2', 'n1')], [false, false]);
+});
+
+test('single steps need a stopped clock, and take exactly as many messages as were asked for', () => {
+  const { act, send, logs } = liveLab();
+  for (const line of ['step', 'run n1', 'delay 1']) assert.throws(() => act(line), /speed/, line);
+  act('speed 0');
+  const write = send('n1', 'set', 'a', '1');
+  act('step 2');
+  assert.deepEqual([logs(), write.reply], [[1, 1, 1], '']);
+  assert.throws(() => act('delay n1'), /a timer cannot/);
+  assert.throws(() => act('delay 99'), /nothing called 99/);
 });

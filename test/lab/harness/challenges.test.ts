@@ -101,3 +101,10 @@ test('every kind of challenge step round-trips through the text format used in c
   const text = 't1-h2-k3-r1-s1_x_12-g2_calm-cl-cw-cr-x12VRp0-d21AR-d13Am2oe1c-d32Vp11';
   assert.equal(stepsAsText(stepsOfText(text)), text);
 });
+
+test('a link holds up to 200 steps, and a damaged step is named by its number', () => {
+  const repeated = (count: number) => stepsOfText(Array(count).fill('t1').join('-'));
+  assert.deepEqual([repeated(0).length, repeated(200).length], [0, 200]);
+  assert.throws(() => repeated(201), /more than 200 steps/);
+  assert.throws(() => stepsOfText('t1-t4'), /step 2 was cut/);
+});

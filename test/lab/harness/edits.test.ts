@@ -81,7 +81,7 @@ test('a step is made plainer by dropping one option, by asking for less, or by w
   const plainer = (step: LabStep) =>
     withPlainerStep(draftOf([stand, step]), 1).map((draft) => stepsOf(draft)[1]);
   const exchange = askVote('n1', 'n2');
-  assert.deepEqual(plainer({ ...copy, ...exchange }), [exchange, copy]);
+  assert.deepEqual(plainer(askVote('n1', 'n2', { keepsCopy: true })), [exchange, copy]);
   assert.deepEqual(plainer(deliver('n1', 'n2', 'RequestVote', { position: 0 })), [request]);
   assert.deepEqual(plainer({ type: 'calm', goal: 'leader' }), []);
   assert.deepEqual(plainer({ type: 'calm', goal: 'read', dropsMessages: true }), [

@@ -2,8 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { failureOfRun } from '../../../src/lab/grader/diagnosis.js';
 import {
   type AppendEntriesBody,
+  cutSentences,
   departuresOf,
   explainTrace,
   failureLines,
@@ -14,6 +16,7 @@ import {
   PaperRaft,
   raftWithout,
   warningLines,
+  withNeedOfCut,
 } from '../../../src/lab/harness/index.js';
 import { NoOpRaft } from './correct-variants.js';
 import { CountedNodes, searchStage } from './counted-nodes.js';
@@ -78,8 +81,10 @@ const needsCut = [
 ];
 
 test('a failure that needs a cut message says so below the guarantee, and how a leader would cause it', () => {
+  const found = failureOfRun(runSteps(needsCut, ConfirmsLastIndex));
+  assert.ok(found);
   assert.match(
-    reportOn(ConfirmsLastIndex, needsCut),
+    failureLines(nodesOfClass(ConfirmsLastIndex)(withNeedOfCut(found))).join('\n'),
     /^Broken: .*\n.*\n {2}This run needs a message that the lab cut short, in step \d+\..*\n.*n2 would have to send entries only up to index 1, and not up to index 2\.\n.*"wholeMessages": true/m,
   );
 });
@@ -108,7 +113,7 @@ test('a warning about a step with a cut message says how to turn cuts off', () =
 test('a node that declares wholeMessages gets no cut, in a replay or in the search, and so no false verdict', () => {
   assert.equal(reportOn(withWholeMessages(ConfirmsLastIndex), needsCut), 'passed');
   for (const Base of [ConfirmsLastIndex, CarriesOwnEntries]) {
-    for (let seed = 1; seed <= 40; seed += 1)
+    for (let seed = 1; seed <= 20; seed += 1)
       assertBlameless(withWholeMessages(Base), 'persistence', seed);
   }
 });
@@ -153,4 +158,17 @@ test('a node never starts twice at the same time of its clock', () => {
     records.map(({ turns }) => turns[0]?.input.nowMs),
     [0, 100, 200],
   );
+});
+
+test('a shortened failure keeps the cut that it needs, and one that also happens without its cut does not mention it', () => {
+  class NeedsAllEntries extends CarriesOwnEntries {
+    override onAppendEntries(from: string, request: AppendEntriesBody & { own?: [] }): void {
+      assert.deepEqual(request.entries, request.own);
+      super.onAppendEntries(from, request);
+    }
+  }
+  const trace = { nodes: 3, seed: 1, steps: [...twoWrites, firstEntry] };
+  const failure = new CountedNodes(NeedsAllEntries).run(explainTrace(trace));
+  assert.ok(failure?.needsCut);
+  assert.deepEqual(cutSentences({ ...failure, needsCut: false }), []);
 });

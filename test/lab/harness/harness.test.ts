@@ -4,10 +4,26 @@ import {
   type JudgedRun,
   type LabInput,
   type LabNodeClass,
+  nextDueStep,
   PaperRaft,
   raftWithout,
 } from '../../../src/lab/harness/index.js';
-import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
+import {
+  askVote,
+  compacted,
+  deliver,
+  elected,
+  electWith,
+  heartbeatAt,
+  kill,
+  runSteps,
+  sendAppend,
+  setAt,
+  snapshotAt,
+  timeoutAt,
+  written,
+} from './short-steps.js';
+import { entryOf, logFrom, runScenario, slipping } from './slips.js';
 
 const logLengths = (run: JudgedRun) => run.moment.nodes.map(({ log }) => log.length);
 
@@ -43,10 +59,10 @@ test("the lab's grader skips impossible scenario steps, such as an election time
 });
 
 test("the lab's simulated network can deliver an AppendEntries with only some of its entries, and later a complete copy", () => {
-  const written = [...electWith('n1', 'n2'), setAt('n1', '1'), setAt('n1', '2')];
+  const logged = [...electWith('n1', 'n2'), setAt('n1', '1'), setAt('n1', '2')];
   const cut = sendAppend('n1', 'n2', { entriesMax: 1, keepsCopy: true });
-  assert.deepEqual(logLengths(runSteps([...written, cut])), [2, 1, 0]);
-  assert.deepEqual(logLengths(runSteps([...written, cut, sendAppend('n1', 'n2')])), [2, 2, 0]);
+  assert.deepEqual(logLengths(runSteps([...logged, cut])), [2, 1, 0]);
+  assert.deepEqual(logLengths(runSteps([...logged, cut, sendAppend('n1', 'n2')])), [2, 2, 0]);
 });
 
 test('a node reports only its changed log entries to the harness, not its whole log', () => {
@@ -77,4 +93,49 @@ test("the lab's simulated network keeps only the newest 64 undelivered messages 
   const { messages } = runSteps(Array.from({ length: 100 }, () => timeoutAt('n1'))).moment;
   assert.equal(messages.length, 2 * 64);
   assert.equal(messages.at(-1)?.body.term, 100);
+});
+
+test('a log may grow only at its end, and a node may report again the entries that its snapshot covers', () => {
+  const after = (reports: ReturnType<typeof logFrom>) => {
+    const { harms, moment } = runScenario([...compacted, slipping(heartbeatAt('n1'), { reports })]);
+    return harms[0]?.text ?? `${moment.nodes[0]?.log.map(({ command }) => command?.client)}`;
+  };
+  assert.equal(after(logFrom(2, entryOf(2))), 'c1,c2');
+  assert.equal(after(logFrom(1, entryOf(1), entryOf(2))), 'c1,c2');
+  assert.equal(after(logFrom(1)), 'c1');
+  assert.match(after(logFrom(3, entryOf(2))), /from index 3 on, but its log ended at index 1/);
+  assert.match(after(logFrom(1, entryOf(1, 2))), /another entry at index 1 /);
+});
+
+test('a node may put off a snapshot once it has sent one', () => {
+  const putOff = [
+    setAt('n1', '2'),
+    sendAppend('n1', 'n2'),
+    slipping(snapshotAt('n1'), { reports: { snapshot: undefined } }),
+  ];
+  assert.deepEqual(
+    [written, compacted].map((start) => runScenario([...start, ...putOff]).isBroken),
+    [true, false],
+  );
+});
+
+test('a message comes before a timer that is due at the same time, and is dropped if it cannot arrive', () => {
+  const { moment } = runSteps(elected);
+  const oldest = deliver('n1', 'n3', 'RequestVote');
+  assert.deepEqual(
+    nextDueStep(moment, () => 50),
+    { atMs: 50, step: oldest },
+  );
+  assert.deepEqual(
+    nextDueStep(moment, () => 51),
+    { atMs: 50, step: heartbeatAt('n1') },
+  );
+  assert.deepEqual(
+    nextDueStep(moment, () => null),
+    { atMs: 0, step: { ...oldest, type: 'drop' } },
+  );
+  assert.deepEqual(nextDueStep(runSteps([...elected, kill('n3')]).moment), {
+    atMs: 5,
+    step: { ...oldest, type: 'drop' },
+  });
 });

@@ -190,3 +190,17 @@ test('the limits of a period without faults grow with the cluster, its timeouts,
   // 20 timeouts are 4,000 heartbeats, each of which may take two steps for each node.
   assert.deepEqual(limits(calm('leader', { timeouts: 5 }), [patient]), [200_000, 24_000]);
 });
+
+test('nodes that answer each other without end are stopped after 5,000 messages', () => {
+  class Restless extends PaperRaft {
+    override onAppendEntriesReply(from: string): void {
+      this.sendEntries(from);
+    }
+  }
+  const { harms, records } = runSteps([...elected, calm('write')], Restless);
+  assert.match(
+    harms[0]?.text ?? '',
+    /^The nodes kept answering each other, and after 5000 messages/,
+  );
+  assert.equal(records.at(-1)?.turns.length, 5000);
+});

@@ -12,7 +12,8 @@ import {
   unreachedAims,
 } from '../../../src/lab/harness/index.js';
 import { correctVariants } from './correct-variants.js';
-import { electWith, setAt } from './short-steps.js';
+import { compacted, deliver, electWith, setAt, snapshotAt } from './short-steps.js';
+import { runScenario } from './slips.js';
 
 const played = (steps: LabStep[], seed = 1) =>
   nodesOfClass(PaperRaft)(replayTrace({ nodes: 3, seed, steps }));
@@ -103,4 +104,26 @@ test('the lab grader does not report a slow but correct Raft implementation as s
     assert.ok(NodeClass);
     assert.deepEqual(nodesOfClass(NodeClass)(replayTrace({ nodes: 5, seed: 1, steps })).harms, []);
   }
+});
+
+test('the grader tells snapshots taken from snapshots installed, and counts only retries that succeed', () => {
+  const reach = emptyReach();
+  const retries = ['n2', 'n1'].map(
+    (node): LabStep => ({ type: 'retry', node, key: 'x', value: '1' }),
+  );
+  addReach(
+    reach,
+    runScenario([
+      ...compacted,
+      deliver('n1', 'n3', 'InstallSnapshot'),
+      ...retries,
+      append('n1', 'n2'),
+      snapshotAt('n1'),
+    ]),
+  );
+  assert.deepEqual(reach, { ...emptyReach(), elections: 1, snapshots: 2, installs: 1, retries: 1 });
+  assert.deepEqual(unreachedAims('snapshots', { ...reach, snapshots: 10, installs: 9 }), [
+    'restarts',
+    'installs',
+  ]);
 });

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
+  type AppendEntriesReplyBody,
   type CustomMessage,
   explainTrace,
   type LabNodeClass,
@@ -83,6 +84,10 @@ test('a leader is blamed for sending no snapshot only if it sends none', () => {
     class extends SnapshotRaft {
       override sendSnapshot(peer: string): void {
         this.send(peer, { type, term: this.currentTerm });
+      }
+      /** A refusal of what is known to match is left to the next heartbeat, which saves thousands of messages. */
+      override onAppendEntriesReply(from: string, reply: AppendEntriesReplyBody): void {
+        if (reply.success || !this.matchIndex[from]) super.onAppendEntriesReply(from, reply);
       }
       override onMessage(from: string, body: CustomMessage): void {
         if (body.type === type) {

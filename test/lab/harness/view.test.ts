@@ -191,8 +191,12 @@ function randomStep(prng: Prng, { nodes, messages }: LabMoment): LabStep {
 /**
  * Asserts that each cell of the log grid shows the entry and commit state reported by its own node.
  */
-function checkLog(view: ClusterView, { id, log, commitIndex, isRunning }: LabNodeState): void {
-  const { columns, rows } = logGrid(view, { narrow: 12, wide: 6 }, null);
+function checkLog(
+  view: ClusterView,
+  { columns, rows }: ReturnType<typeof logGrid>,
+  { id, log, commitIndex, isRunning }: LabNodeState,
+): void {
+  const commandAt = commandsIn(view, new Map());
   const row = rows.find(({ node }) => node.id === id);
   for (const [at, column] of columns.entries()) {
     const cell = row?.cells[at];
@@ -203,7 +207,7 @@ function checkLog(view: ClusterView, { id, log, commitIndex, isRunning }: LabNod
     if (isFold(column)) continue;
     if (isRunning) assert.equal(cell.isCommitted, column.from <= commitIndex);
     const command = labCommandText(entries[0]?.command ?? null).replace('\x1b', '\\x1b');
-    assert.equal(commandsIn(view, new Map())(column.from, cell.term, row?.node), command);
+    assert.equal(commandAt(column.from, cell.term, row?.node), command);
   }
 }
 
@@ -234,7 +238,8 @@ test('the terminal UI and the web page show the actual logs and roles of buggy n
     for (let count = 0; count < 150; count += 1) {
       const record = carryOut(count === 0 ? run.start() : run.take(randomStep(prng, run.moment)));
       folded = watcher.see(record).reduce(foldTelemetry, folded);
-      for (const node of run.moment.nodes) checkLog(folded, node);
+      const grid = logGrid(folded, { narrow: 12, wide: 6 }, null);
+      for (const node of run.moment.nodes) checkLog(folded, grid, node);
       if (count % 25 === 24) checkScreens({ ...folded, held: heldEventsOf(run.moment) });
       if (NodeClass === ErraticRaft) continue;
       assert.deepEqual(

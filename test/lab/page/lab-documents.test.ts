@@ -3,9 +3,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { failureDocument, traceOfFailureDocument } from '../../../src/lab/page/index.js';
+import { is } from 'valibot';
+import {
+  challengesDocument,
+  failureDocument,
+  isChallengesDocument,
+  labTraceSchema,
+  traceOfFailureDocument,
+} from '../../../src/lab/page/index.js';
 import { playbackOfTable, valueTableOf } from '../../../src/lab/page/playback.js';
 import { hostile } from '../../helpers/hostile-text.js';
+import { sendAppend, setAt } from '../harness/short-steps.js';
 import { lostWriteFailure, stalledFailure } from './lab-failures.js';
 
 /** The size limit for the lab's page after gzip. */
@@ -49,4 +57,26 @@ test('loading a failed lab run from an unrelated or damaged HTML file returns nu
   const changes = [html.replace('"nodes":3', '"nodes":1e9'), html.replace('"timeout"', '"eval"')];
   for (const text of ['', '<p>notes</p>', cut, ...changes])
     assert.equal(traceOfFailureDocument(text), null);
+});
+
+test('a scenario may have 1 to 9 nodes, 10,000 steps and 200 writes in a step', () => {
+  const isValid = (change: object) =>
+    is(labTraceSchema, { nodes: 1, seed: 0, steps: [], ...change });
+  const burst = (count: number) => ({ steps: [{ ...setAt('n9', ''), count }] });
+  const long = (length: number) => ({
+    steps: Array(length).fill(sendAppend('n1', 'n2', { entriesMax: 0 })),
+  });
+  assert.ok([{ nodes: 9 }, burst(1), burst(200), long(10_000)].every(isValid));
+  assert.ok(
+    ![{ nodes: 0 }, { nodes: 10 }, { seed: -1 }, burst(0), burst(201), long(10_001)].some(isValid),
+  );
+});
+
+test('the challenges page is recognized by its title together with the name of its maker', () => {
+  const pages = [
+    challengesDocument().html,
+    failureDocument(lostWriteFailure(), ''),
+    '<title>Break a rule</title>',
+  ];
+  assert.deepEqual(pages.map(isChallengesDocument), [true, false, false]);
 });
