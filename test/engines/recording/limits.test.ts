@@ -39,6 +39,6 @@ test('a recording is rejected if it has more than 64 nodes in total, counting re
   ]);
   assertRefused(
     lines.flat().map((line) => JSON.stringify(line)),
-    /more than 64 nodes/,
+    /line 125: there are more than 64 nodes/,
   );
 });

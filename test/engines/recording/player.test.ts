@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Player } from '../../../src/engines/recording/index.js';
 import { playbackSpeeds } from '../../../src/engines/recording/player.js';
-import { eventLine, firstView, recordingOf } from './fixtures.js';
+import { eventLine, firstView, recordingOf, startedAt } from './fixtures.js';
 
 const lines = [
   { t: 5, view: firstView() },
@@ -92,4 +92,33 @@ test('advancing playback notifies subscribers, and makes view() return a new obj
   stop();
   player.advance(100);
   assert.equal(calls, 1);
+});
+
+test('a started player follows the real clock until it is stopped', (context) => {
+  let nowMs = 5000;
+  context.mock.method(performance, 'now', () => nowMs);
+  context.mock.timers.enable({ apis: ['setInterval'] });
+  const player = play(context);
+  const positionAfter = (ms: number) => {
+    nowMs += ms;
+    context.mock.timers.tick(100);
+    return player.positionMs;
+  };
+  player.start();
+  assert.deepEqual([100, 130].map(positionAfter), [100, 230]);
+  player.stop();
+  assert.equal(positionAfter(100), 230);
+  player.start();
+  assert.equal(positionAfter(100), 330);
+  player.stop();
+});
+
+test('a player that is paused at a moment shows its date, and refuses what needs a live cluster', async (context) => {
+  const player = play(context);
+  player.pauseAt(34_000);
+  const dateMs = Date.parse(startedAt) + 34_000;
+  assert.deepEqual([player.isPlaying, player.dateMs(), player.nowMs()], [false, dateMs, dateMs]);
+  assert.equal((await player.ask({ type: 'why', index: 3, node: null })).index, 3);
+  await assert.rejects(player.ask({ type: 'lines', node: 'n1' }), /this is a recording/);
+  await assert.rejects(player.dispatch(), /this is a recording/);
 });

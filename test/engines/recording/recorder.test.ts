@@ -7,6 +7,7 @@ import {
   type Telemetry,
 } from '../../../src/core/control/index.js';
 import type { Term } from '../../../src/core/raft/index.js';
+import { withoutClients } from '../../../src/engines/recording/index.js';
 import {
   changesQueuedCharsMax,
   messagesQueuedCharsMax,
@@ -180,6 +181,46 @@ test('a disk error stops the recording with a warning, and throws nothing', asyn
   source.emit(commitOf('n2', 10));
   await recorder.close();
   assert.equal(warnings.length, 1);
+  assert.equal(recorder.hasFailed, true);
   assert.match(warnings[0] ?? '', /recording stopped: .*ENOSPC.*what was written so far is kept/);
   assert.equal(source.listener, null);
+});
+
+test('a running recording is written every 100 ms, including what arrived during a slow write', async (context) => {
+  context.mock.timers.enable({ apis: ['setTimeout'] });
+  const { source, disk, recorder } = record();
+  const linesAfter = async (ms: number) => {
+    context.mock.timers.tick(ms);
+    await new Promise(setImmediate);
+    return disk.lines().length;
+  };
+  assert.deepEqual([await linesAfter(99), await linesAfter(1)], [0, 2]);
+  disk.slow();
+  source.emit(commitOf('n2', 10));
+  await linesAfter(100);
+  for (const index of [11, 11]) source.emit(commitOf('n2', index));
+  disk.fast();
+  assert.deepEqual([await linesAfter(0), await linesAfter(100)], [3, 4]);
+  await recorder.close();
+});
+
+test("a recording is given no client's commands, replies or keys", () => {
+  const source = new FakeSource();
+  const shared = withoutClients(source);
+  const seen: Telemetry[] = [];
+  shared.watch((telemetry) => seen.push(telemetry));
+  const secrets = {
+    requests: { notes: [], waitingCount: 1 },
+    store: { pairs: [], count: 1 },
+    lastCommands: ['SET a 1'],
+  };
+  const node = { type: 'node', id: nodeId('n1') } as const;
+  source.emit({ ...node, change: secrets });
+  source.emit({ ...node, change: { ...secrets, error: null } });
+  source.emit({ type: 'speed', speed: 1 });
+  assert.deepEqual(seen, [
+    { ...node, change: { error: null } },
+    { type: 'speed', speed: 1 },
+  ]);
+  assert.deepEqual([shared.view().nodes, shared.nowMs()], [firstView().nodes, clockMs]);
 });

@@ -45,7 +45,8 @@ function foldedAt(lines: readonly RecordingLine[], t: number): ClusterView {
 }
 
 test('viewAt(t) returns the cluster state with exactly the changes up to time t, whatever times were requested before', (context) => {
-  const lines = manyLines(1500);
+  // These fill four of the 64 KiB sections between which a recording seeks.
+  const lines = manyLines(500);
   const recording = recordingOf(context, lines);
   const last = lines.at(-1)?.t ?? 0;
   assert.equal(recording.durationMs, last);
@@ -221,4 +222,75 @@ test('lines appended to a recording after it was opened are ignored', (context) 
   writeFileSync(path, textOf([eventLine(90, 'n2', 'killed')]), { flag: 'a' });
   assert.equal([...recording.moments()].length, 2);
   assert.equal(recording.viewAt(1000).events.length, 4);
+});
+
+const openText = (text: string) => new Recording(linesOfText('run', text));
+
+test('a recording in memory keeps a last line without a newline only if that line is complete', () => {
+  const text = textOf([beginning, eventLine(20, 'n2', 'killed')]);
+  assert.deepEqual(
+    [1, 2].map((cut) => openText(text.slice(0, -cut)).durationMs),
+    [20, 5],
+  );
+  assert.deepEqual(
+    [0, 1].map((less) => openText(text).text(text.length - less)),
+    [text, null],
+  );
+});
+
+test('a recording is rejected if a field of its header is wrong, or a reason lacks the nodes that it is about', () => {
+  for (const change of [
+    { format: 'other' },
+    { version: 0 },
+    { startedAt: 'today' },
+    { cluster: 1 },
+  ])
+    assert.throws(() => openText(JSON.stringify({ ...head, ...change })), /not a recording/);
+  const withReason = (reason: object) =>
+    openText(
+      good +
+        JSON.stringify({
+          t: 9,
+          telemetry: { type: 'event', event: { ...eventAt(9, 'n1', 'killed'), reason } },
+        }),
+    );
+  for (const [type, field] of Object.entries({
+    stored: 'storedBy',
+    majority: 'granted',
+    tooFewVotes: 'granted',
+  })) {
+    assert.equal(withReason({ type, [field]: ['n1'] }).durationMs, 9);
+    assert.throws(() => withReason({ type }), { code: 'LETO_DATA_DAMAGED' });
+  }
+});
+
+test('a recording of version 1 gets its events in order and in words, and the disk faults that they imply', () => {
+  const line = (event: string, facts: object, later = 0) => ({
+    t: 9,
+    telemetry: { type: 'event', later, event: { at: head.startedAt, node: 'n1', event, ...facts } },
+  });
+  const lines = [
+    { ...head, version: 1 },
+    { t: 0, view: { ...first, events: [] } },
+    line('becameFollower', { term: 2, leader: 'n2' }),
+    line('becamePreCandidate', { term: 1 }, 1),
+    line('truncated', { from: 3, to: 3 }),
+    line('truncated', { from: 3, to: 4 }),
+    line('crashed', { reason: 'out of memory' }),
+    line('diskChanged', { fault: 'slow', delayMs: 70 }),
+  ];
+  const { events, faults } = openText(lines.map((each) => JSON.stringify(each)).join('\n')).viewAt(
+    9,
+  );
+  assert.deepEqual(
+    events.slice(0, 5).map(({ order, text }) => `${order} ${text}`),
+    [
+      '1 n1 asks for PreVotes for term 2',
+      '2 n1 follows n2 in term 2',
+      '3 n1 dropped entry 3: the leader has others there',
+      '4 n1 dropped entries 3 to 4: the leader has others there',
+      '5 n1 crashed: out of memory',
+    ],
+  );
+  assert.deepEqual(faults.disks, [{ node: 'n1', type: 'slow', delayMs: 70 }]);
 });

@@ -4,9 +4,10 @@
  */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { replayWorld } from '../../../src/engines/world/index.js';
 import { type LessonEvent, parseLesson } from '../../../src/screens/lesson/index.js';
+import { StepPlayback } from '../../../src/screens/lesson/playback.js';
 import { momentOf } from '../../product/releases/world-moment.js';
 import { runLessonAsClass } from './simulated-class.js';
 
@@ -19,6 +20,15 @@ function lessonOf(...steps: readonly (readonly string[])[]) {
     't.md',
     't',
   );
+}
+
+/** Makes a step that cannot finish give up after 1.5 simulated seconds instead of 12. */
+function giveUpSooner(t: TestContext): void {
+  const { advance } = StepPlayback.prototype;
+  t.mock.method(StepPlayback.prototype, 'advance', function (this: StepPlayback) {
+    this.shorten();
+    return advance.call(this);
+  });
 }
 
 const campaign = ['do: kill n1', 'until: a RequestVote is on its way', 'answer: So.'];
@@ -70,9 +80,9 @@ test('a hidden lesson step runs without being shown to the student', async ({ si
   assert.equal(world.view.nodes[0]?.report?.lastLogIndex, 2);
 });
 
-test('a lesson fails with an explanation if a step waits for a leader while two of three nodes are dead', async ({
-  signal,
-}) => {
+test('a lesson fails with an explanation if a step waits for a leader while two of three nodes are dead', async (t) => {
+  const { signal } = t;
+  giveUpSooner(t);
   const lesson = lessonOf([
     'do: kill n1',
     'do: kill n2',
@@ -94,9 +104,9 @@ test('a lesson still pauses the simulation at the scripted event if the student 
   assert.match(evidence.join(), /^RequestVote on its way/);
 });
 
-test('a lesson continues on a new cluster if the student kills a node that the lesson still needs', async ({
-  signal,
-}) => {
+test('a lesson continues on a new cluster if the student kills a node that the lesson still needs', async (t) => {
+  const { signal } = t;
+  giveUpSooner(t);
   const hidden = ['play: hidden', 'do: n1> set b 2', 'until: `SET b 2` is applied on all nodes'];
   const deviation = ({ type }: LessonEvent) => (type === 'evidence' ? 'kill n3' : null);
   const { outcome, events } = await runLessonAsClass(lessonOf(write, hidden, []), signal, {

@@ -100,7 +100,9 @@ test('a link to a saved simulation can be neither created nor opened if it is to
   assert.throws(() => replayOfLink(late), /168 h/);
   await assert.rejects(() => linkToShare(late), /168 h/);
   // Links are compressed, so use the output of a hash, which cannot be compressed, to make one that is too long.
-  const noise = createHash('shake256', { outputLength: linkLimits.madeLengthMax }).digest('base64');
+  const noise = createHash('shake256', { outputLength: 0.75 * linkLimits.madeLengthMax }).digest(
+    'base64',
+  );
   const words = ['set', 'a', noise];
   await assert.rejects(
     () => linkToShare(recipeWith({ acts: [{ atMs: 0, node: 'n1', words }] })),
@@ -110,4 +112,20 @@ test('a link to a saved simulation can be neither created nor opened if it is to
     () => fromWorldLink(`#world=${'A'.repeat(linkLimits.openedLengthMax)}`),
     /the limit is/,
   );
+});
+
+test('a malformed saved simulation is refused with the part that is wrong', () => {
+  for (const change of [{ version: '2' }, { options: [] }, { acts: {} }, { nowMs: -1 }])
+    assertRefused(change, /not the recipe of a world/);
+  assertRefused({ options: { nodes: {} } }, /an option of the world is a number/);
+  const act = { atMs: 0, node: 'n1', words: ['get', '\xff'] };
+  const second = (change: object) => ({ acts: [act, { ...act, ...change }] });
+  assertRefused(second({ atMs: -1 }), /act 2 .* no valid time/);
+  assertRefused(second({ intent: 'heal' }), /act 2 .* no valid intent/);
+  for (const change of [{ node: 1 }, { words: 'get' }, { words: [1] }, { words: ['\u0100'] }])
+    assertRefused(second(change), /act 2 .* no valid command/);
+  assert.throws(() => replayWorld(recipeWith(second({ node: 'n9' }))), {
+    code: 'LETO_NO_SUCH_NODE',
+  });
+  assert.equal(replayWorld(recipeWith(second({ atMs: 1 }))).recipe.acts.length, 1);
 });

@@ -32,6 +32,12 @@ function write(world: World, thenMs: number): string {
   return request.state;
 }
 
+function electsWithin(world: World, ms: number): boolean {
+  for (let leftMs = ms; leftMs > 0 && statusOf(world).leader === null; leftMs -= 2000)
+    world.advance(Math.min(leftMs, 2000));
+  return statusOf(world).leader !== null;
+}
+
 for (const preVote of [true, false]) {
   for (const delaysMs of [
     [0, 700, 0],
@@ -44,10 +50,7 @@ for (const preVote of [true, false]) {
       for (let seed = 1; seed <= 3; seed += 1) {
         const world = worldWithSlowDisks(delaysMs, { preVote, seed });
         world.act({ type: 'kill', target: 'n1' });
-        for (let writes = 0; statusOf(world).leader === null; writes += 1) {
-          assert.ok(writes < 10, `seed ${seed}`);
-          world.advance(Math.max(...delaysMs));
-        }
+        assert.ok(electsWithin(world, 10 * Math.max(...delaysMs)), `seed ${seed}`);
       }
     });
   }
@@ -59,8 +62,7 @@ test('a leader is elected even if two of the four running nodes have disks with 
     for (const target of ['n5', 'n1']) world.act({ type: 'kill', target });
     world.advance(400 + 100 * seed);
     world.act({ type: 'restart', target: 'n5' });
-    world.advance(30_000);
-    assert.notEqual(statusOf(world).leader, null, `seed ${seed}`);
+    assert.ok(electsWithin(world, 30_000), `seed ${seed}`);
   }
 });
 

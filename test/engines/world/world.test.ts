@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import {
   type ClusterView,
   foldTelemetry,
+  type HeldEvent,
   isReady,
   leaderOf,
 } from '../../../src/core/control/index.js';
@@ -389,4 +390,81 @@ test('a timed-out membership change is not retried, and does not block the next 
   world.act({ type: 'remove', target: old });
   world.advance(1000);
   assert.equal(leaderOf(world.view)?.report?.voters.length, 2);
+});
+
+test('a seed, a latency and a step in time are accepted up to their limits, and refused beyond them', () => {
+  const code = 'LETO_BAD_OPTION';
+  createWorld({ seed: 0, latencyMs: [0.001, 10_000] });
+  const world = createWorld({ seed: 2 ** 32 - 1, latencyMs: [5, 5], speed: 0 });
+  for (const seed of [-1, 1.5, 2 ** 32]) assert.throws(() => createWorld({ seed }), { code });
+  for (const latencyMs of [
+    [0, 1],
+    [2, 1],
+    [1, 10_001],
+  ] as const)
+    assert.throws(() => createWorld({ latencyMs }), { code });
+  world.advance(3_600_000);
+  for (const ms of [-1, 3_600_001]) assert.throws(() => world.advance(ms), { code });
+  world.request('n1', 'SET a 1', { session: { id: 'a', serial: 0 } });
+  assert.throws(() => world.request('n1', 'SET a 1', { session: { id: 'a', serial: 0.5 } }), {
+    code,
+  });
+});
+
+test("a write takes a round trip and a disk write, and a node's death leaves writes uncertain and reads refused", () => {
+  const world = readyWorld({ latencyMs: [10, 10] });
+  const first = world.request('leader', ['SET', 'a', 'é']);
+  world.advance(100);
+  assert.deepEqual([first.sentAtMs, first.words[2]], [1000, '\xc3\xa9']);
+  assert.ok(Math.abs(Number(first.answeredAtMs) - 1021) <= 0.5);
+  const requests = ['SET a 2', 'GET a', 'GET'].map((line) => world.request('leader', line));
+  assert.equal(leaderOf(world.view)?.report?.clients, 2);
+  world.advance(1);
+  const [dead = ''] = world.act({ type: 'kill', target: 'leader' });
+  assert.deepEqual(
+    [first.state, ...requests.map(({ state, answeredAtMs }) => `${state} ${answeredAtMs}`)],
+    ['done', 'uncertain 1101', 'refused 1101', 'done 1100'],
+  );
+  assert.match(JSON.stringify(requests[2]?.reply), /wrong number of arguments/);
+  assert.throws(() => world.ask({ type: 'keys', node: dead, prefix: '', max: 1 }), /is dead/);
+  const { lines } = world.ask({ type: 'lines', node: dead });
+  assert.ok(lines.every((line) => line.includes(dead)));
+  assert.equal(lines.at(-1), `1970-01-01T00:00:01.101Z ${dead} was killed`);
+  assert.equal(world.view.events.filter(({ event }) => event === 'ready').length, 1);
+});
+
+test('held events are listed as they fall due, and a delayed message arrives after the others', () => {
+  const world = readyWorld();
+  const leader = leaderIn(world);
+  const refused = { code: 'LETO_NODE_STATE' };
+  assert.equal(world.view.held.length, 0);
+  assert.throws(() => world.act({ type: 'run', event: leader }), refused);
+  assert.throws(() => world.act({ type: 'step', count: 1 }), refused);
+  world.act({ type: 'speed', factor: 0 });
+  while (world.messages().length > 0) world.act({ type: 'step', count: 1 });
+  world.act({ type: 'run', event: leader });
+  const [first, second] = world
+    .messages()
+    .toSorted((a, b) => a.dueAtMs - b.dueAtMs)
+    .map(({ number }) => number);
+  const [one, other, timer] = world.view.held.map((event: HeldEvent) =>
+    event.type === 'timer' ? event.inMs : event.number,
+  );
+  assert.deepEqual([one, other], [first, second]);
+  // The time to the next heartbeat is rounded up.
+  assert.ok(timer === 50 || timer === 51);
+  world.act({ type: 'delay', event: String(first) });
+  const arrivals: unknown[] = [];
+  for (let steps = 0; steps < 3; steps += 1) {
+    world.act({ type: 'step', count: 1 });
+    arrivals.push(
+      ...[first, second].filter((each) => !world.messages().some(({ number }) => number === each)),
+    );
+  }
+  assert.deepEqual([...new Set(arrivals)], [second, first]);
+  assert.throws(() => world.act({ type: 'lose', event: leader }), /a timer cannot/);
+  assert.throws(() => world.act({ type: 'timeout', target: leader }), refused);
+  world.act({ type: 'kill', target: 'all' });
+  assert.throws(() => world.act({ type: 'timeout', target: leader }), refused);
+  assert.throws(() => world.act({ type: 'step', count: 1 }), refused);
 });
