@@ -214,11 +214,14 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
 
   /** Saves the full cluster state in the rewind history, because earlier incremental updates may have been lost. */
   #record(first: ClusterView): void {
-    this.#tape ??= new Tape({
-      view: () => this.#state.view ?? first,
-      nowMs: this.nowMs,
-      watch: this.#watchers.subscribe,
-    });
+    this.#tape ??= new Tape(
+      {
+        view: () => this.#state.view ?? first,
+        nowMs: this.nowMs,
+        watch: this.#watchers.subscribe,
+      },
+      this.dateMs(),
+    );
     this.#tape.cut();
   }
 

@@ -20,13 +20,15 @@ interface Part {
 export class Tape {
   readonly #source: RecordingSource;
   readonly #startedMs = performance.now();
-  readonly startDateMs = Date.now();
+  readonly startDateMs: number;
   #parts: Part[] = [];
   #recorder: Recorder | null = null;
   #stoppedMs: number | null = null;
 
-  constructor(source: RecordingSource) {
+  /** `dateMs` is the present on the clock of the cluster's events, from which the browser's clock may differ. */
+  constructor(source: RecordingSource, dateMs: number) {
     this.#source = source;
+    this.startDateMs = dateMs;
   }
 
   /** The time from the start of the recording until now, or until it was stopped. */
