@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
+import type { ClusterView, Question } from '../../../src/core/control/index.js';
 import { createWorld } from '../../../src/engines/world/index.js';
 import {
   BackgroundWriter,
@@ -10,6 +11,7 @@ import {
   noWrites,
   tallyText,
 } from '../../../src/screens/picture/index.js';
+import { nodeWith, viewOf } from './made-up.js';
 
 /**
  * Starts `count` writers on a simulated cluster. `tallies` records the counts of the first writer.
@@ -61,13 +63,13 @@ test('two write generators can share a cluster, and each reads back all of its o
 
 test('the write generator reads back its acknowledged writes after a failover, even if it has stopped writing', async (t) => {
   const { cluster, run } = start(t);
-  await run(30_000);
+  await run(20_400);
   await run(1000, false);
   cluster.refusesReads = true;
   cluster.world.act({ type: 'kill', target: 'leader' });
-  assert.equal(tallyText(await run(3000, false)), '150 writes acknowledged, 150 not read yet');
+  assert.equal(tallyText(await run(3000, false)), '102 writes acknowledged, 102 not read yet');
   cluster.refusesReads = false;
-  assert.equal(tallyText(await run(1000, false)), '150 writes acknowledged, all read back');
+  assert.equal(tallyText(await run(1000, false)), '102 writes acknowledged, all read back');
 });
 
 for (const type of ['isolate', 'pause'] as const) {
@@ -99,6 +101,11 @@ for (const isOn of [true, false]) {
 
 test("the write generator's status line shows how many acknowledged writes were lost, and fits in 54 characters", () => {
   assert.equal(tallyText(noWrites), '');
+  assert.equal(tallyText({ ...noWrites, uncertain: 1 }), '1 write uncertain');
+  assert.equal(
+    tallyText({ ...noWrites, acknowledged: 1000, uncertain: 100 }),
+    '1000 writes acknowledged, all read back; 100 uncertain',
+  );
   assert.equal(
     tallyText({ ...noWrites, acknowledged: 42, lost: 7 }),
     '42 writes acknowledged, 7 LOST',
@@ -116,3 +123,104 @@ test('the log view labels an automatically generated write with its number, such
     assert.equal(logLabels(grid, () => command, 200).texts[0]?.[0], 'w#41');
   }
 });
+
+/** Starts a writer on a made-up leader, whose data and replies the test controls. */
+function startOnFake(t: TestContext, rest: Partial<ClusterView>) {
+  t.mock.timers.enable({ apis: ['setInterval', 'Date'] });
+  const keysBySerial = new Map<string, string>();
+  const leader = { term: 2, keysBySerial, writes: 0, reply: async () => 'OK' };
+  let tally = noWrites;
+  const writer = new BackgroundWriter({
+    view: () => viewOf([nodeWith(1, '2|', { role: 'leader', term: leader.term })], rest),
+    send: async (_, [command, key = '', ...serials]) => {
+      if (command === 'SMISMEMBER')
+        return {
+          lines: serials.map((one) => `(integer) ${+keysBySerial.has(one)}`),
+          isFailure: false,
+        };
+      leader.writes += 1;
+      const line = await leader.reply();
+      if (line === 'OK') keysBySerial.set(String(serials), key);
+      return { lines: [line], isFailure: line !== 'OK' };
+    },
+    ask: async (question: Question) => {
+      assert.ok(question.type === 'keys');
+      const pairs = [...keysBySerial].filter(([, key]) => key.startsWith(question.prefix));
+      return {
+        pairs: pairs.slice(0, question.max).map(([value, key]) => ({ key, value })),
+      } as never;
+    },
+    onChange: (next) => {
+      tally = next;
+    },
+  });
+  writer.setRunning(true);
+  const run = async (rounds: number) => {
+    for (let round = 0; round < rounds; round += 1) {
+      t.mock.timers.tick(200);
+      await setImmediate();
+    }
+    return tally;
+  };
+  return { leader, writer, run };
+}
+
+for (const [place, rest, keys] of [
+  ['a set', {}, 1],
+  ['separate keys', { supports: [] }, 99],
+] as const) {
+  test(`background writes to ${place} count as lost while the latest leader lacks them`, async (t) => {
+    const { leader, writer, run } = startOnFake(t, rest);
+    await run(102);
+    writer.setRunning(false);
+    await run(1);
+    const firstKey = leader.keysBySerial.get('1') ?? '';
+    for (const serial of ['1', '100', '102']) leader.keysBySerial.delete(serial);
+    leader.term += 1;
+    assert.deepEqual(await run(2), { ...noWrites, acknowledged: 102, lost: 3, keys });
+    leader.keysBySerial.set('1', firstKey);
+    leader.term += 1;
+    assert.equal((await run(2)).lost, 2);
+    writer.stop();
+    leader.keysBySerial.clear();
+    leader.term += 1;
+    assert.equal((await run(2)).lost, 2);
+  });
+}
+
+test('a background write that fails is uncertain, unless it was refused or never reached the node', async (t) => {
+  const { leader, run } = startOnFake(t, {});
+  const tallies = [];
+  for (const outcome of [
+    '(error) READONLY',
+    new Error('ECONNREFUSED'),
+    '(error) UNCERTAIN',
+    new Error('closed'),
+    'OK',
+  ]) {
+    leader.reply = async () => (outcome instanceof Error ? Promise.reject(outcome) : outcome);
+    const { uncertain, isFailing } = await run(1);
+    tallies.push([uncertain, isFailing]);
+  }
+  assert.deepEqual(tallies, [
+    [0, true],
+    [0, true],
+    [1, true],
+    [2, true],
+    [2, false],
+  ]);
+});
+
+for (const [speed, rounds] of [
+  [2, 5],
+  [0.5, 10],
+] as const) {
+  test(`at speed ${speed}, background writes fail after ${200 * rounds} ms without a reply, and at most five of them wait`, async (t) => {
+    const { leader, run } = startOnFake(t, { speed });
+    await run(2);
+    leader.reply = () => new Promise(() => {});
+    assert.deepEqual([(await run(rounds - 1)).isFailing, (await run(1)).isFailing], [false, true]);
+    await run(2);
+    assert.equal(leader.writes, 2 + 5);
+  });
+}

@@ -9,8 +9,10 @@ import {
   toClusterEvent,
 } from '../../../src/core/control/index.js';
 import { createWorld, type World } from '../../../src/engines/world/index.js';
-import { episodesOf, partitionOf } from '../../../src/screens/picture/index.js';
+import { delayText, episodesOf, partitionOf } from '../../../src/screens/picture/index.js';
 import { fc } from '../../helpers/fast-check.js';
+import { healthy } from '../tui/fixtures.js';
+import { eventsOf, type Happening, nodeWith, viewOf } from './made-up.js';
 
 /**
  * Returns a simulated cluster in which n1 was the leader and then each of `verbs` ran for two
@@ -91,7 +93,7 @@ test("the UI's summary of a past fault is not reworded after later elections, wr
   for (const preVote of [true, false]) {
     const world = after('isolate n2', { preVote });
     const before = texts(world.view);
-    world.advance(20_000);
+    world.advance(16_000);
     assert.deepEqual(texts(world.view), before);
     for (const verb of ['write', 'heal', 'add', 'remove n3']) act(world, verb);
     assert.equal(texts(world.view)[before.length - 1], 'You cut n2 off from n1 and n3.');
@@ -202,4 +204,134 @@ test("the UI's event summaries make no false claims about a simulated cluster un
     }
   });
   fc.assert(property, { numRuns: 15 });
+});
+
+/** Returns the story of made-up events after n1 has won term 2. It says nothing about the present. */
+function storyOf(happenings: Happening[], isOwn = true, nodes = 3): string {
+  const events = eventsOf([[0, 'n1', 'becameLeader'], [1, 'n1', 'entryCommitted'], ...happenings]);
+  const episodes = episodesOf({ ...healthy(nodes), events, supports: ['guarantees'] }, isOwn).slice(
+    1,
+  );
+  return episodes
+    .map(({ lines }) =>
+      lines.map(({ afterMs, text }) => `${delayText(afterMs)} ${text}`.trim()).join(' '),
+    )
+    .join(' / ');
+}
+
+test('the summary of a failover times each line from the fault, and the outage up to the first commit of the term', () => {
+  const start =
+    'You killed n1, the leader of term 2. +400 ms n2 heard no leader, and became a candidate in term 3. +900 ms n2 won term 3 with the votes of n1 and n2.';
+  for (const [ms, index, end] of [
+    [5999, 11, ' +999 ms Writes succeed again, after 999 ms.'],
+    [6000, 11, ' +1.0 s Writes succeed again, after 1.0 s.'],
+    [6001, 11, ''],
+    [105_000, 10, ' +100 s Writes succeed again, after 100.0 s.'],
+  ] as const) {
+    const story = storyOf([
+      [5000, 'n1', 'killed'],
+      [5300, 'n2', 'becamePreCandidate', { term: 3 }],
+      [5400, 'n2', 'becameCandidate', { term: 3 }],
+      [5500, 'n3', 'votedFor', { term: 3 }],
+      [5900, 'n2', 'becameLeader', { term: 3 }],
+      [ms, 'n2', 'entryCommitted', { term: 3, index }],
+    ]);
+    assert.equal(story, start + end);
+  }
+});
+
+test("events belong to one action within a quarter of a second, and to a cause within a few seconds of the cluster's time", () => {
+  const back: Happening = [5000, 'n2', 'restarted'];
+  const installed = 'n2 installed a snapshot from the leader.';
+  const cases: [Happening[], string][] = [
+    [[back, [5250, 'n3', 'restarted']], 'n2 and n3 were restarted.'],
+    [[back, [5251, 'n3', 'restarted']], 'n2 was restarted. / n3 was restarted.'],
+    [[back, back], 'n2 was restarted. / n2 was restarted.'],
+    [[back, [8000, 'n2', 'snapshotInstalled']], `n2 was restarted. +3.0 s ${installed}`],
+    [[back, [8001, 'n2', 'snapshotInstalled']], `n2 was restarted. / ${installed}`],
+    [
+      [back, [5000, null, 'speedChanged', { speed: 0.5 }], [11_000, 'n2', 'snapshotInstalled']],
+      `n2 was restarted. +6.0 s ${installed}`,
+    ],
+    [
+      [back, [20_000, 'n2', 'becameFollower', { leader: 'n1' }]],
+      'n2 was restarted. +15.0 s n2 follows n1 in term 2.',
+    ],
+    [[back, [20_001, 'n2', 'becameFollower', { leader: 'n1' }]], 'n2 was restarted.'],
+    [[[5000, null, 'linkChanged', { oneWay: true }]], 'The link from n1 to n2 was cut.'],
+    [
+      [
+        [5000, 'n2', 'diskChanged'],
+        [5000, 'n3', 'diskChanged'],
+        [5000, 'n1', 'diskChanged', { fault: 'lying' }],
+      ],
+      "2 disks were repaired. / n1's disk was damaged: a kill loses its new writes.",
+    ],
+    [
+      [
+        [5000, 'n2', 'stopped'],
+        [5000, null, 'stopped'],
+      ],
+      'n2 was stopped. / The cluster was stopped.',
+    ],
+  ];
+  for (const [happenings, story] of cases) assert.equal(storyOf(happenings, false), story);
+  const kills = [2, 3, 4, 5, 6, 7].map((number): Happening => [5000, `n${number}`, 'killed']);
+  assert.deepEqual(
+    [kills.slice(1), kills].map((some) => storyOf(some, true, 9)),
+    ['You killed n3, n4, n5, n6 and n7.', 'You killed 6 nodes.'],
+  );
+});
+
+test('what is observed after a kill belongs to that kill, but a second failover or another fault does not', () => {
+  for (const [messages, story] of [
+    [
+      [
+        'n2 gets no reply from the master n1 (+sdown)',
+        'n2 agrees (+odown)',
+        'n2 is promoted',
+        'n3 is promoted',
+      ],
+      '+1 ms n2 gets no reply from the master n1. +3 ms n2 is promoted. / n3 is promoted.',
+    ],
+    [
+      ['n2 is the leader', 'n3 follows n2', 'n3 is a candidate'],
+      '+1 ms n2 is the leader. / n3 is a candidate.',
+    ],
+    [['n2 gets no reply from the master n3 (+sdown)'], '/ n2 gets no reply from the master n3.'],
+    [['n2 is promoted'], '/ n2 is promoted.'],
+    [['n3 is unreachable'], '/ n3 is unreachable.'],
+  ] as const) {
+    const seen = messages.map(
+      (message, at): Happening => [
+        5001 + at,
+        message.slice(0, 2),
+        'observed',
+        { reason: { type: 'observation', message } },
+      ],
+    );
+    assert.equal(
+      storyOf([[5000, 'n1', 'killed'], ...seen]),
+      `You killed n1, the leader of term 2. ${story}`,
+    );
+  }
+});
+
+test('half of the voters are no majority in a summary, and a learner does not count', () => {
+  const voters = ['n1', 'n2', 'n3', 'n4'];
+  const outcomes = [[4], [3, 4]].map((dead) => {
+    const nodes = [1, 2, 3, 4, 5].map((number) =>
+      nodeWith(
+        number,
+        '2|',
+        number === 1 ? { role: 'leader', voters } : {},
+        dead.includes(number) ? { state: 'dead' } : {},
+      ),
+    );
+    return latest(viewOf(nodes, { events: eventsOf([[1, 'n4', 'killed']]) }));
+  });
+  assert.deepEqual(outcomes, [
+    'You killed n4. Writes go on: 3 of 4 voters are a majority.',
+    'You killed n4. Writes have stopped: 2 of 4 voters are no majority.',
+  ]);
 });

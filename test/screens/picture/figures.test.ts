@@ -37,6 +37,7 @@ function worldWithFaults(seed: number, look: (world: World) => void = () => {}):
   return world;
 }
 
+const firstWorld = worldWithFaults(1);
 const diagramOf = ({ view }: World) =>
   spaceTimeFigure([], view.events, { columnsMax: 200, timeText: (at) => `${Date.parse(at)} ms` });
 const textsOf = ({ drawing }: Figure) => drawing.parts.flatMap(({ text }) => text ?? []);
@@ -55,7 +56,7 @@ test("the last point on the timeline of node roles matches the cluster's current
 });
 
 test('the message sequence diagram labels times, messages, roles, terms and faults, and has a legend', () => {
-  const figure = diagramOf(worldWithFaults(1));
+  const figure = diagramOf(firstWorld);
   const texts = textsOf(figure);
   const named = ['RequestVote', 'vote', 'AppendEntries', '★ leader, term 2', 'candidate, term 2'];
   for (const text of [...named, 'killed', '4 links cut', '4 links healed']) {
@@ -80,7 +81,7 @@ test('labels in the message sequence diagram neither overlap nor extend past its
 });
 
 test('the message sequence diagram highlights kills, cut links and pauses as faults, but does not highlight recoveries', () => {
-  const { parts } = diagramOf(worldWithFaults(1)).drawing;
+  const { parts } = diagramOf(firstWorld).drawing;
   const red = parts
     .filter(({ kind }) => kind.includes('is-fault'))
     .flatMap(({ text }) => text ?? []);
@@ -88,7 +89,7 @@ test('the message sequence diagram highlights kills, cut links and pauses as fau
 });
 
 test('the timeline of node roles draws a bar at least 4 pixels wide, even for a brief candidacy', () => {
-  const { view, nowMs } = worldWithFaults(1);
+  const { view, nowMs } = firstWorld;
   const axis = { fromMs: 0, toMs: nowMs, width: 600, timeText: String };
   const { parts } = roleTimeline(roleHistoryOf(view, nowMs), axis).drawing;
   const terms = (phase: string) =>

@@ -4,9 +4,13 @@ import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
 import { createWorld } from '../../../src/engines/world/index.js';
 import {
   type LeaderTimeline,
+  leaderChangesIn,
   noWrites,
   TimelineSampler,
 } from '../../../src/screens/picture/index.js';
+import { WriteRates } from '../../../src/screens/picture/write-rates.js';
+import { healthy } from '../tui/fixtures.js';
+import { eventsOf } from './made-up.js';
 
 const columns = 70;
 const draw = (view: ClusterView, nowMs: number, sampler = new TimelineSampler()) =>
@@ -59,12 +63,18 @@ for (const type of ['kill', 'pause', 'isolate'] as const) {
 }
 
 test('a short gap between two leaders stays visible when the timeline grows to cover two minutes', () => {
-  const { world, run } = start();
+  const { world, sampler, run } = start();
   assert.equal(run(2000, false).spanMs, 10_000);
   world.act({ type: 'transfer', target: leaderOf(world.view)?.id === 'n1' ? 'n2' : 'n1' });
-  const timeline = run(70_000, false);
+  const transferMs = world.nowMs;
+  run(2000, false);
+  const at = (seconds: number) => draw(world.view, transferMs + 1000 * seconds, sampler);
+  const spans = [9, 9.1, 18, 18.1, 27, 27.1, 54].map((seconds) => at(seconds).spanMs / 1000);
+  assert.deepEqual(spans, [10, 20, 20, 30, 30, 60, 60]);
+  const timeline = at(70);
   assert.deepEqual([timeline.spanMs, shapeOf(timeline)], [120_000, 'L_L']);
   assert.ok(timeline.rates.every((rate) => !rate));
+  assert.deepEqual([at(119).spanMs, at(121).spanMs], [120_000, 10_000]);
 });
 
 test('the timeline draws a constant write rate as a flat line, regardless of when it samples the cluster', () => {
@@ -72,7 +82,7 @@ test('the timeline draws a constant write rate as a flat line, regardless of whe
   run(8000);
   const { view, nowMs } = world;
   const timelines = [
-    run(20_000),
+    run(12_000),
     draw(world.view, world.nowMs),
     draw(view, nowMs, sampler),
     draw(world.view, world.nowMs, sampler),
@@ -101,5 +111,51 @@ test('the timeline still shows how long a node has been leader after the compute
 
 test('the leader timeline of an idle cluster stops changing, so it needs no redraw', () => {
   const { run } = start();
-  assert.deepEqual(run(15_000, false), run(20_000, false));
+  assert.deepEqual(run(12_000, false), run(3000, false));
+});
+
+test('a leader counts on the timeline only while it reaches more than half of the voters of that time', () => {
+  const events = eventsOf([
+    [0, 'n3', 'started'],
+    [1, 'n1', 'becameLeader'],
+    [2, 'n4', 'killed'],
+    [3, 'n3', 'paused'],
+    [4, 'n2', 'configurationChanged'],
+    [5, 'n1', 'configurationChanged'],
+    [6, null, 'linkChanged', { cut: false, drop: 1, oneWay: true }],
+    [7, null, 'linkChanged', { cut: false, drop: 0.9 }],
+    [8, 'n2', 'becameLeader', { term: 3 }],
+    [9, 'n1', 'entryCommitted'],
+    [10, null, 'linkChanged', { oneWay: true }],
+  ]);
+  const changes = leaderChangesIn({ ...healthy(4), events }).map(
+    ({ t, leader }) => `${t} ${leader?.id ?? 'none'}`,
+  );
+  assert.equal(changes.join(), '1 n1,3 none,5 n1,6 none,7 n1,8 none,8 n2,10 none');
+});
+
+test('the rate of writes is their mean over two seconds under one leader, and unknown where nobody watched', () => {
+  const rates = new WriteRates();
+  rates.breaksMs = [4600];
+  const readings = [
+    [1000, 10, null],
+    [1500, 15, 4],
+    [2000, 21, 10],
+    [3000, 41, 15],
+    [4000, 81, 30],
+    [5000, 83, 2],
+    [7000, 86, 3],
+    [9001, 88, null],
+    [12_000, 89, 1],
+  ] as const;
+  for (const [ms, count] of readings) rates.record(ms, count, [15]);
+  assert.deepEqual(
+    readings.map(([ms]) => rates.during(ms, ms, 0)),
+    readings.map(([, , rate]) => rate),
+  );
+  assert.deepEqual(
+    [999, 6250, 6251, 8500].map((ms) => rates.during(ms, ms, 0)),
+    [null, 2, 0, null],
+  );
+  assert.equal(rates.during(4700, 4800, 4600), 0);
 });

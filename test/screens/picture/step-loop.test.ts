@@ -48,7 +48,11 @@ test('a lesson step that kills a node is replayed in a loop, starting from the s
   const { shown, frames } = play([kill, step]);
   assert.deepEqual(shown.slice(0, 7), [2, 0, 1, 2, 0, 1, 2]);
   assert.ok(frames.every(({ isReplay, direction }) => isReplay === (direction.moment === null)));
-  assert.ok(Number(frames.at(-1)?.jumps) >= 2);
+  assert.equal(frames.at(-1)?.jumps, 3);
+  // The result rests for 3.5 s and the start for 0.7 s. Each view lasts as long as it did, but at least 0.1 s.
+  const ends = [...new Set(frames.map(({ endMs }) => endMs - 1e4))];
+  assert.deepEqual(ends.slice(0, 5), [3500, 4300, 5300, 5400, 8900]);
+  assert.ok(frames.every(({ endMs }, at) => endMs > 1e4 + 50 * at));
 });
 
 test('a lesson slide that shows only heartbeats loops its animation with no visible jump and no "replay" label', () => {

@@ -166,6 +166,10 @@ test('the report of a long run lists a limited number of events and counts the r
   const many = Array.from({ length: 2500 }, (_, at) => eventLine(200 + at, 'n2', 'resumed'));
   const page = reportPage(summarize(recordingOf(context, [...run.slice(0, 1), ...many])));
   assert.match(page, /503 more events are not shown/);
+  assert.equal(
+    page.split('<tr><td>').findIndex((row) => row.includes('503 more')),
+    1001,
+  );
   assert.equal(page.split('<tr><td>').length - 1, 2001);
 });
 
@@ -174,6 +178,13 @@ test('the HTML report says how many state changes a slow disk caused the recordi
   const lines: RecordingLine[] = [...run, { t: 3000, missed }, { t: 3000, view: firstView() }];
   const page = reportPage(summarize(recordingOf(context, lines)));
   assert.match(page, /7 changes are missing because the disk was too slow/);
+  for (const messages of [0, 1]) {
+    const some = lines.with(-2, { t: 3000, missed: { messages, changes: 0 } });
+    assert.equal(
+      reportPage(summarize(recordingOf(context, some))).includes('Some messages are missing'),
+      messages > 0,
+    );
+  }
 });
 
 test('the report shows the history of each truncated log entry, with times relative to the start of the recording', (context) => {
@@ -231,4 +242,30 @@ test('the HTML report starts its event diagram at the first fault, and puts earl
   assert.match(String(startUp), /^★ leader/);
   assert.deepEqual(labelsOf([...election, ...run.slice(1)]), [failover, startUp]);
   assert.deepEqual(labelsOf(run), [failover]);
+});
+
+test('the report begins with the statistics of its run in words', (context) => {
+  const statisticsOf = (lines: readonly RecordingLine[]) =>
+    [...reportPage(summarize(recordingOf(context, lines))).matchAll(/<dd>(.*?)<\/dd>/g)].map(
+      ([, value]) => value?.replace(/<.*?>/g, ''),
+    );
+  const again = [
+    eventLine(3000, 'n3', 'becameCandidate'),
+    change(3000, 'n2', { state: 'paused' }),
+    change(3100, 'n2', { state: 'running' }),
+    eventLine(60_000, 'n2', 'snapshotTaken'),
+  ];
+  assert.deepEqual(statisticsOf([...run, ...again]), [
+    '1:00.000',
+    '2 2 to 3',
+    'n2 58.500 s, n1 0.900 s',
+    '1 of 2 campaigns',
+    '0.400 s 0.500 s in total, first leader after 0.100 s',
+    '12',
+  ]);
+  const leaderless = { ...firstView(), nodes: firstView().nodes.slice(1) };
+  assert.deepEqual(
+    statisticsOf([{ t: 0, view: leaderless }, eventLine(500, 'n2', 'snapshotTaken')]),
+    ['0.500 s', '1 term 2', 'none', '0 of 0 campaigns', '0.500 s 0.500 s in total', '0'],
+  );
 });
