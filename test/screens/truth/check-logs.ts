@@ -184,7 +184,7 @@ function checkSnapshot(
     [...numbersIn(textOf(cell, 'small')), dataOf(cell, 'term')],
     [index, term, colourOf(term)],
   );
-  const keys = witness.diskOf(node).pairs.map(({ key, value }) => `${key} = ${value}`);
+  const keys = witness.snapshotKeysOf(node);
   same('keys of a snapshot', id, textOf(cell, 'code'), keys.join(' '));
 }
 

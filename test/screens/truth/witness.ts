@@ -17,7 +17,10 @@ export class Witness {
   readonly world: World;
   /** Commands by index and term. They are kept because a picture also shows entries that are lost. */
   readonly #commands = new Map<string, string>();
+  /** The keys of each snapshot, by node and index. A copy of the world is costly, and a snapshot never changes. */
+  readonly #snapshots = new Map<string, string[]>();
   #restarted: World | null = null;
+  #moment = '';
 
   constructor(world: World) {
     this.world = world;
@@ -25,6 +28,10 @@ export class Witness {
 
   /** Must be called after the world has changed. */
   look(): void {
+    const { acts, nowMs } = this.world.recipe;
+    const moment = `${acts.length} ${nowMs}`;
+    if (moment === this.#moment) return;
+    this.#moment = moment;
     this.#restarted = null;
     this.#readLogs(this.world);
   }
@@ -42,6 +49,15 @@ export class Witness {
     const report = world.view.nodes.find((node) => node.id === id)?.report;
     assert.ok(report, `${id} did not start again`);
     return { report, pairs: world.ask({ type: 'keys', node: id, prefix: '', max: 100 }).pairs };
+  }
+
+  snapshotKeysOf(node: NodeView): string[] {
+    const name = `${node.id} ${node.report?.snapshotIndex}`;
+    const keys =
+      this.#snapshots.get(name) ??
+      this.diskOf(node).pairs.map(({ key, value }) => `${key} = ${value}`);
+    this.#snapshots.set(name, keys);
+    return keys;
   }
 
   #afterPowerFailure(): World {

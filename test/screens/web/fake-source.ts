@@ -43,7 +43,11 @@ export class FakeSource implements PageBackend {
     for (const listener of this.#listeners) listener(telemetry);
   }
 
-  watch(listener: (telemetry: Telemetry) => void) {
+  /** Tells the watcher that another cluster has taken over. */
+  replace = () => {};
+
+  watch(listener: (telemetry: Telemetry) => void, onReplaced = () => {}) {
+    this.replace = onReplaced;
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }

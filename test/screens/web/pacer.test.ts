@@ -39,8 +39,9 @@ class AnimatedCluster {
   /** Advances real time, and returns each animation that played, with the logs drawn during it. */
   watch(ms: number, onFrame = () => {}): string[] {
     const movements = [];
+    const isRunning = this.world.view.speed > 0;
     for (const endMs = this.#nowMs + ms; this.#nowMs < endMs; this.#nowMs += frameMs) {
-      if (this.world.view.speed > 0) this.world.advance(frameMs);
+      if (isRunning) this.world.advance(frameMs);
       const { view, transition } = this.#pacer.at(this.world.view, this.#nowMs, everything);
       const moving = transition && transition !== this.#transition ? movingIn(transition) : '';
       if (moving !== '') movements.push(`${moving}: ${logsOf(view)}`);

@@ -20,11 +20,18 @@ import { blocksOf } from '../../../src/screens/web/page/logs/log-layout.js';
 import {
   boxesMeet,
   crossingShare,
+  distance,
   distanceToBox,
+  grown,
+  isInside,
   sharesIn,
 } from '../../../src/screens/web/page/motion/geometry.js';
 import { requestsOf } from '../../../src/screens/web/page/motion/requests.js';
-import { chooseLines, slideLines } from '../../../src/screens/web/page/stage/client-lines.js';
+import {
+  chooseLines,
+  latestLines,
+  slideLines,
+} from '../../../src/screens/web/page/stage/client-lines.js';
 import { type Flight, flightsFor } from '../../../src/screens/web/page/stage/flights.js';
 import { spotsOf } from '../../../src/screens/web/page/stage/message-spots.js';
 import { seatsAfter } from '../../../src/screens/web/page/stage/seats.js';
@@ -33,6 +40,7 @@ import {
   clientWayTo,
   laneBetween,
   layoutStage,
+  type StageLayout,
 } from '../../../src/screens/web/page/stage/stage-layout.js';
 import {
   hasPair,
@@ -49,6 +57,7 @@ import {
 } from '../../core/raft/messages.js';
 import { entriesOf, n1, n2 } from '../../core/raft/node.js';
 import { recordingOf } from '../../engines/recording/fixtures.js';
+import { askedWith, nodeWith, requestOf, storeOf, viewOf } from '../picture/made-up.js';
 
 const plain = { hasClient: true, labelLines: 1 };
 const onSlide = { hasClient: true, labelLines: 5 };
@@ -82,6 +91,36 @@ function clientTexts({ view }: Pick<World, 'view'>): string[] {
   );
 }
 
+/** Checks that everything is on the stage, that the nodes run clockwise, and that each has its label beside it. */
+function checkRing(layout: StageLayout, hasClient: boolean, where: string): void {
+  const { size, places, labels, client, middle, radius, reach, em } = layout;
+  const stage = grown({ ...size, x: size.width / 2, y: size.height / 2 }, -5);
+  const nodes = [...places.values()].map((place) =>
+    grown({ ...place, width: 0, height: 0 }, reach),
+  );
+  const parts = [...nodes, ...labels.values(), client];
+  assert.ok(
+    parts.every((box) => isInside(box, stage) && Math.min(box.width, box.height) > em),
+    `${where}: a part is outside`,
+  );
+  assert.ok(
+    em >= 13 && radius >= 1.25 * em && radius <= 2.6 * em && reach >= radius + 5,
+    `${where}: sizes`,
+  );
+  for (const [at, node] of nodes.entries()) {
+    const before = nodes.at(at - 1) ?? node;
+    const turn =
+      (before.x - middle.x) * (node.y - middle.y) - (before.y - middle.y) * (node.x - middle.x);
+    const gapEms = (distanceToBox(node, labels.get(`n${at + 1}`) ?? stage) - reach) / em;
+    assert.ok(
+      nodes.length < 3 || (turn > 0 && distance(before, node) > 2 * radius),
+      `${where}: no ring`,
+    );
+    assert.ok(gapEms > 0.29 && gapEms < 0.41, `${where}: a label is ${gapEms} em away`);
+    assert.ok(!hasClient || !boxesMeet(node, client), `${where}: the client covers a node`);
+  }
+}
+
 test("each node's label has room for a line of text, and overlaps no link, node or other label", () => {
   for (const size of [desk, phone, { width: 740, height: 330 }, ...slideSizes]) {
     const isSlide = slideSizes.includes(size);
@@ -94,6 +133,7 @@ test("each node's label has room for a line of text, and overlaps no link, node 
       const where = `${count} nodes in ${size.width}x${size.height}`;
       const labels = [...layout.labels.values()];
       const lanes = ids.flatMap((from) => ids.flatMap((to) => laneBetween(layout, from, to) ?? []));
+      checkRing(layout, needs.hasClient, where);
       assert.equal(labels.length, count, where);
       assert.ok(layout.labelLines >= 1, where);
       for (const label of labels) {
@@ -395,4 +435,68 @@ test("a log's compacted entries are drawn as one block, which is split in two if
   assert.deepEqual(blocksOf({ cells, marks: [[], [], [], [], [], ['matchIndex']] }), [
     { at: 0, span: 6, isNamed: true },
   ]);
+});
+
+test('the font of the stage grows with its size from 13 to 48 pixels, and a narrow stage has the client below the nodes', () => {
+  for (const [width, height, em, isUpright] of [
+    [419, 240, 13, true],
+    [420, 240, 13, false],
+    [700, 736, 20, false],
+    [700, 737, 20, true],
+    [900, 324, 20, false],
+    [3000, 2000, 48, false],
+  ] as const) {
+    const layout = layoutStage(idsOf(2), { width, height }, plain);
+    assert.deepEqual(
+      [Math.round(layout.em), layout.isUpright],
+      [em, isUpright],
+      `${width}x${height}`,
+    );
+  }
+});
+
+test('a key that a node lacks is stale only if the node has reported all of its keys, and a wrong node is no measure', () => {
+  const nodes = [
+    nodeWith(1, '1|', {}, storeOf({ a: '1' })),
+    nodeWith(2, '11|', {}, storeOf({ a: '1', b: '2' })),
+    nodeWith(3, '1|', {}, storeOf({ a: '1' }, 2)),
+    { ...nodeWith(4, '111|', {}, storeOf({ a: '9', b: '2' })), wrong: { indexes: [3] } as never },
+  ];
+  const texts = nodes.map((node) => {
+    const { keys, moreCount } = shownKeys(viewOf(nodes), node, 2) ?? assert.fail();
+    return `${keys.map(({ key, value, isStale }) => `${key}=${value}${isStale ? '!' : ''}`)} +${moreCount}`;
+  });
+  assert.deepEqual(texts, ['a=1,b=null! +0', 'a=1,b=2 +0', 'a=1 +1', 'a=9!,b=2 +0']);
+});
+
+test("the dashboard's client keeps an earlier request only if it says something else, and no OK of a dead node", () => {
+  const latest = nodeWith(2, '|', {}, askedWith(requestOf(2, 'SET a 2', 'done')));
+  for (const [command, outcome, state, numbers] of [
+    ['SET a 1', 'done', 'running', [2]],
+    ['SET b 1', 'done', 'running', [1, 2]],
+    ['SET a 1', 'refused', 'running', [1, 2]],
+    ['SET b 1', 'uncertain', 'dead', [2]],
+  ] as const) {
+    const view = viewOf([
+      nodeWith(1, '|', {}, { state, ...askedWith(requestOf(1, command, outcome)) }),
+      latest,
+    ]);
+    assert.deepEqual(
+      latestLines(view, requestsOf(view)).map(({ number }) => number),
+      numbers,
+    );
+  }
+  const dead = viewOf([{ ...latest, state: 'dead' }]);
+  assert.deepEqual(latestLines(dead, requestsOf(dead)), []);
+  const unsafe = viewOf(
+    [
+      latest,
+      nodeWith(3, '|', {}, askedWith(requestOf(3, 'GET b', 'done'), requestOf(4, 'GET a', 'done'))),
+    ],
+    { supports: [] },
+  );
+  assert.deepEqual(
+    latestLines(unsafe, requestsOf(unsafe)).map(({ number }) => number),
+    [2, 4],
+  );
 });

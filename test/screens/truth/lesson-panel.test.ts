@@ -1,0 +1,202 @@
+/** Checks that the lesson panel shows a step as the server describes it, and passes on what the user chooses. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { DeskState, LessonCard } from '../../../src/screens/lesson/index.js';
+import { nodeWith, viewOf } from '../picture/made-up.js';
+import { withLivePage } from './live-page.js';
+import { all, styleOf } from './reading.js';
+
+const cluster = viewOf([nodeWith(1, '2|', { role: 'leader' })]);
+const choices = ['Yes', 'No', 'Maybe'].map((text) => ({
+  text,
+  isChosen: false,
+  isRight: null,
+  rebuttal: '',
+  votes: null,
+}));
+const asking: LessonCard = {
+  ...{ title: 'Quiz', step: '2/3 Write', number: 2, phase: 'asking', look: null },
+  ...{ question: 'Is it `kept`?', choices, isOpen: true, answer: '', verdict: null, evidence: [] },
+  text: 'Look **now**.\n\n- one\n- two\n\n3. three',
+  commands: ['kill n1'],
+  news: [{ text: 'not yet', isAlert: true }],
+  actions: [
+    { key: 'Enter', text: 'go on', request: 'go' },
+    { key: 'B', text: 'back', request: 'back' },
+    { key: 'q', text: 'leave', request: null },
+  ],
+};
+
+function stateWith(card: Partial<LessonCard>, rest: Partial<DeskState> = {}) {
+  const lessons: DeskState = {
+    lessons: [
+      { name: 'basics', title: 'Basics', track: 'core' },
+      { name: 'lease', title: 'Leases', track: 'advanced' },
+    ],
+    ...{ current: 'basics', step: 2, predictions: {}, isOver: false, report: null },
+    card: { ...asking, ...card },
+    notes: [
+      { label: 'Ask', text: asking.question },
+      { label: 'Say', text: 'It is.' },
+    ],
+    ...rest,
+  };
+  return { type: 'lessons', lessons } as const;
+}
+
+test('the lesson panel shows a question with its text and notes, and its keys and buttons steer the lesson', () =>
+  withLivePage(cluster, async (user, server) => {
+    await server.say(stateWith({}));
+    assert.equal(
+      user.find('.prose').innerHTML,
+      '<p>Look <strong>now</strong>.</p><ul><li>one</li><li>two</li></ul><ol><li value="3">three</li></ol>',
+    );
+    const parts = [
+      'h2',
+      '.question code',
+      '.choice-mark',
+      '.command',
+      '.alert',
+      '.evidence',
+      '.presenter',
+      '.lesson-actions button',
+    ];
+    assert.deepEqual(
+      parts.map((part) => user.texts(`.lesson ${part}`).join()),
+      ['2/3 Write', 'kept', '1,2,3', 'kill n1', 'not yet', '', '', 'Go on,Back,Notes'],
+    );
+    await user.press('N', '3', '4', 'H', 'Enter', 'q');
+    assert.deepEqual(user.texts('.presenter dd'), ['It is.']);
+    await user.click('2No', 'Back');
+    assert.deepEqual(server.take(), [
+      { type: 'predict', choice: 2 },
+      { type: 'ask', request: 'go' },
+      { type: 'leave' },
+      { type: 'predict', choice: 1 },
+      { type: 'ask', request: 'back' },
+    ]);
+    assert.deepEqual(user.texts('.lesson-picker option').slice(0, 3), [
+      'Leave the lesson',
+      '1. Basics',
+      'Leases',
+    ]);
+    for (const name of ['lease', '']) await user.fill('.lesson-picker', name);
+    assert.deepEqual(server.take(), [
+      { type: 'begin', name: 'lease', isWorkshop: false },
+      { type: 'leave' },
+    ]);
+    for (const side of ['details', 'none']) {
+      await user.press('v');
+      assert.deepEqual(user.attributes('main', 'data-side'), [side]);
+    }
+  }));
+
+test("an answered question marks the right choice and the student's, and shows the others only on request", () =>
+  withLivePage(cluster, async (user, server) => {
+    const marked = choices.map((one, at) => ({
+      ...one,
+      isRight: at === 0,
+      isChosen: at === 1,
+      rebuttal: at === 0 ? '' : `Not ${at}.`,
+    }));
+    await server.say(
+      stateWith({
+        phase: 'answered',
+        isOpen: false,
+        choices: marked,
+        verdict: 'Wrong.',
+        answer: 'So.',
+        evidence: ['seen'],
+      }),
+    );
+    const parts = [
+      '.choice-mark',
+      '.choice small',
+      '.rebuttal',
+      '.verdict',
+      '.score',
+      '.answer',
+      '.evidence > *',
+      '.lesson-actions button',
+    ];
+    assert.deepEqual(
+      parts.map((part) => user.texts(part).join()),
+      [
+        '✓,✗',
+        'right,your choice',
+        'Not 1.',
+        'Wrong.',
+        '',
+        'So.',
+        'Evidence,seen',
+        'Go on,Back,Why not the others?',
+      ],
+    );
+    await user.press('M', '1');
+    assert.deepEqual(
+      [user.texts('[disabled] .rebuttal'), server.take()],
+      [['Not 1.', 'Not 2.'], []],
+    );
+    await server.say(
+      stateWith(
+        { phase: 'ended', verdict: '1 of 2', actions: [] },
+        { report: '# Quiz', notes: [] },
+      ),
+    );
+    assert.deepEqual(
+      [user.texts('.score, .verdict'), user.texts('.lesson-actions button')],
+      [['1 of 2'], ['Download the report']],
+    );
+  }));
+
+test('a presenter sees how many have voted, the tally of a question only after asking for it, and an invitation', () =>
+  withLivePage(cluster, async (user, server) => {
+    const addresses = ['http://a.example/#t', 'http://b.example/#t'] as const;
+    const audience = { role: 'presenter', addresses, isReachable: true, viewers: 6 } as const;
+    const voted = choices.map((one, at) => ({ ...one, votes: [3, 1][at] ?? 0 }));
+    await server.say(stateWith({ choices: voted }, { audience }));
+    assert.deepEqual(user.texts('.class-bar output, .choice-votes'), ['4 of 6 voted']);
+    await user.click('Tally', 'Invite');
+    assert.deepEqual(user.texts('.choice-votes'), ['3 votes', '1 vote', '0 votes']);
+    assert.deepEqual(
+      all(user.tab.body, '.choice-bar').map((bar) => styleOf(bar, 'width')),
+      [75, 25, 0],
+    );
+    // A QR code has a margin of four squares, and then a dark corner.
+    assert.match(String(user.attributes('.qr-code path', 'd')), /^M4 4h1v1h-1zM5 4h/);
+    await server.say(
+      stateWith(
+        { choices: voted, number: 3 },
+        { audience: { ...audience, viewers: 2, isReachable: false } },
+      ),
+    );
+    assert.deepEqual(user.texts('.class-bar output, .choice-votes, .qr-code'), ['4 of 4 voted']);
+    await user.fill('.invitation select', addresses[1]);
+    assert.deepEqual(
+      [user.texts('.invitation h2'), user.texts('.invitation a')],
+      [['Phones cannot reach this page'], [addresses[1]]],
+    );
+    await user.press('Escape');
+    assert.deepEqual(user.texts('.invitation'), []);
+  }));
+
+test("a viewer's page joins under the name that it has stored, and can vote but not steer the lesson", () =>
+  withLivePage(
+    cluster,
+    async (user, server) => {
+      const voter = 'ab'.repeat(16);
+      user.tab.window.localStorage.setItem('leto-cluster voter', voter);
+      for (const hasJoined of [false, true])
+        await server.say(stateWith({}, { notes: [], audience: { role: 'viewer', hasJoined } }));
+      await user.press('1', 'Enter');
+      assert.deepEqual(server.take(), [
+        { type: 'join', voter },
+        { type: 'vote', step: 2, choice: 0 },
+      ]);
+      assert.deepEqual(user.texts('.lesson-actions button, .lesson-picker'), []);
+      await server.close(1006);
+      assert.equal(user.texts('.choice[disabled]').length, 3);
+    },
+    { mayAct: false },
+  ));

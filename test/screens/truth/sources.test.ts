@@ -1,0 +1,214 @@
+/** Checks that the page shows the right cluster at the right time: live, rewound, recorded, or simulated from a link. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { nodeId } from '../../../src/core/control/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import { fromWorldLink, toWorldLink } from '../../../src/screens/web/page/sources/world-link.js';
+import { badTokenCode } from '../../../src/screens/web/protocol.js';
+import { eventLine, firstView, textOf } from '../../engines/recording/fixtures.js';
+import { nodeWith, viewOf } from '../picture/made-up.js';
+import { makeEvent, withEvents } from '../tui/fixtures.js';
+import { nowMs } from '../tui/panel-fixtures.js';
+import { User, withLivePage } from './live-page.js';
+import { importFromPage, withTab } from './page-in-node.js';
+import { all, styleOf } from './reading.js';
+
+const cluster = withEvents(
+  viewOf([nodeWith(1, '2|', { role: 'leader' }), nodeWith(2, '2|')]),
+  makeEvent(2, 'n1', 'becameLeader'),
+);
+const death = { type: 'node', id: nodeId('n1'), change: { state: 'dead' } } as const;
+const roles = (user: User) => user.attributes('.node .node-shape', 'data-phase');
+
+/** Waits for work that runs outside the page's clock, such as compression. */
+async function until(user: User, isDone: () => unknown): Promise<void> {
+  const endSeconds = process.uptime() + 60;
+  while (!isDone()) {
+    if (process.uptime() > endSeconds) assert.fail(`the page never reached ${isDone}`);
+    await user.wait();
+  }
+}
+
+test("the page hides the presenter's token, connects again a second after a loss, and gives up when it is refused", () =>
+  withLivePage(cluster, async (user, server) => {
+    const { tokenOfTab } = await importFromPage('sources/tab-token');
+    assert.deepEqual(server.received[0], { type: 'hello', version: 1, token: 'secret' });
+    assert.deepEqual(
+      [server.socket.url, user.tab.window.location.hash, tokenOfTab()],
+      ['ws://localhost/', '', 'secret'],
+    );
+    await user.press('x');
+    await server.close(1006);
+    assert.match(String(user.texts('.trouble')), /cannot be reached/);
+    assert.deepEqual(user.texts('.note, .next-steps'), [
+      'the connection to the cluster was closed',
+    ]);
+    await user.wait(999);
+    assert.equal(server.sockets.length, 1);
+    await user.wait(1);
+    assert.equal(server.sockets.length, 2);
+    await server.show(cluster);
+    assert.deepEqual([user.texts('.trouble'), user.texts('.next-steps').length], [[], 1]);
+    assert.deepEqual(user.attributes('[type=range]', 'max'), ['1000']);
+    await server.show({ ...cluster, events: [makeEvent(12, null, 'stopped')] });
+    assert.deepEqual(user.attributes('[type=range]', 'max'), ['1'], 'another cluster has no past');
+    assert.deepEqual(user.texts('.trouble'), [
+      'The cluster has ended. The timeline still shows its past.',
+    ]);
+    await server.close(badTokenCode);
+    await user.wait(5000);
+    assert.match(String(user.texts('.trouble')), /no longer valid/);
+    assert.equal(server.sockets.length, 2);
+  }));
+
+test('the timeline of a live cluster shows leaders and faults to scale, and rewinds the picture to any time', () =>
+  withLivePage(cluster, async (user, server) => {
+    await user.wait(6000);
+    await server.say({
+      type: 'changes',
+      nowMs: nowMs + 7000,
+      changes: [death, { type: 'event', event: makeEvent(17, 'n1', 'killed') }],
+    });
+    await user.wait(4000);
+    const bars = all(user.tab.body, '.chart span').map((bar) => [
+      bar.textContent,
+      styleOf(bar, 'left'),
+      styleOf(bar, 'width'),
+    ]);
+    assert.deepEqual(bars, [
+      ['n1, term 2', 0, 60],
+      ['no leader, 4.0 s', 60, 40],
+    ]);
+    assert.equal(styleOf(user.find('.track .is-fault'), 'left'), 60);
+    assert.deepEqual(
+      [roles(user), user.texts('.below output')],
+      [['dead', 'follower'], ['live · drag to go back']],
+    );
+    await user.fill('[type=range]', '3000');
+    assert.deepEqual(
+      [roles(user), user.texts('.track .is-fault, .next-steps')],
+      [['leader', 'follower'], []],
+    );
+    await user.click('Pause', 'Play faster');
+    await user.press('ArrowLeft');
+    assert.deepEqual(user.texts('.below output'), ['2x', '0:02 / 0:06']);
+    await user.click('Back to now', 'More');
+    assert.equal(roles(user)[0], 'dead');
+    await user.fire('[data-event=killed] .moment', 'click');
+    assert.deepEqual([roles(user)[0], user.texts('.below button')[0]], ['leader', 'Play']);
+    assert.ok(Math.abs(Number(user.attributes('[type=range]', 'value')) - 6000) <= 1);
+  }));
+
+const recording = textOf([
+  { t: 0, view: firstView() },
+  { t: 1000, telemetry: death },
+  eventLine(9000, 'n2', 'resumed'),
+]);
+
+test('a recording that is dropped on the page plays, and any other file is refused with a reason', () =>
+  withLivePage(cluster, async (user) => {
+    const drop = (file: object) =>
+      user.fire('main', 'drop', {
+        dataTransfer: { files: [Object.assign(file, { name: 'run' })] },
+      });
+    assert.ok(await drop({ size: 2 ** 40 }));
+    assert.match(String(user.texts('.trouble')), /^run is larger than \d{2,3} MiB/);
+    await user.press('Escape');
+    assert.deepEqual(user.texts('.trouble'), []);
+    await drop(new Blob(['a letter\n']));
+    await until(user, () => user.texts('.trouble').length);
+    await drop(new Blob([recording]));
+    await until(user, () => roles(user).length === 3);
+    assert.deepEqual([roles(user)[0], user.texts('.trouble')], ['leader', []]);
+    await user.wait(1500);
+    assert.equal(roles(user)[0], 'dead');
+  }));
+
+test('a report gives way to the player of its recording, with its own style sheet, and returns', () =>
+  withTab('reduced', async (tab) => {
+    const user = new User(tab);
+    const { head } = tab.window.document;
+    head.innerHTML = '<style data-for="report"></style><style data-for="page"></style>';
+    const media = () => all(head, 'style').map((one) => one.getAttribute('media'));
+    await tab.render('recorded-page', 'RecordedPage', {
+      recording: { textContent: gzipSync(recording).toString('base64') },
+    });
+    await user.wait();
+    await user.click('Play this run');
+    await until(user, () => roles(user).length === 3);
+    assert.deepEqual(media(), ['not all', 'all']);
+    await user.click('Report');
+    assert.deepEqual([media(), roles(user)], [['all', 'not all'], []]);
+  }));
+
+test('a link opens a simulation at its moment, and after an action both the address and a copied link lead to the new branch', () =>
+  withTab('reduced', async (tab) => {
+    const user = new User(tab);
+    const world = createWorld({ nodes: 1, seed: 1 });
+    world.advance(1000);
+    world.act({ type: 'kill', target: 'n1' });
+    await tab.render('linked-page', 'LinkedPage', {
+      fragment: `${toWorldLink(world.recipe)}&at=800`,
+      lessons: [],
+    });
+    await until(user, () => roles(user).length);
+    assert.deepEqual(
+      [roles(user), user.texts('.below output')],
+      [['leader'], ['simulated · 0.80 s / 1.00 s']],
+    );
+    assert.deepEqual(user.texts('.below button, .welcome'), [
+      'Continue from here',
+      'Back to the end',
+    ]);
+    await user.press('p');
+    assert.deepEqual(user.texts('[aria-label=Branch] option'), [
+      'First branch',
+      'Branch 2, from 0.8 s',
+    ]);
+    await until(user, () => tab.window.location.hash);
+    const linked = await fromWorldLink(tab.window.location.hash);
+    assert.deepEqual(
+      [linked?.atMs, JSON.stringify(linked?.recipe.acts).match(/pause|kill/g)],
+      [800, ['pause']],
+    );
+    await user.click('More', 'Copy link');
+    await until(user, () => user.texts('dialog[open]').length);
+    assert.deepEqual(user.attributes('dialog input', 'value'), [tab.window.location.href]);
+    assert.deepEqual(
+      [user.texts('dialog h2'), user.texts('dialog b')],
+      [['Copy this link'], ['It works only on this device.']],
+    );
+    await user.fill('[aria-label=Branch]', '0');
+    assert.deepEqual(roles(user), ['dead']);
+  }));
+
+test('a damaged link gives a new world with a welcome, which goes once the user acts', (t) =>
+  withTab('reduced', async (tab) => {
+    t.mock.method(crypto, 'getRandomValues', (numbers: Uint32Array) => numbers.fill(1));
+    const user = new User(tab);
+    await tab.render('linked-page', 'LinkedPage', { fragment: '#wor', lessons: [] });
+    await until(user, () => roles(user).length);
+    assert.match(
+      String(user.texts('.trouble')),
+      /^This link does not work: a part of it is missing/,
+    );
+    assert.deepEqual(user.texts('.welcome button'), ['Kill the leader']);
+    await user.click('Kill the leader');
+    assert.deepEqual(
+      [roles(user).sort(), user.texts('.welcome')],
+      [['dead', 'follower', 'follower'], []],
+    );
+    await until(user, () => tab.window.location.hash);
+  }));
+
+test('the page spells out a character that would reverse the direction of a text', () =>
+  withTab('reduced', async ({ window, pass }) => {
+    const { showControlsIn } = await importFromPage('visible-controls');
+    const place = window.document.createElement('div');
+    showControlsIn(place);
+    place.innerHTML = '<p><b>a\u202eb\nc</b></p>';
+    await pass(1);
+    assert.match(place.textContent, /^a[ -~]*202e[ -~]*b\nc$/i);
+  }));
