@@ -362,3 +362,129 @@ test('the word "not" negates a condition in a lesson file, except inside a quote
     true,
   );
 });
+
+const reporting = (id: string, change: object) =>
+  nodeView(id, { report: (id === 'n1' ? leaderReport : report)(change) });
+const among = (...nodes: NodeView[]) => sceneOf(clusterView(...nodes));
+const writtenBut = (id: string, ...other: Parameters<typeof entry>) =>
+  sceneOf(
+    clusterView(),
+    { entries: [entry(9, 2, 'SET a 1')], values: { a: '1' } },
+    { [id]: { entries: [entry(...other)], values: {} } },
+  );
+const uncommitted = writtenBut('n1', 9, 2, 'SET a 1', 'appended');
+const oneKilled = sceneOf(withEvents(event('n2', 'killed')));
+
+const nearMisses: readonly (readonly [string, ...LessonScene[]])[] = [
+  ['`SET a 1` is committed', uncommitted],
+  ['`SET a 1` is applied on n1', uncommitted],
+  ['`SET a 1` is 1 time in the log of n1', uncommitted, writtenBut('n1', 9, 2, 'SET A 1')],
+  [
+    '`SET a 1` is applied on all nodes',
+    uncommitted,
+    writtenBut('n3', 9, 2, 'SET a 1', 'committed'),
+    writtenBut('n3', 8, 2, 'SET a 1'),
+    writtenBut('n3', 9, 1, 'SET a 1'),
+  ],
+  [
+    'another entry is committed in place of `SET a 1`',
+    written,
+    leaderless,
+    writtenBut('n1', 9, 3, 'no-op', 'appended'),
+  ],
+  ['the key `a` is `1` on all nodes', uncommitted],
+  ['the key `a` is `1` on the candidate', written],
+  ['the key `a` is missing on dead', healthy, leaderless],
+  ['2 entries were committed', leaderless, among(reporting('n1', { commitIndex: 10 }))],
+  [
+    'n3 needs a snapshot',
+    leaderless,
+    among(reporting('n1', { firstLogIndex: 11 }), reporting('n2', { firstLogIndex: 10 })),
+  ],
+  [
+    'the log of n3 is behind',
+    leaderless,
+    among(reporting('n3', { lastLogIndex: 8, lastLogTerm: 3 })),
+  ],
+  ['the log of n3 is not behind', among(reporting('n3', { lastLogIndex: 8 }))],
+  [
+    'all nodes follow the leader',
+    among(reporting('n2', { term: 1 })),
+    among(reporting('n2', { leader: null })),
+  ],
+  [
+    'there are 3 voters',
+    leaderless,
+    among(dead('n3')),
+    writtenBut('n1', 9, 2, 'configuration', 'appended'),
+  ],
+  ['n1 is the leader', twoLeaders],
+  ['all nodes are in term 3', twoLeaders],
+  ['any node is not in term 3', twoLeaders],
+  ['the learner is in term 2', healthy],
+  ['the learner is running', healthy],
+  ['no nodes are dead', leaderless],
+  ['all nodes are followers', healthy],
+  ['1 node is dead', leaderless],
+  [
+    'n2 is cut off',
+    sceneOf({ ...clusterView(), links: cutOff('n2').links.slice(1) }),
+    sceneOf({ ...clusterView(), links: cutOff('n2').links.slice(0, -1) }),
+  ],
+  ['the follower is cut off', sceneOf(cutOff('n2'))],
+  ['time is running', sceneOf({ ...clusterView(), speed: 0.5 })],
+  ['killed happened on followers', oneKilled],
+  [
+    'killed happened on n2',
+    { ...oneKilled, before: oneKilled.view },
+    sceneOf(withEvents(event('n2', 'paused'))),
+  ],
+  [
+    'the timer of n2 is below 50 ms',
+    among(reporting('n2', { electionTimer: null })),
+    sceneOf({
+      ...timerAt(9).view,
+      held: [
+        { type: 'timer', node: n3, inMs: 9 },
+        { type: 'timer', node: n2, inMs: 50 },
+      ],
+    }),
+  ],
+  ['a refusal is on its way', voted],
+];
+
+test('a lesson condition does not hold in a cluster that only nearly meets it', () => {
+  for (const [sentence, ...scenes] of nearMisses) {
+    const condition = parseCondition(sentence, () => {});
+    assert.deepEqual(
+      [sentence, ...scenes.map((scene) => condition(scene).holds)],
+      [sentence, ...scenes.map(() => false)],
+    );
+  }
+});
+
+test('a lesson explains why there is no leader, or who does not follow it', () => {
+  const view = clusterView(dead('n1'));
+  const { links } = cutOff('n2');
+  const cases: [string, ClusterView, string][] = [
+    ['there is a leader', view, 'there is no leader yet'],
+    ['there is a new leader', { ...view, links }, 'there is no leader, and links are cut'],
+    [
+      '`SET a 1` is committed',
+      { ...view, speed: 0 },
+      'there is no leader, and none is elected while time is stopped',
+    ],
+    [
+      'there is a leader',
+      { ...view, nodes: [...view.nodes, nodeView('n4', { state: 'paused' })] },
+      'n1 is dead; n4 is paused, and 2 of 4 nodes are no majority',
+    ],
+    [
+      'all nodes follow the leader',
+      { ...clusterView(reporting('n2', { term: 1 })), links },
+      'n2 does not follow n1 in term 2 yet, and links are cut',
+    ],
+  ];
+  for (const [sentence, state, text] of cases)
+    assert.equal(parseCondition(sentence, () => {})(sceneOf(state)).text, text);
+});

@@ -1,5 +1,7 @@
 /** A fake cluster and a fake student interface for testing the lesson runner. */
 
+import type { TestContext } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import type { ClusterView, Intent } from '../../../src/core/control/index.js';
 import type {
   LessonCluster,
@@ -68,6 +70,16 @@ export class FakeCluster implements LessonCluster {
   takeStudentActions(): readonly StudentAction[] {
     return this.studentActions.splice(0);
   }
+}
+
+/** Spares a test the seconds in which a lesson ignores Next. Returns a function that lets mocked time pass. */
+export function mockTime(t: TestContext, cluster: FakeCluster): () => Promise<void> {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  cluster.untilChange = () => setImmediate();
+  return () => {
+    t.mock.timers.tick(500);
+    return setImmediate();
+  };
 }
 
 /**

@@ -7,6 +7,7 @@ import type { Term } from '../../../src/core/raft/index.js';
 import { GuaranteeChecker } from '../../../src/screens/lesson/guarantee-checker.js';
 import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.js';
 import { clusterView, nodeView, report } from '../../core/control/fixtures.js';
+import { eventsOf } from '../picture/made-up.js';
 
 function entry(index: number, term: number, command: string, applied = true): LogEntryView {
   return { index, term, command, committed: applied, applied } as LogEntryView;
@@ -64,4 +65,21 @@ test('heldGuarantees returns one sentence for each Raft guarantee that was check
     'no node went back to a lower term while it ran',
     'no applied entry changed, and no two nodes applied different commands at the same index (indexes compared: 1)',
   ]);
+});
+
+test('two leaders of one term are a violation, and so is an applied entry that changes only its term or only its command', () => {
+  const events = eventsOf([
+    [1, 'n1', 'becameLeader'],
+    [1, 'n1', 'becameLeader'],
+    [2, 'n3', 'becameCandidate'],
+    [3, 'n2', 'becameLeader'],
+  ]);
+  assert.equal(
+    new GuaranteeChecker().findViolation(sceneOf({ ...clusterView(), events })),
+    'n1 and n2 both led term 2',
+  );
+  for (const other of [entry(1, 2, 'SET a 1'), entry(1, 1, 'SET a 2')]) {
+    const scene = sceneOf(clusterView(), { n1: [entry(1, 1, 'SET a 1')], n2: [other] });
+    assert.match(new GuaranteeChecker().findViolation(scene) ?? '', /^at index 1/);
+  }
 });

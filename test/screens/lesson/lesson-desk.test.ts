@@ -4,10 +4,9 @@
  */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { type DeskState, LessonDesk, parseLesson } from '../../../src/screens/lesson/index.js';
-import { shortPause } from '../../helpers/load.js';
-import { FakeCluster } from './fake-cluster.js';
+import { FakeCluster, mockTime } from './fake-cluster.js';
 
 const step = `## Read a value
 
@@ -23,19 +22,20 @@ const lessons = ['first', 'second'].map((name) =>
   parseLesson(`# The ${name} one\n\nIt.\n\n${step}`, name, name),
 );
 
-function open() {
+function open(t: TestContext) {
   const cluster = new FakeCluster();
+  const passTime = mockTime(t, cluster);
   const desk = new LessonDesk({ lessons, cluster, pace: null });
   const shows = async (predicate: (state: DeskState) => boolean) => {
-    while (!predicate(desk.state())) await shortPause();
+    while (!predicate(desk.state())) await passTime();
   };
   const goKeyDoes = (text: string) =>
     shows(({ card }) => card?.actions[0]?.text === text && !card.actions[0].isHeld);
   return { cluster, desk, shows, goKeyDoes };
 }
 
-test("a student can complete a lesson's last step, finish the lesson and move on to the next lesson", async () => {
-  const { cluster, desk, goKeyDoes } = open();
+test("a student can complete a lesson's last step, finish the lesson and move on to the next lesson", async (t) => {
+  const { cluster, desk, goKeyDoes } = open(t);
   desk.take({ type: 'begin', name: 'first' });
   await goKeyDoes('do it for me');
   assert.deepEqual(
@@ -56,8 +56,8 @@ test("a student can complete a lesson's last step, finish the lesson and move on
   assert.equal((await desk.close())?.type, 'stopped');
 });
 
-test('opening a second lesson cancels one that is still loading, and sets up only one cluster', async () => {
-  const { cluster, desk, goKeyDoes } = open();
+test('opening a second lesson cancels one that is still loading, and sets up only one cluster', async (t) => {
+  const { cluster, desk, goKeyDoes } = open(t);
   desk.take({ type: 'begin', name: 'first' });
   desk.take({ type: 'begin', name: 'second' });
   await goKeyDoes('do it for me');
@@ -67,8 +67,8 @@ test('opening a second lesson cancels one that is still loading, and sets up onl
   await desk.close();
 });
 
-test('if the cluster fails to start, the lesson ends and shows the error', async () => {
-  const { cluster, desk, goKeyDoes } = open();
+test('if the cluster fails to start, the lesson ends and shows the error', async (t) => {
+  const { cluster, desk, goKeyDoes } = open(t);
   cluster.renew = () => Promise.reject(new Error('no memory'));
   desk.take({ type: 'begin', name: 'first' });
   await goKeyDoes('next lesson: The second one');

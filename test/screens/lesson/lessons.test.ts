@@ -15,8 +15,10 @@ import {
 import { fromLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
+const lessons = readLessons();
+
 test('every built-in lesson has a one-sentence summary, names a section of the Raft dissertation, and says what each step shows', () => {
-  for (const { name, teaches, section, steps } of readLessons()) {
+  for (const { name, teaches, section, steps } of lessons) {
     assert.match(teaches, /^[^.]+\.$/, name);
     assert.match(section, /^\d+(\.\d+)*$/, name);
     for (const { title, question, cues } of steps) {
@@ -29,7 +31,7 @@ test('every built-in lesson has a one-sentence summary, names a section of the R
 test('the texts of each built-in lesson step are short enough to leave room for the picture of the cluster', () => {
   const over = (lengthMax: number, ...texts: readonly string[]) =>
     texts.filter(({ length }) => length > lengthMax);
-  const tooLong = readLessons()
+  const tooLong = lessons
     .flatMap(({ steps }) => steps)
     .flatMap(({ instructions, question, choices, rebuttals, answer }) => [
       ...over(question === '' ? 230 : 150, instructions),
@@ -42,7 +44,6 @@ test('the texts of each built-in lesson step are short enough to leave room for 
 });
 
 test('the introductory lessons are listed first, run without PreVote, and define a correct answer for every question', () => {
-  const lessons = readLessons();
   const core = lessons.filter(({ track }) => track === 'core');
   assert.deepEqual(lessons.slice(0, core.length), core);
   assert.equal(core[0]?.name, 'basics');
@@ -53,7 +54,7 @@ test('the introductory lessons are listed first, run without PreVote, and define
   }
 });
 
-const questions = readLessons().flatMap(({ name, track, steps }) =>
+const questions = lessons.flatMap(({ name, track, steps }) =>
   steps.flatMap(({ title, choices, correct, rebuttals }) =>
     correct === null ? [] : { where: `${name}: ${title}`, track, choices, correct, rebuttals },
   ),
@@ -121,7 +122,7 @@ for (const tracks of [['core'], ['advanced'], ['core', 'advanced']]) {
 }
 
 test('in no lesson is the same position right for more than two thirds of the questions', () => {
-  const lopsided = readLessons().filter(({ steps }) => {
+  const lopsided = lessons.filter(({ steps }) => {
     const positions = steps.flatMap(({ correct }) => correct ?? []);
     const countOf = (position: number) => positions.filter((one) => one === position).length;
     return positions.some((position) => 3 * countOf(position) > 2 * positions.length);
@@ -192,7 +193,6 @@ const reorderedSteps = {
 for (const [at, steps] of [releasedSteps, laterSteps, reorderedSteps].entries()) {
   const version = at + 1;
   test(`old lesson links (v=${version}) still open, and a right prediction in them is still right`, () => {
-    const lessons = readLessons();
     const reached = new Set();
     for (const [name, released] of Object.entries(steps)) {
       for (const [before, old] of released.split(' ').entries()) {
@@ -219,14 +219,14 @@ for (const [at, steps] of [releasedSteps, laterSteps, reorderedSteps].entries())
 
 test('an old link to a lesson step still works after the step has moved to another lesson', () => {
   const link = '#lesson=membership&step=7&predictions=6c&v=2';
-  assert.deepEqual(fromLessonLink(link, readLessons()), {
+  assert.deepEqual(fromLessonLink(link, lessons), {
     bookmark: { name: 'one-at-a-time', step: 4, predictions: { 3: 2 } },
     problem: null,
   });
 });
 
 test('every built-in lesson parses without warnings, and has a question as the title of its first slide', () => {
-  for (const { title, steps, warnings } of readLessons()) {
+  for (const { title, steps, warnings } of lessons) {
     assert.match(title, /\?$/);
     assert.deepEqual([steps[0]?.cues?.before.title, warnings], [title, []]);
   }

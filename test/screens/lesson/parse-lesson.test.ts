@@ -210,3 +210,78 @@ test('only a lesson of version 5 or later hides commitment until it reveals comm
   assert.deepEqual(hiddenIn(4), [false, false]);
   assert.deepEqual(hiddenIn(5), [true, false]);
 });
+
+/** Parses a lesson whose steps each have items that are separated by ` / `. */
+function stepsOf(version: number, ...steps: string[]) {
+  const texts = steps.map((items) => `\n## S\n\nS.\n\n- ${items.replaceAll(' / ', '\n- ')}\n`);
+  return parseLesson(`# T\n\nT.\n\n- version: ${version}\n${texts.join('')}`, 'x.md', 'x').steps;
+}
+
+test('an item is accepted up to its limit and from its version on, and rejected just beyond', () => {
+  const asking = (choices: number) =>
+    `question: So? / answer: So.${' / choice: Yes'.repeat(choices)}`;
+  const cases: [good: Parameters<typeof stepsOf>, bad: Parameters<typeof stepsOf>, RegExp][] = [
+    [[1, 'nodes: 1'], [1, 'nodes: 0'], /from 1 to 9/],
+    [[1, 'nodes: 9 / until: n9 is dead'], [1, 'nodes: 2.5'], /from 1 to 9/],
+    [[1, asking(5)], [1, asking(6)], /2 to 5 choices/],
+    [
+      [1, `${asking(2)} / formerly: v3 choices b a`],
+      [1, `${asking(2)} / formerly: v3 choices a a`],
+      /former letter/,
+    ],
+    [
+      [1, `remember: ${'a'.repeat(64)} = n1`],
+      [1, 'remember: old = boss'],
+      /no node is called boss/,
+    ],
+    [[1, 'hint: So.'], [0, 'hint: So.'], /version is 0/],
+    [[1, 'cluster: --engine sentinel'], [2, 'cluster: --engine sentinel'], /cannot be stopped/],
+    [[1, 'do: speed 1 / reply: OK'], [2, 'do: speed 1 / reply: OK'], /this lesson controls time/],
+    [[3, `point: n1: ${'x'.repeat(40)}`], [2, 'point: n1'], /version: 3/],
+    [[4, 'first: kill n1'], [3, 'first: kill n1'], /version: 4/],
+    [[4, 'look: title'], [3, 'look: title'], /look can't be title/],
+    [
+      [4, 'suppose: so / point: majority of n1, n2'],
+      [4, 'point: majority of n1, n2'],
+      /needs an item suppose/,
+    ],
+    [[2, 'play: hidden', 'play: fast'], [2, 'play: hidden'], /cannot be the last/],
+    [
+      [2, 'play: hidden / nodes: 5', 'play: fast'],
+      [2, 'play: hidden', 'nodes: 5'],
+      /would undo the hidden steps/,
+    ],
+  ];
+  for (const [accepted, rejected, message] of cases) {
+    stepsOf(...accepted);
+    assert.throws(() => stepsOf(...rejected), message);
+  }
+});
+
+test('a pointer says what it points at, and lasts until its step ends unless another takes over', () => {
+  for (const [text, target, ...names] of [
+    ['entries 2 to 4 of n1, n2', { type: 'entries', from: 2, to: 4 }, 'n1', 'n2'],
+    ['last entry', { type: 'last entry' }, 'nodes'],
+    ['vote from n2', { type: 'messages', kind: 'vote', end: 'from' }, 'n2'],
+    ['heartbeat to n2', { type: 'messages', kind: 'heartbeat', end: 'to' }, 'n2'],
+    ['majority for n3', { type: 'majority', of: 'voters' }, 'n3'],
+    ['majority with entry 2', { type: 'majority', of: 'holders', index: 2 }, 'nodes'],
+    ['no majority of n1', { type: 'majority', of: 'supposition', isImpossible: true }, 'n1'],
+  ] as const) {
+    const steps = stepsOf(
+      4,
+      `suppose: so / point: ${text}`,
+      `suppose: so / play: loop / point: n1 / then point: ${text}`,
+    );
+    const cue = {
+      subject: 'stage',
+      layers: [],
+      supposition: 'so',
+      pointers: [{ target, names, label: '' }],
+    };
+    assert.deepEqual(
+      steps.map(({ cues }) => cues?.after),
+      [cue, { ...cue, loops: true }],
+    );
+  }
+});

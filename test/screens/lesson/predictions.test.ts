@@ -22,25 +22,23 @@ import {
 import { guidePage } from '../../../src/screens/tui/panels/guide.js';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { clusterView } from '../../core/control/fixtures.js';
-import { shortPause } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
-import { FakeCluster } from './fake-cluster.js';
+import { FakeCluster, mockTime } from './fake-cluster.js';
 import { quiz } from './quiz.js';
 
 function open(t: TestContext) {
-  const desk = endWithTest(
-    t,
-    new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
-  );
+  const cluster = new FakeCluster();
+  const passTime = mockTime(t, cluster);
+  const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster, pace: null }));
   const shows = async (number: number, phase: LessonCard['phase']) => {
     for (;;) {
       const { card } = desk.state();
       if (card?.number === number && card.phase === phase) return card;
-      await shortPause();
+      await passTime();
     }
   };
   const go = async (number: number, phase: LessonCard['phase']) => {
-    while (desk.state().card?.actions[0]?.isHeld) await shortPause();
+    while (desk.state().card?.actions[0]?.isHeld) await passTime();
     desk.take({ type: 'ask', request: 'go' });
     return shows(number, phase);
   };

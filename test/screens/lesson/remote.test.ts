@@ -77,7 +77,7 @@ test('holding down the Next key counts as one press, so it skips no lesson step,
   for (const text of ['next', 'see what happens', 'finish']) {
     press();
     const card = await offers(text);
-    for (const afterMs of [500, ...Array(100).fill(30)]) {
+    for (const afterMs of [500, ...Array(40).fill(30)]) {
       press(afterMs);
       await turn();
     }

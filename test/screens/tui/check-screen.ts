@@ -11,7 +11,9 @@ import type { Size } from '../../../src/screens/tui/layout/layout.js';
 export function checkScreen(screen: string, { columns, rows }: Size): void {
   const lines = screen.split('\n');
   const grid = lines.map((line) =>
-    [...line].flatMap((char) => Array<string>(widthOf(char)).fill(char)),
+    widthOf(line) === [...line].length
+      ? [...line]
+      : [...line].flatMap((char) => Array<string>(widthOf(char)).fill(char)),
   );
   assert.equal(Math.max(...grid.map(({ length }) => length)), columns, screen);
   assert.match(lines[rows - 1] ?? '', /^ .*(q quit|Enter )/, screen);

@@ -15,8 +15,12 @@ import { checkFits, linkOf, noteOf, sceneOf, timerOf } from './panel-fixtures.js
 const ids = Array.from({ length: 9 }, (_, at) => nodeId(`n${at + 1}`));
 const someId: fc.Arbitrary<NodeId> = fc.constantFrom(...ids);
 const index = fc.oneof(fc.nat(30), fc.nat(), fc.maxSafeNat());
+/** Any character but a surrogate. fast-check's unit `binary` gives the same, but takes seconds to build a table of them. */
+const anyChar = fc
+  .oneof(fc.nat(0x9f), fc.nat(0xd7ff), fc.integer({ min: 0xe000, max: 0x10ffff }))
+  .map((code) => String.fromCodePoint(code));
 /** Includes control characters, which would corrupt the screen. */
-const text = fc.oneof(fc.string({ maxLength: 200 }), fc.string({ unit: 'binary', maxLength: 50 }));
+const text = fc.oneof(fc.string({ maxLength: 200 }), fc.string({ unit: anyChar, maxLength: 50 }));
 
 const someReport: fc.Arbitrary<NodeReport> = fc
   .record({
@@ -142,21 +146,21 @@ const someScene: fc.Arbitrary<Scene> = fc
   .tuple(someView, someUi)
   .map(([view, ui]) => sceneOf(view, ui));
 
+/** Generating a scene costs more than drawing it, so all panels get the same ones. */
+const samples = fc.sample(fc.tuple(someScene, fc.integer({ min: 40, max: 140 }), fc.nat(50)), 100);
+
 for (const name of panelNames.filter((one) => one !== 'nodes')) {
   test(`the ${name} panel stays within its size for any randomly generated cluster state`, () => {
-    const columns = fc.integer({ min: 40, max: 140 });
-    fc.assert(
-      fc.property(someScene, columns, fc.nat(50), (scene, width, rows) => {
-        const { lines } = panels[name].draw(scene, width, rows);
-        // The focused log panel may draw lines that are too wide, because a very long matchIndex or nextIndex is
-        // truncated later, at the panel's border.
-        checkFits(
-          lines,
-          name === 'log' && scene.ui.focus === name ? Number.POSITIVE_INFINITY : width,
-          rows,
-        );
-      }),
-    );
+    for (const [scene, width, rows] of samples) {
+      const { lines } = panels[name].draw(scene, width, rows);
+      // The focused log panel may draw lines that are too wide, because a very long matchIndex or nextIndex is
+      // truncated later, at the panel's border.
+      checkFits(
+        lines,
+        name === 'log' && scene.ui.focus === name ? Number.POSITIVE_INFINITY : width,
+        rows,
+      );
+    }
   });
 }
 

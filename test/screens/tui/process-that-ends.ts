@@ -1,14 +1,10 @@
-/**
- * A program that shows the UI on stdout and then exits abruptly. With the argument `exit` it calls
- * process.exit, and otherwise it throws.
- */
+/** A program that shows the UI on stdout and then throws. */
 
 import { writeSync } from 'node:fs';
 import { runTui } from '../../../src/screens/tui/index.js';
 import { FakeTerminal } from './fake-terminal.js';
 import { FakeCluster, healthy } from './fixtures.js';
 
-const ending = process.argv[2];
 const terminal = new FakeTerminal((text) => {
   writeSync(1, text);
   if (text.includes('q')) setImmediate(end);
@@ -29,6 +25,5 @@ await runTui({
 });
 
 function end(): void {
-  if (ending === 'exit') process.exit(3);
   throw new Error('something else went wrong');
 }

@@ -160,20 +160,25 @@ test('the UI rejects a stdin or stdout that is not a terminal', async () => {
   }
 });
 
-for (const [ending, code] of [
-  ['exception', 1],
-  ['exit', 3],
-] as const) {
-  test(`the terminal is restored when ${ending === 'exit' ? 'process.exit()' : 'an uncaught exception'} ends the process`, async (t) => {
-    const script = fileURLToPath(new URL('./process-that-ends.js', import.meta.url));
-    const child = endWithTest(t, spawn(process.execPath, [script, ending]));
-    const written: string[] = [];
-    child.stdout.on('data', (data: Buffer) => written.push(data.toString()));
-    const errors: string[] = [];
-    child.stderr.on('data', (data: Buffer) => errors.push(data.toString()));
-    const [exitCode] = await once(child, 'close');
-    assert.equal(exitCode, code, errors.join(''));
-    assert.ok(written.join('').includes(`${enterAltScreen}`));
-    assert.ok(written.join('').endsWith(leaveAltScreen));
-  });
-}
+test('the terminal is restored when process.exit() ends the process', async () => {
+  const others = process.listeners('exit');
+  const { terminal, ended } = await start();
+  for (const listener of process.listeners('exit')) if (!others.includes(listener)) listener(3);
+  const atExit = [terminal.written.endsWith(leaveAltScreen), terminal.isRaw];
+  terminal.press('q');
+  await ended;
+  assert.deepEqual([atExit, process.listeners('exit')], [[true, false], others]);
+});
+
+test('the terminal is restored when an uncaught exception ends the process', async (t) => {
+  const script = fileURLToPath(new URL('./process-that-ends.js', import.meta.url));
+  const child = endWithTest(t, spawn(process.execPath, [script]));
+  const written: string[] = [];
+  child.stdout.on('data', (data: Buffer) => written.push(data.toString()));
+  const errors: string[] = [];
+  child.stderr.on('data', (data: Buffer) => errors.push(data.toString()));
+  const [exitCode] = await once(child, 'close');
+  assert.equal(exitCode, 1, errors.join(''));
+  assert.ok(written.join('').includes(`${enterAltScreen}`));
+  assert.ok(written.join('').endsWith(leaveAltScreen));
+});
