@@ -19,6 +19,7 @@ import {
   renderLessonReport,
   runLesson,
 } from '../../../src/screens/lesson/index.js';
+import { Predictions, scoreText } from '../../../src/screens/lesson/predictions.js';
 import { guidePage } from '../../../src/screens/tui/panels/guide.js';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { clusterView } from '../../core/control/fixtures.js';
@@ -246,4 +247,26 @@ test('lesson text supports lists, emphasis and code spans, and treats other mark
     report,
     /\n\n- one\n- two\n\n\*What happens\?\*\n\n1\. A\n[\s\S]*D\n\nWhat was done:\n\n {4}\$ x/,
   );
+});
+
+test('a prediction is marked only once its step is past, and does not count if the student has seen the answer', () => {
+  assert.deepEqual(
+    [1, 2].map((firstStep) => new Predictions().restore(quiz, { 1: 0 }, firstStep).length),
+    [0, 1],
+  );
+  const predictions = new Predictions();
+  const answer = {
+    type: 'evidence',
+    number: 1,
+    by: 'program',
+    text: '',
+    answer: '',
+    correct: 0,
+    rebuttals: [],
+    next: null,
+  } as const;
+  for (const event of [step, answer, step]) predictions.follow(event);
+  assert.ok(predictions.choose(0));
+  assert.deepEqual([predictions.follow(answer), predictions.counted], [[], {}]);
+  assert.equal(scoreText({ right: 1, made: 2 }), '1 of 2 predictions right');
 });

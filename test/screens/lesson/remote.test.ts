@@ -37,7 +37,11 @@ function open(t: TestContext, ...steps: readonly (readonly string[])[]) {
   const lessons = [...workshop.lessons, 'other']
     .sort()
     .map((name) =>
-      parseLesson(`# ${name}\n\nT.\n\n- version: 2\n\n${texts.join('\n')}`, name, name),
+      parseLesson(
+        `# ${name}\n\nT.\n\n- version: 2\n- cluster: --slow-heartbeats\n\n${texts.join('\n')}`,
+        name,
+        name,
+      ),
     );
   let world = createWorld();
   const typed: StudentAction[] = [];

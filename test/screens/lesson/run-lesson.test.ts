@@ -424,3 +424,17 @@ test("a lesson notices an awaited Raft message even if the message arrives while
   assert.ok(ui.lines().includes('program 1: held'), ui.lines().join('\n'));
   assert.deepEqual(cluster.dispatched, []);
 });
+
+test('after three seconds of waiting, a lesson says once what its step still lacks, and gives up at its time limit', async (t) => {
+  let nowMs = 5000;
+  t.mock.method(performance, 'now', () => nowMs);
+  const [cluster, ui] = [new FakeCluster(), new FakeLessonUi(true)];
+  const told: number[] = [];
+  cluster.untilChange = async () => {
+    told.push(ui.lines().filter((line) => line === 'not yet: a is undefined').length);
+    nowMs += 1000;
+  };
+  const lesson = lessonOf(setStep('a', '1', { actions: parseActions('heal') }));
+  const { type } = await runLesson(lesson, cluster, ui, { ...auto, stepTimeoutMs: 6000 });
+  assert.deepEqual([type, told], ['timedOut', [0, 0, 0, 1, 1, 1]]);
+});

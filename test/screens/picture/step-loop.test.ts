@@ -58,6 +58,7 @@ test('a lesson step that kills a node is replayed in a loop, starting from the s
 test('a lesson slide that shows only heartbeats loops its animation with no visible jump and no "replay" label', () => {
   const { shown, frames } = play([step, step, step]);
   assert.deepEqual(shown.slice(0, 6), [3, 0, 1, 2, 3, 0]);
+  assert.equal(frames[0]?.endMs, 1e4 + 900);
   assert.ok(frames.every(({ jumps, isReplay }) => jumps === 0 && !isReplay));
 });
 

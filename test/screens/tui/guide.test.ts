@@ -73,3 +73,16 @@ test("a lesson's keyboard shortcuts work unless the log panel or a text prompt h
   assert.equal(prompt && 'text' in prompt && prompt.text, 'H');
   controls.stop();
 });
+
+test('the key for more text leads through the rebuttals and the evidence, and back to the top', () => {
+  const [rebuttals = [], evidence = []] = ['Not so.', 'Seen.'].map((words) => [
+    { spans: [{ text: words }] },
+  ]);
+  const pages = [0, 1, 2, 3].map((page) =>
+    shown(80, 24, { ...text, paragraphs: [], keys: [], rebuttals, evidence, page }),
+  );
+  assert.deepEqual(
+    pages.map((lines) => `${lines[1]} ${lines.at(-1)}`),
+    ['Who? M why not', 'Not so. M evidence', 'Seen. M top', 'Who? M why not'],
+  );
+});

@@ -46,6 +46,7 @@ test('Ctrl-C cancels a bracketed paste that has no end marker', () => {
 
 test('more than 32 characters in one read are treated as a paste even without paste markers', () => {
   assert.deepEqual(inputsOf('x'.repeat(33)), [{ type: 'paste', text: 'x'.repeat(33) }]);
+  assert.equal(inputsOf('x'.repeat(32))[0]?.type, 'burst');
   assert.deepEqual(inputsOf('x'.repeat(2)), [{ type: 'burst', keys: ['x', 'x'] }]);
 });
 
@@ -58,6 +59,8 @@ test('a lone escape byte becomes the Esc key only if no sequence follows it', ()
   assert.deepEqual(parser.push('[A'), [keys('↑')]);
   assert.deepEqual(parser.finish(), []);
   assert.deepEqual(parser.push('\x1bq'), [keys('Esc', 'q')]);
+  assert.deepEqual([parser.push('\x1b['), parser.finish()], [[], [keys('Esc', '[')]]);
+  assert.deepEqual([parser.push('\x1b[200~a\x1b'), parser.finish()], [[], []]);
 });
 
 test('an escape sequence split across two reads is not parsed as separate keys', () => {

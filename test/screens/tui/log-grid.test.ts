@@ -60,6 +60,7 @@ test('the log grid narrows its columns to fit a whole short log, or to show wher
   const upTo = (last: number) =>
     change(healthy(1), 'n1', { report: makeReport(logOf([[1, 1]], last, last)) });
   assert.deepEqual([count(upTo(12)), count(upTo(500)), count(partitioned())], [13, 10, 11]);
+  assert.deepEqual([count(upTo(15)), count(upTo(16))], [16, 10]);
 });
 
 test('a log grid scrolled to older entries still shows the newest entries and where the logs diverge', () => {

@@ -124,7 +124,7 @@ const someUi = fc.record({
   scroll: fc.dictionary(fc.constantFrom(...panelNames), fc.nat(1000)),
   transcript: fc.array(
     fc.record({
-      command: text,
+      command: text.map((words) => `n1> ${words}`),
       reply: fc.array(text, { maxLength: 5 }),
       isFailure: fc.boolean(),
     }),

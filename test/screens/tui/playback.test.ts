@@ -78,6 +78,12 @@ test('during replay, keys that only change the display work as they do on a live
   const { decision } = press('j');
   assert.equal(decision.type === 'update' && decision.ui.selected, 'n2');
   assert.deepEqual(press('q').decision, { type: 'quit' });
+  const inLog: UiState = { ...initialUi, focus: 'log' };
+  assert.deepEqual(
+    ['←', '→', ','].flatMap((key) => press(key, inLog).calls),
+    ['backSecond'],
+  );
+  assert.deepEqual(press('PageUp', { ...initialUi, isHelpOpen: true }).calls, []);
 });
 
 test('keys typed into a prompt do not control the playback', () => {

@@ -45,6 +45,11 @@ test('a duration is shown in its two largest units', () => {
     '1 d 3 h',
     '20 d 20 h',
   ]);
+  assert.deepEqual([60 * second, hour, 24 * hour].map(durationText), [
+    '1 min 0 s',
+    '1 h 0 min',
+    '1 d 0 h',
+  ]);
 });
 
 test('pluralize uses the singular only for a count of one', () => {

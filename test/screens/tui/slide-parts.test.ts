@@ -253,3 +253,70 @@ test('only running followers have a timer, and it has a number only if they hear
   assert.deepEqual(timers, [undefined, 'timer', 'timer 260 ms', undefined]);
   assert.match(pictureWith(view, { layers: ['timers'] }).join('\n'), /n3.*timer/);
 });
+
+test("a label goes beside the lowest node that has its entry, under the entry if that is the last node's, and else below", () => {
+  const view = viewOf([nodeWith(1, '|11'), nodeWith(2, '|11'), nodeWith(3, '|1')]);
+  const about = { nodes: [n1, n2, n3], label: 'here' };
+  const lineOf = (pointer: Direction['pointers'][number]) =>
+    pictureWith(view, { subject: 'logs', pointers: [pointer] }).find((line) =>
+      line.includes('here'),
+    ) ?? '';
+  assert.match(lineOf({ ...about, type: 'entries', from: 2, to: 2 }), /n2.*◀ here$/);
+  assert.match(lineOf({ ...about, type: 'entries', from: 1, to: 1 }), /^ +↑ here$/);
+  assert.match(lineOf({ ...about, type: 'last entry', nodes: [n3] }), /n3.*◀ here$/);
+  assert.match(lineOf({ ...about, type: 'nodes' }), /^ +here$/);
+});
+
+test('each follower shows the entry that it is asked to compare, and a verdict only once it has replied to that request', () => {
+  const notes = [0, 2, 3].flatMap((prevLogIndex, at) => [
+    {
+      ...noteOf('n1', `n${at + 2}`, 'AppendEntries', ''),
+      fields: { prevLogIndex, prevLogTerm: Math.sign(prevLogIndex) },
+    },
+    {
+      ...noteOf(`n${at + 2}`, 'n1', 'AppendEntriesReply', ''),
+      fields: { success: prevLogIndex !== 2 },
+    },
+  ]);
+  const view = viewOf(
+    [nodeWith(1, '|111', { role: 'leader' }), ...[2, 3, 4].map((number) => nodeWith(number, '|1'))],
+    { notes },
+  );
+  const pointers = [{ type: 'check', nodes: view.nodes.map(({ id }) => id), label: '' }] as const;
+  assert.deepEqual(notesWith(view, { subject: 'logs', pointers }), [
+    'AppendEntries',
+    'prevLogIndex 0 prevLogTerm 0; ✓ accepts; no entry comes before',
+    'prevLogIndex 2 prevLogTerm 1; ✗ rejects; it has no entry 2',
+    'prevLogIndex 3 prevLogTerm 1',
+  ]);
+  assert.deepEqual(notesWith(view, { pointers }), [
+    'AppendEntries',
+    '✓ accepts',
+    '✗ rejects; it has no entry 2',
+    '',
+  ]);
+  assert.deepEqual(
+    notesWith({ ...view, notes: notes.map((note) => ({ ...note, isLost: true })) }, { pointers }),
+    ['', '', '', ''],
+  );
+});
+
+test("a voter says whom it has voted for already, and a lost answer is missing from the candidate's tally", () => {
+  const events = eventsOf(
+    ['n2', 'n3'].map((id) => [
+      1,
+      id,
+      'voteRefused',
+      { candidate: 'n1', reason: { type: 'votedAlready', votedFor: 'n2' } },
+    ]),
+  );
+  const view = viewOf(
+    [1, 2, 3].map((number) => nodeWith(number, '|1')),
+    { events, notes: [noteOf('n3', 'n1', 'RequestVoteReply', '', true)] },
+  );
+  assert.deepEqual(notesWith(view, { pointers: [{ type: 'vote', nodes: [n1, n3], label: '' }] }), [
+    'RequestVote; votes ● ✗ ○',
+    '✗ votes no; it voted for itself',
+    '✗ votes no; it voted for n2',
+  ]);
+});

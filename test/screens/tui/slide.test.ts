@@ -174,3 +174,16 @@ test('in the terminal UI, opening the dashboard, a panel or the help temporarily
     await shown.sees('only here');
   }
 });
+
+test("a prompt takes a line of a slide's text and shows its own keys, and a title or the dashboard replaces the picture", async () => {
+  const still = await stillOf('Vote');
+  const ui = { ...still.scene.ui, prompt: { type: 'quit' } } as const;
+  const lines = slideScreen({ ...still, scene: { ...still.scene, ui } }, usual).map((line) =>
+    paintPlain(line).trimEnd(),
+  );
+  assert.deepEqual(lines.slice(0, 12), linesOf(still).slice(0, 12));
+  assert.ok(lines.length <= usual.rows);
+  assert.equal(lines.at(-1), 'y stop  n cancel');
+  assert.match(linesOf(directed(still, { title: 'Why?' })).join(''), /^ {37}Why\?/);
+  assert.match(linesOf(directed(still, { layers: ['dashboard'] }))[0] ?? '', /^leader n2/);
+});

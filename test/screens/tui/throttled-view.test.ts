@@ -102,12 +102,24 @@ test('the terminal UI raises its frame rate after a cluster event, and lowers it
   cluster.become(changed);
   assert.equal(timer.ms, frameMs);
   timer.elapse();
+  nowMs = 1999;
   beat();
   assert.equal(timer.ms, frameMs);
   timer.elapse();
-  nowMs = 5000;
+  nowMs = 2000;
   beat();
   assert.equal(timer.ms, restFrameMs);
+  for (const news of [
+    { state: 'paused' },
+    { store: null },
+    { requests: null },
+    { report: makeReport({ votedFor: null }) },
+  ] as const) {
+    nowMs += 2000;
+    cluster.become(change(cluster.view(), 'n2', news));
+    assert.equal(timer.ms, frameMs, Object.keys(news).join());
+    timer.elapse();
+  }
 });
 
 test("the UI switches to its fast frame rate while a node's election timer is running out", (context) => {

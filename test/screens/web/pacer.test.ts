@@ -122,7 +122,7 @@ test("a follower's conflicting entry is shown being removed before the leader's 
 test('during a stream of writes, the browser page animates one write at a time from request to reply', () => {
   const watched = new AnimatedCluster();
   let count = 0;
-  const movements = watched.watch(14_000, () => watched.world.request('n1', `SET n ${++count}`));
+  const movements = watched.watch(10_000, () => watched.world.request('n1', `SET n ${++count}`));
   const steps = movements.map((one) => one.replace(/:.*/, '').replace(/ #?\d+$/, ''));
   const round = ['SET n', 'n1 appends', 'AppendEntries', 'ack', 'OK, heartbeat'];
   assert.deepEqual(steps.slice(5, 15), [...round, ...round]);

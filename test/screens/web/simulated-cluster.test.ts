@@ -53,10 +53,17 @@ test('a command in the past starts a branch with its own entries, but a refused 
   assert.ok(cluster.isPast);
   const reply = cluster.send(
     'n1',
-    'raft session ann 1; incr n; raft session ann 1; incr n; incr n',
+    'raft session ann 1; incr n; raft session ann 1; incr n; incr n; get n; get n',
   );
   frameAfter(100);
-  assert.deepEqual((await reply).lines, ['OK', '(integer) 1', 'OK', '(integer) 1', '(integer) 2']);
+  assert.deepEqual((await reply).lines, [
+    'OK',
+    '(integer) 1',
+    'OK',
+    '(integer) 1',
+    '(integer) 2',
+    '"2" (2 times)',
+  ]);
   assert.deepEqual(
     [cluster.branches.map(({ fromMs }) => fromMs), cluster.commands.size],
     [[0, 900], 0],

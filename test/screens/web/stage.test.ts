@@ -322,6 +322,7 @@ test('each Raft message is shown with a short label and with the fields that Fig
     appendEntriesReply(n2, n1, 3, { rejection: rejection(12, { term: 2, index: 9 }) }),
     requestVote(n1, n2, 3, [12, 2]),
     requestVoteReply(n2, n1, 3, false),
+    appendEntries(n1, n2, 3, { prev: [12, 2], commit: 11 }),
   ];
   const texts = messages
     .map((message) => toMessageNote(message, false))
@@ -337,6 +338,7 @@ test('each Raft message is shown with a short label and with the fields that Fig
     'reject: term 3; success false',
     'RequestVote: term 3; candidateId n1; lastLogIndex 12; lastLogTerm 2',
     'vote no: term 3; voteGranted false',
+    'heartbeat: term 3; leaderId n1; prevLogIndex 12; prevLogTerm 2; entries none (a heartbeat); leaderCommit 11',
   ]);
 });
 
