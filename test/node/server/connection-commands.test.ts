@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isWindows } from '../../../src/node/platform/system.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import type { Value } from './test-client.js';
 import { startLeader } from './test-node.js';
@@ -130,9 +131,14 @@ test('CLIENT LIST returns one line per connection, and CLIENT INFO returns the l
   const list = String(await two.ask('client list'));
   const lines = list.split('\n');
   assert.equal(lines.pop(), '');
+  // On Windows, a socket has no file descriptor.
+  const descriptor = isWindows ? 'fd=-1' : /fd=\d+/;
   assert.deepEqual(
     lines.map((line) =>
-      line.replace(/:\d+ /g, ':0 ').replace(/(fd|age|idle|-mem|omem)=\d+/g, '$1=0'),
+      line
+        .replace(/:\d+ /g, ':0 ')
+        .replace(descriptor, 'fd=0')
+        .replace(/(age|idle|-mem|omem)=\d+/g, '$1=0'),
     ),
     [
       'id=1 addr=127.0.0.1:0 laddr=127.0.0.1:0 fd=0 name=one age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events=r cmd=get user=default redir=-1 resp=2 lib-name= lib-ver=',

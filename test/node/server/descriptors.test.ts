@@ -7,6 +7,7 @@ import {
   parseDescriptorsMax,
   readDescriptorsMax,
 } from '../../../src/node/platform/descriptor-limit.js';
+import { isWindows } from '../../../src/node/platform/system.js';
 import {
   admit,
   clientsWithin,
@@ -39,7 +40,8 @@ test('the client limit is derived from the open file limit and capped at 10,000'
 });
 
 test('the open file limit that the server detects equals the limit that a shell reports', () => {
-  assert.equal(askShellForLimit(), readDescriptorsMax());
+  // Windows has neither the limit nor the shell.
+  assert.equal(readDescriptorsMax(), isWindows ? Number.POSITIVE_INFINITY : askShellForLimit());
 });
 
 test('a server closes a new connection if only the file descriptors reserved for storage and peers are left', async (t) => {
@@ -47,5 +49,8 @@ test('a server closes a new connection if only the file descriptors reserved for
   keepReserve(server, 1);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
-  await once(endWithTest(t, connect(port, '127.0.0.1')).resume(), 'close');
+  const client = endWithTest(t, connect(port, '127.0.0.1')).resume();
+  // On Windows, a socket takes no file descriptor, so it stays open.
+  if (isWindows) assert.equal((await once(server, 'connection'))[0].destroyed, false);
+  else await once(client, 'close');
 });

@@ -4,7 +4,6 @@
  */
 
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -20,6 +19,7 @@ import {
 } from '../../../src/engines/cluster/index.js';
 import { toMessageConnection } from '../../../src/engines/cluster/socket/control-protocol.js';
 import { socketPath, writeHomeRecord } from '../../../src/engines/cluster/socket/home.js';
+import { listenLocally } from '../../../src/node/platform/index.js';
 import { Program } from '../../helpers/program.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { fixtureText, newerError } from './format-fixtures.js';
@@ -41,7 +41,7 @@ function setHome(home: string): string {
 async function fakeCluster(t: TestContext, answers: Record<string, unknown>): Promise<string[]> {
   const called: string[] = [];
   const server = endWithTest(t, createServer());
-  server.on('connection', (socket) => {
+  const stop = await listenLocally(server, socketPath(name), (socket) => {
     const connection = toMessageConnection(socket.on('error', () => {}));
     for (const [method, answer] of Object.entries(answers)) {
       connection.onRequest(method, () => {
@@ -50,12 +50,12 @@ async function fakeCluster(t: TestContext, answers: Record<string, unknown>): Pr
       });
     }
     connection.onRequest('down', () => {
-      server.close();
+      stop?.();
       socket.destroy();
     });
     connection.listen();
   });
-  await once(server.listen(socketPath(name)), 'listening');
+  assert.ok(stop, 'the name is free');
   return called;
 }
 
