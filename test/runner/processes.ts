@@ -186,8 +186,10 @@ async function ended(child: ChildProcess, onLine: (line: string) => void) {
 function kill({ pid }: ChildProcess): void {
   if (pid === undefined) return;
   try {
-    if (isWindows) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
-    else process.kill(-pid, 'SIGKILL');
+    if (!isWindows) process.kill(-pid, 'SIGKILL');
+    // Wine's taskkill cannot kill a tree. The descendants then end with their owner, in lifeline.cjs.
+    else if (spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']).status !== 0)
+      process.kill(pid, 'SIGKILL');
   } catch {
     // The whole process group has already exited.
   }
