@@ -1,7 +1,6 @@
 /** Recordings for tests: single lines, whole files and opened recordings. */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import {
@@ -20,6 +19,7 @@ import type { Recording } from '../../../src/engines/recording/index.js';
 import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
 import { exampleClusterEvent } from '../../core/control/example-events.js';
 import { clusterView, report } from '../../core/control/fixtures.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
 export const startedAt = '2026-01-02T03:04:05.000Z';
 const startedAtMs = Date.parse(startedAt);
@@ -33,9 +33,7 @@ export const head = {
 
 /** Creates a folder that is removed after the test. */
 export function folderFor(context: TestContext): string {
-  const folder = mkdtempSync(join(tmpdir(), 'leto-recording-'));
-  context.after(() => rmSync(folder, { recursive: true }));
-  return folder;
+  return temporaryFolder(context, 'recording');
 }
 
 /** Writes `text` to a temporary file and returns its path. */
@@ -52,7 +50,7 @@ export function textOf(lines: readonly RecordingLine[]): string {
 /** Opens a recording of `lines` and closes it after the test. */
 export function recordingOf(context: TestContext, lines: readonly RecordingLine[]): Recording {
   const recording = openRecording(fileWith(context, textOf(lines)));
-  context.after(() => recording.close());
+  endWithTest(context, recording);
   return recording;
 }
 

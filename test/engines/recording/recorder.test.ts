@@ -15,6 +15,7 @@ import {
   type RecordingSink,
 } from '../../../src/engines/recording/recorder.js';
 import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
+import { endWithTest } from '../../helpers/resources.js';
 import { commitOf, fileWith, firstView, head, startedAt } from './fixtures.js';
 
 /** The cluster's clock when the recording begins. It deliberately differs from the wall clock. */
@@ -140,7 +141,7 @@ test("a recording preserves the cluster's clock even if it differs from the wall
   const { disk, recorder } = record();
   await recorder.close();
   const recording = openRecording(fileWith(context, disk.text));
-  context.after(() => recording.close());
+  endWithTest(context, recording);
   assert.equal(recording.clockMsAt(300), clockMs);
 });
 

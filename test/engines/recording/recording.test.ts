@@ -7,6 +7,7 @@ import { type ClusterView, foldTelemetry } from '../../../src/core/control/index
 import type { RecordingLine } from '../../../src/engines/recording/format.js';
 import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
 import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
+import { endWithTest } from '../../helpers/resources.js';
 import { textEncodings } from '../../helpers/text-encodings.js';
 import {
   commitOf,
@@ -218,7 +219,7 @@ test('a UTF-16 recording file is read correctly when its non-ASCII characters co
 test('lines appended to a recording after it was opened are ignored', (context) => {
   const path = fileWith(context, textOf([beginning, eventLine(20, 'n2', 'killed')]));
   const recording = openRecording(path);
-  context.after(() => recording.close());
+  endWithTest(context, recording);
   writeFileSync(path, textOf([eventLine(90, 'n2', 'killed')]), { flag: 'a' });
   assert.equal([...recording.moments()].length, 2);
   assert.equal(recording.viewAt(1000).events.length, 4);
