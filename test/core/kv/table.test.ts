@@ -6,10 +6,14 @@ import {
   allCommands,
   allRuleSets,
   type CommandSpec,
+  categoriesOf,
   findCommand,
   hasRightArity,
+  keysOf,
   StateMachine,
 } from '../../../src/core/kv/index.js';
+import { readTable } from './call-tables.js';
+import { assertRecorded } from './recordings.js';
 import { run, show } from './transcript.js';
 
 test('findCommand ignores letter case, and returns undefined for unknown names', () => {
@@ -82,4 +86,18 @@ test("scripts can call GETRANGE in version 2 of the cluster's command set, but n
   });
   assert.match(`${first}`, /Unknown Redis command/);
   assert.equal(second, '"ell"');
+});
+
+test("each command's arity, ACL categories, keys and kinds of access to them are those of Redis", () => {
+  const table = 'kv/every-command.txt';
+  const lines = readTable(table).flatMap(({ calls }) => calls);
+  const answers = lines.map(({ text, words: [name = '', ...args] }) => {
+    const spec = findCommand(name) ?? assert.fail(name);
+    const arity = spec.arityBefore72 ?? spec.arity;
+    // Redis has categories only for the subcommands of a command such as XINFO.
+    const categories = spec.isContainer ? [] : [...categoriesOf(spec)].map((one) => `@${one}`);
+    const keys = keysOf(spec, args).flatMap(({ key, flags }) => [key, flags]);
+    return { call: text, answer: [arity, ...categories.sort(), ...keys].join(' ') };
+  });
+  assertRecorded(table, answers, 'redis/boundaries');
 });

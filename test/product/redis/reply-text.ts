@@ -57,3 +57,9 @@ export function replyText(reply: ReplyTree, unordered = 0): string {
     groups.push(items.slice(at, at + unordered).join('='));
   return `${reply.header}{${groups.sort().join(' ')}}`;
 }
+
+/** Returns the bytes in which a reply was sent. */
+export function sentText(reply: ReplyTree): string {
+  if ('items' in reply) return `${reply.header}\r\n${reply.items.map(sentText).join('')}`;
+  return reply.line.endsWith('\r\n') ? reply.line : `${reply.line}\r\n`;
+}

@@ -1,0 +1,27 @@
+/** Compares commands at the boundaries of their arguments with the recorded replies of Redis 7.0. */
+
+import { test } from 'node:test';
+import { allRuleSets } from '../../../src/core/kv/index.js';
+import { encodeReply } from '../../../src/node/resp/index.js';
+import { boundaryCases, boundaryTables, inBothProtocols } from './boundaries.js';
+import { assertRecorded } from './recordings.js';
+import { MachineClient } from './transcript.js';
+
+/** The rules without the changes of Redis 7.2, which redis-versions.test.ts and corrected-results.test.ts cover. */
+const ruleSets = allRuleSets.map((rules) => ({
+  ...rules,
+  redisVersion: '7.0.0' as const,
+  followsStreamsOf72: false,
+}));
+
+for (const table of boundaryTables)
+  test(`the commands in ${table} have the same replies and effects as in Redis`, () => {
+    const client = new MachineClient(ruleSets);
+    const answers = boundaryCases(table).map(({ call, setup, compared }) => {
+      for (const { words } of setup) client.run(words);
+      const replies = compared.map(({ words }) => client.run(words));
+      const sent = (protocol: 2 | 3) => replies.map((each) => encodeReply(each, protocol)).join('');
+      return { call, answer: inBothProtocols(sent(2), sent(3)) };
+    });
+    assertRecorded(table, answers, 'redis/boundaries');
+  });

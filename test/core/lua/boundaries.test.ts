@@ -1,0 +1,13 @@
+/** Compares Lua's operators and libraries at the boundaries of their arguments with the recorded results of Redis 7.0. */
+
+import { test } from 'node:test';
+import { MachinePeer } from '../../product/redis/peers.js';
+import { assertRecorded } from '../kv/recordings.js';
+import { answersIn, boundaryScripts, luaTable } from './boundaries.js';
+
+test(`the calls in ${luaTable} have the same results as in Redis`, () => {
+  const machine = new MachinePeer();
+  machine.reset('7.0.15');
+  const answers = boundaryScripts().flatMap((words) => answersIn(machine.ask(words, 2)));
+  assertRecorded(luaTable, answers, 'redis/boundaries');
+});

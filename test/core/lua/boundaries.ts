@@ -1,0 +1,23 @@
+/** Turns boundaries.lua into the scripts that both the state machine and real Redis run. */
+
+import assert from 'node:assert/strict';
+import type { ReplyTree } from '../../product/redis/reply-text.js';
+import { readParagraphs } from '../kv/call-tables.js';
+import type { Answer } from '../kv/recordings.js';
+import { showTree } from './probes.js';
+
+export const luaTable = 'lua/boundaries.lua';
+
+export function boundaryScripts(): string[][] {
+  const [helpers, ...paragraphs] = readParagraphs(luaTable);
+  return paragraphs.map((paragraph) => ['eval', `${helpers}\n${paragraph}\nreturn lines`, '0']);
+}
+
+/** Returns the calls and results that one of the scripts has noted. */
+export function answersIn(reply: ReplyTree): Answer[] {
+  const itemsOf = (tree: ReplyTree) => ('items' in tree ? tree.items : assert.fail(tree.line));
+  return itemsOf(reply).map((line) => {
+    const [call = '', answer = ''] = itemsOf(line).map(showTree);
+    return { call, answer };
+  });
+}
