@@ -117,7 +117,10 @@ test('a shebang with a million flags is rejected with the normal unknown-flag er
 
 test('a Lua script is aborted as too expensive if it repeatedly reads or builds large collections', () => {
   const machine = new StateMachine();
-  const members = Array.from({ length: 10_000 }, (_, at) => `${at}`);
+  const { rules } = machine.keyspace;
+  const scriptLimits = { ...rules.scriptLimits, steps: rules.scriptLimits.steps / 20 };
+  machine.keyspace.rules = { ...rules, scriptLimits };
+  const members = Array.from({ length: 500 }, (_, at) => `${at}`);
   ask(machine, 'sadd', 's', ...members);
   ask(machine, 'hset', 'h', ...members.flatMap((member) => [member, 'v']));
   for (const call of [

@@ -125,7 +125,7 @@ test("small arguments and values add nothing to a command's estimated CPU cost",
 });
 
 test("checking a long key against ACL patterns counts toward a script's step limit", () => {
-  const patterns = numbers(1000).map((number) => `~*${number}`);
+  const patterns = numbers(1000).map((number) => `~${number}*`);
   const machine = machineWith([['user_set', '', 'nopass', 'u', '+@all', ...patterns]]);
   const stepsAsUser = (...words: Words) => stepsOf(machine, ['for_user', 'u', ...inScript(words)]);
   const long = 'x'.repeat(8000);

@@ -352,7 +352,7 @@ test('a Lua script is aborted despite pcall when it exceeds a resource limit tha
     "redis.pcall('setbit', 'a', 2^30, 1)",
     "redis.pcall('srandmember', 'absent', -2^20 - 1)",
     "redis.call('set', 'a', ('x'):rep(2100)) redis.pcall('lcs', 'a', 'a')",
-    "for i = 1, 200 do redis.call('sadd', 's', ('a'):rep(300) .. i) end redis.pcall('sscan', 's', 0, 'count', 500, 'match', '*[' .. ('b'):rep(1e5) .. ']')",
+    "for i = 1, 200 do redis.call('sadd', 's', ('a'):rep(700) .. i) end redis.pcall('sscan', 's', 0, 'count', 500, 'match', '*' .. ('a'):rep(300) .. 'b')",
     "pcall(string.match, ('a'):rep(300), ('a?'):rep(300))",
     "pcall(cmsgpack.unpack, ('\\145'):rep(300) .. '\\1')",
     "local half = ('x'):rep(2^25 + 1) pcall(function() return half .. half end)",

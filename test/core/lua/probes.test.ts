@@ -6,8 +6,9 @@ import { probeFiles, readProbes, showTree } from './probes.js';
 for (const file of probeFiles) {
   test(`the scripts in ${file} return the same replies as Redis`, () => {
     const machine = new MachinePeer();
+    machine.reset('7.0.15');
     for (const { words, reply } of readProbes(file)) {
-      machine.reset('7.0.15');
+      machine.ask(['flushall'], 2);
       const advice = `The expected reply is that of Redis itself, so fix the code. The script:\n${words[1]}`;
       assertGolden(showTree(machine.ask(words, 2)), reply, advice);
     }

@@ -7,7 +7,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { connection, oneReplica } from './replica-node.js';
 
-const members = Array.from({ length: 50_000 }, (_, at) => `m${at}`).join(' ');
+/** A turn may visit 31,250 elements, so three commands on these members are just too many. */
+const members = Array.from({ length: 11_000 }, (_, at) => `m${at}`).join(' ');
 
 for (const line of [
   'smembers s',
@@ -19,9 +20,9 @@ for (const line of [
     const node = oneReplica({ maxMemoryBytes: 1_000_000_000 });
     const client = connection();
     node.send(client, `sadd s ${members}`);
-    node.send(client, 'zunionstore z 1 s');
+    if (line.includes(' z ')) node.send(client, 'zunionstore z 1 s');
     node.run();
-    const requests = Array.from({ length: 9 }, () => node.send(client, line));
+    const requests = Array.from({ length: 7 }, () => node.send(client, line));
     const answersPerTurn: number[] = [];
     for (let hasMore = true; hasMore; ) {
       const effects = node.turn();

@@ -51,7 +51,7 @@ test('a node running a 30,000-key MSET warns its peers exactly once that it will
 
 test('before copying each large value into a snapshot, a node warns its peers that it will be busy', () => {
   const node = oneReplica(options);
-  for (const line of [`set a ${value}`, 'set b 1', `rpush c ${value.replaceAll('x', 'y')}`])
+  for (const line of [`set a ${value}`, 'set b 1', `rpush c ${'y'.repeat(value.length)}`])
     announcementsFor(node, line);
   node.sendAdmin({ type: 'snapshot' });
   const firstBytes: string[] = [];
