@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formatAddress, parseAddress } from '../../../src/core/control/index.js';
+import { isLoopback, isWildcard } from '../../../src/core/control/setup/address.js';
 
 const good: readonly [text: string, host: string, port: number][] = [
   [':5379', '127.0.0.1', 5379],
@@ -25,3 +26,23 @@ for (const text of [...bad, `${'a'.repeat(254)}:1`]) {
     assert.equal(parseAddress(text), null);
   });
 }
+
+test('loopback and wildcard addresses are told from all others', () => {
+  const hosts = [
+    'localhost',
+    '::1',
+    '127.8.0.1',
+    '0.0.0.0',
+    '::',
+    '10.127.0.1',
+    '127.0.0.1.example',
+  ];
+  assert.deepEqual(
+    hosts.filter((host) => isLoopback({ host, port: 1 })),
+    ['localhost', '::1', '127.8.0.1'],
+  );
+  assert.deepEqual(
+    hosts.filter((host) => isWildcard({ host, port: 1 })),
+    ['0.0.0.0', '::'],
+  );
+});

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { armedFaultTexts, type ClusterView } from '../../../src/core/control/index.js';
+import { clockText } from '../../../src/core/control/view/clock-text.js';
 import { nodeId } from '../../../src/core/raft/index.js';
 import { clusterView, faultyLinksAfter } from './fixtures.js';
 
@@ -25,5 +26,15 @@ test('armedFaultTexts summarizes each active fault, counting both directions of 
   assert.deepEqual(armedFaultTexts({ ...clusterView(), links }, 0), [
     '1 link lossy',
     '1 link slow',
+  ]);
+});
+
+test('a duration is shown in whole seconds, with hours only if there are any', () => {
+  assert.deepEqual([-1, 59_999, 60_000, 3_599_999, 3_723_000].map(clockText), [
+    '0:00',
+    '0:59',
+    '1:00',
+    '59:59',
+    '1:02:03',
   ]);
 });

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toUtf8 } from '../../../src/core/base/index.js';
-import { readSendLine, writeSendLine } from '../../../src/core/control/verbs/send-line.js';
+import {
+  checkAmounts,
+  readSendLine,
+  writeSendLine,
+} from '../../../src/core/control/verbs/send-line.js';
 import { fc } from '../../helpers/fast-check.js';
 
 test('the `send` subcommand accepts semicolon-separated Redis commands, quoted words and <N bytes> placeholders', () => {
@@ -37,4 +41,13 @@ test('Redis commands formatted for the `send` subcommand parse back unchanged, a
     }),
     { numRuns: 30 },
   );
+});
+
+test('a line may send 100,000 commands and 256 MiB, in values of up to 10 MB', () => {
+  checkAmounts([['a'], ['b']], 50_000);
+  assert.throws(() => checkAmounts([['a'], ['b']], 50_001), /at most 100000 commands/);
+  checkAmounts([['set', '<1048573 bytes>']], 256);
+  assert.throws(() => checkAmounts([['set', '<1048574 bytes>']], 256), /at most 268435456 bytes/);
+  checkAmounts([['<10000000 bytes>']], 1);
+  assert.throws(() => readSendLine('set a <10000001 bytes>'), /at most 10000000 bytes/);
 });

@@ -16,8 +16,10 @@ import {
   verbs,
   withNodesReplaced,
 } from '../../../src/core/control/index.js';
+import { completeWith, verbCompletions } from '../../../src/core/control/verbs/complete-verb.js';
 import { didYouMean } from '../../../src/core/control/verbs/did-you-mean.js';
 import { fc } from '../../helpers/fast-check.js';
+import { clusterView } from './fixtures.js';
 
 test('CLI subcommands have unique names and are listed by group', () => {
   assert.equal(new Set(verbs.map(({ name }) => name)).size, verbs.length);
@@ -102,4 +104,25 @@ test('didYouMean suggests the closest words, and nothing if no word is close', (
   ] as const) {
     assert.equal(didYouMean(typed, words), guess, typed);
   }
+});
+
+test('completion offers the verbs, nodes, values and unused options that fit at the end of a line', () => {
+  for (const [line, offered, completed = line] of [
+    ['', ''],
+    [' ki', 'kill', ' kill '],
+    ['kill', ''],
+    ['res', 'restart resume'],
+    ['q', 'quit', 'quit '],
+    ['nonsense ', ''],
+    ['kill ', 'n1 n2 n3 leader all'],
+    ['kill n1 ', ''],
+    ['disk n1 f', 'full failing'],
+    ['partition n1 n2,', 'n1 n2 n3', 'partition n1 n2,n'],
+    ['link --drop ', ''],
+    ['link --drop 1 --one-way --delay=5 n1 ', 'n1 n2 n3 --jitter'],
+  ] as const) {
+    const candidates = verbCompletions(line, clusterView(), ['quit']);
+    assert.deepEqual([candidates.join(' '), completeWith(line, candidates)], [offered, completed]);
+  }
+  assert.deepEqual(verbCompletions('res', { ...clusterView(), supports: ['resume'] }), ['resume']);
 });

@@ -9,6 +9,12 @@ import {
   type NodeState,
   termOf,
 } from '../../../src/core/control/index.js';
+import { entryHistoryInView } from '../../../src/core/control/view/history-in-view.js';
+import {
+  isReadyBesideFailed,
+  servingLeaderOf,
+  whyNotReady,
+} from '../../../src/core/control/view/view.js';
 import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
 import { exampleClusterEvent } from './example-events.js';
 import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
@@ -173,4 +179,44 @@ test('the displayed node list stays sorted by id as nodes are added and removed'
     again.nodes.map(({ id }) => id),
     ['n1', 'n2', 'n3', 'n4'],
   );
+});
+
+test('a leader serves until most voters are in a later term, and a Redis master until one is', () => {
+  const later = (id: string, voter = true) =>
+    nodeView(id, { report: report({ term: 3 as Term, voter }) });
+  assert.equal(servingLeaderOf(clusterView(later('n2'), later('n3', false)))?.id, 'n1');
+  assert.equal(servingLeaderOf(clusterView(later('n2'), later('n3'))), null);
+  assert.equal(servingLeaderOf({ ...clusterView(later('n2')), supports: [] }), null);
+});
+
+test('a member is ready once it has applied the wanted index or, on Redis, received the wanted offset', () => {
+  const behind = report({ lastApplied: 6 as LogIndex, lastLogIndex: 8 as LogIndex });
+  const view = clusterView(
+    nodeView('n2', { report: behind }),
+    nodeView('n3', { report: report({ leader: null }) }),
+  );
+  assert.deepEqual(whyNotReady(view, 6), []);
+  assert.deepEqual(whyNotReady(view, 7), ['n2 is at index 6 of 7']);
+  assert.deepEqual(whyNotReady({ ...view, supports: [] }, 9), [
+    'n2 is at offset 8 of 9',
+    'n3 does not follow n1',
+  ]);
+  assert.equal(isReadyBesideFailed(clusterView(nodeView('n2', { state: 'dead' }))), false);
+});
+
+test("a recording takes an entry's term and fate from the reports of the nodes", () => {
+  const view = clusterView(
+    nodeView('n1', { report: leaderReport({ lastLogIndex: 10 as LogIndex }) }),
+  );
+  const factsAt = (index: number) =>
+    entryHistoryInView(view, index).entries.map(({ term, fate }) => [term, fate === 'committed']);
+  assert.deepEqual([4, 5, 9, 10, 11].map(factsAt), [
+    [[1, true]],
+    [[2, true]],
+    [[2, true]],
+    [[2, false]],
+    [],
+  ]);
+  assert.match(`${entryHistoryInView(view, 10).note}`, /dropped entries only/);
+  assert.doesNotMatch(`${entryHistoryInView(view, 11).note}`, /recording/);
 });

@@ -1,6 +1,8 @@
 /** Transcripts of the commands on sorted sets; the replies are those of Redis 7.0. */
 
+import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { sortByNumber } from '../../../src/core/kv/values/sorting.js';
 import { play } from './transcript.js';
 
 test('ZADD keeps members in the order of their scores', () => {
@@ -218,4 +220,18 @@ test('ZRANDMEMBER with a large count returns every member, and ZSCAN returns a s
     > zscan z 0 match b
     ["0", ["b", "2.5"]]
   `);
+});
+
+test('a list that is long enough for the radix sort is ordered by score, and then by member', () => {
+  const size = 4096;
+  const ordered = Array.from({ length: size }, (_, at) => ({
+    key: `m${1000 + at}`,
+    score: Math.floor(at / 50) / 3 - 9,
+  }));
+  const shuffled = ordered.map((item, at) => ordered[(at * 2731) % size] ?? item);
+  for (const items of [ordered, shuffled, ordered.toReversed()]) {
+    const sorted = sortByNumber(items, ({ score }) => score);
+    assert.equal(sorted.length, size);
+    assert.ok(sorted.every((item, at) => item === ordered[at]));
+  }
 });

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { dated, MachineClient, play, run, show } from './transcript.js';
+import { allRuleSets, findCommand } from '../../../src/core/kv/index.js';
+import { restore, slicesOf } from './machine-state.js';
+import { dated, MachineClient, passTime, play, run, show } from './transcript.js';
 
 test('XADD appends entries with increasing IDs, and XRANGE returns them', () => {
   play(`
@@ -178,4 +179,73 @@ test('XCLAIM TIME sets the delivery time of a pending entry', () => {
   const later = { ...dated, logTimeMs: 1000, dateMs: dated.dateMs + 1000 };
   ask(`xclaim s g b 0 1-1 time ${dated.dateMs + 400}`, later);
   assert.match(ask('xpending s g - + 10', later), /"b", \(integer\) 600, /);
+});
+
+test('an entry can be claimed from the millisecond in which it has been idle for long enough', () => {
+  play(`
+    > xadd s 1 f v
+    "1-0"
+    > xgroup create s g 0
+    OK
+    > xclaim s g ann 0 1 force justid
+    ["1-0"]
+    + 100
+    > xpending s g idle 101 - + 1
+    []
+    > xpending s g idle 100 - + 1
+    [["1-0", "ann", (integer) 100, (integer) 1]]
+    > xclaim s g bob 101 1 justid
+    []
+    > xclaim s g bob 100 1 justid idle 30
+    ["1-0"]
+    > xautoclaim s g ann 31 0 justid
+    ["0-0", [], []]
+    > xautoclaim s g ann 30 0 justid
+    ["0-0", ["1-0"], []]
+    > xclaim s g bob 0 1 justid idle -50
+    ["1-0"]
+    + 7
+    > xpending s g - + 1
+    [["1-0", "bob", (integer) 7, (integer) 1]]
+  `);
+});
+
+/** Returns a client whose consumer `c` has read all entries of the stream `s` 40 ms ago. */
+function clientWithPending(count: number): MachineClient {
+  const client = new MachineClient(allRuleSets);
+  for (let id = 1; id <= count; id += 1) client.run(['xadd', 's', `${id}`, 'f', 'v']);
+  client.run('xgroup create s g 0'.split(' '));
+  passTime(client.machine, 5);
+  client.run('xreadgroup group g c streams s >'.split(' '));
+  passTime(client.machine, 40);
+  return client;
+}
+
+test('XINFO shows when each consumer was seen and each entry delivered', () => {
+  const client = clientWithPending(2);
+  const ask = (line: string) => show(client.run(line.split(' '))).replace(/\(integer\) |"/g, '');
+  assert.equal(ask('xinfo consumers s g'), '[{name: c, pending: 2, idle: 40, inactive: 40}]');
+  const date = dated.dateMs + 5;
+  const consumer = `{name: c, seen-time: ${date}, active-time: ${date}, pel-count: 2, pending: [[1-0, ${date}, 1]]}`;
+  const group = 'name: g, last-delivered-id: 2-0, entries-read: 2, lag: 0, pel-count: 2';
+  assert.equal(
+    ask('xinfo stream s full count 1').split('groups: ')[1],
+    `[{${group}, pending: [[1-0, c, ${date}, 1]], consumers: [${consumer}]}]}`,
+  );
+});
+
+test('XAUTOCLAIM claims 100 entries by default, and looks at ten entries for each that it may claim', () => {
+  const client = clientWithPending(130);
+  const ask = (line: string) => show(client.run(line.split(' ')));
+  assert.equal(ask('xautoclaim s g c 41 0 count 2'), '["21-0", [], []]');
+  assert.match(ask('xautoclaim s g c 0 0 justid'), /^\["101-0", \["1-0", .*"100-0"\], \[\]\]$/);
+});
+
+test('a long list of pending entries survives a snapshot', () => {
+  const { machine } = clientWithPending(130);
+  const words = 'xpending s g - + 999'.split(' ');
+  assert.deepEqual(
+    run(restore(slicesOf(machine.beginSnapshot(), 999)), words),
+    run(machine, words),
+  );
 });

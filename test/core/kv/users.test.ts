@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { denialOf, StateMachine } from '../../../src/core/kv/index.js';
+import {
+  denialOf,
+  describeUser,
+  findCommand,
+  type JudgedCommand,
+  StateMachine,
+} from '../../../src/core/kv/index.js';
 import { usersOfLines } from '../../../src/core/kv/store/user-lines.js';
+import { lineOf } from './call-tables.js';
 import { restore, slicesOf, stateOf } from './machine-state.js';
-import { plain, run } from './transcript.js';
+import { plain, run, show } from './transcript.js';
 
 const hash = 'a'.repeat(64);
 
@@ -105,4 +112,108 @@ test('an ACL user with only +@connection is denied TIME as a direct command, but
   assert.ok(user && denialOf(user, { name: 'time', kind: null, group: 'server', keys: null }, []));
   const reply = run(machine, ['for_user', 'ann', 'eval', "return #redis.call('time')", '0']);
   assert.deepEqual(reply, { type: 'integer', value: 2 });
+});
+
+function userWith(rules: string) {
+  return machineWith('ann', lineOf(rules).words).keyspace.users.get('ann') ?? assert.fail();
+}
+
+test('each ACL rule adds to, replaces or removes the earlier ones', () => {
+  const other = 'b'.repeat(64);
+  const nothing = 'resetchannels -@all';
+  for (const [rules, described] of [
+    ['ON sanitize-payload', `on ${nothing}`],
+    [`nopass #${hash} #${hash} #${other} !${other}`, `off #${hash} ${nothing}`],
+    [`#${hash} nopass`, `off nopass ${nothing}`],
+    [`#${hash} resetpass`, `off ${nothing}`],
+    ['nopass resetpass on off', `off ${nothing}`],
+    ['~a ~a %r~b %W~c %RW~d', `off ~a %R~b %W~c ~d ${nothing}`],
+    ['~a ~* &a &* +get +@all', 'off ~* &* +@all'],
+    ['allkeys allchannels allcommands', 'off ~* &* +@all'],
+    ['~* &* +@all resetkeys resetchannels nocommands', `off ${nothing}`],
+    ['&a &b &a', 'off resetchannels &a &b -@all'],
+    ['+get|a +getex +GET +set -set', `off ${nothing} +getex +get -set`],
+    ['(+del) clearselectors "(~a +get)"', `off ${nothing} (~a ${nothing} +get)`],
+    ['on nopass ~a &a +get (+del) reset', `off ${nothing}`],
+  ] as const)
+    assert.equal(describeUser(userWith(rules)), `user ann ${described}`);
+});
+
+test('an invalid ACL rule is rejected with the reason', () => {
+  for (const [rules, reason] of [
+    ['(+get', /Syntax error/],
+    ['"~a b"', /Syntax error/],
+    ['%X~a', /Syntax error/],
+    [`#${hash}a`, /exactly 64 characters/],
+    [`!${hash}`, /does not exist/],
+    ['~* %R~a', /Try 'resetkeys'/],
+    ['&* &a', /Try 'resetchannels'/],
+  ] as const)
+    assert.match(
+      show(run(new StateMachine(), ['user_set', '', '', 'ann', ...lineOf(rules).words])),
+      reason,
+    );
+});
+
+const keyless = { kind: null, group: 'pubsub', keys: null } as const;
+const nodeCommands: readonly JudgedCommand[] = [
+  { ...keyless, name: 'publish', channels: 'first' },
+  { ...keyless, name: 'psubscribe', channels: 'patterns' },
+  { ...keyless, name: 'auth', isAllowedBeforeAuth: true },
+];
+
+test('a command is allowed only if one selector permits it with all its keys and channels', () => {
+  const denials: Readonly<Record<string, Record<string, string | null>>> = {
+    '+@all ~* &*': { flushall: null },
+    '+@all ~* &* -@dangerous +keys': {
+      flushall: 'command flushall',
+      'keys *': null,
+      'psubscribe a*': null,
+      'user_delete a': 'command user_delete',
+    },
+    '~* +xinfo -xinfo|groups +get|a': {
+      'xinfo stream s': null,
+      'xinfo GROUPS s': 'command xinfo|groups',
+      'get a': null,
+      'get b': 'command get',
+      'auth a': null,
+    },
+    '+@all &* %R~r* %W~w ~b': {
+      'copy r1 w': null,
+      'copy w b': 'key w',
+      'copy b r': 'key r',
+      'del r': 'key r',
+      'lpush r a': 'key r',
+      'exists r w x': 'key x',
+      'sort b by nosort get #': null,
+      'sort b BY r*': 'key *',
+      'sort b get r*': 'key *',
+    },
+    '+sort %R~*': { 'sort a by w*': null },
+    '+@all ~* &n*': {
+      'publish news a': null,
+      'publish a news': 'channel a',
+      'psubscribe n* ne*': 'channel ne*',
+      'sort a by w*': null,
+    },
+    '+mget ~a "(+mget +del ~b)"': { 'mget b': null, 'mget a b': 'key b', 'del a': 'key a' },
+  };
+  for (const [rules, lines] of Object.entries(denials))
+    for (const [line, expected] of Object.entries(lines)) {
+      const [name = '', ...args] = line.split(' ');
+      const command = findCommand(name) ?? nodeCommands.find((one) => one.name === name);
+      const denial = denialOf(userWith(rules), command ?? assert.fail(name), args);
+      assert.equal(denial && `${denial.reason} ${denial.object}`, expected, `${rules}: ${line}`);
+    }
+});
+
+test('there may be 1,000 users, each with rules of 64 KiB', () => {
+  const machine = new StateMachine();
+  const set = (name: number, rule: string) =>
+    show(run(machine, ['user_set', '', '', `${name}`, rule]));
+  for (let name = 1; name <= 1000; name += 1) assert.equal(set(name, 'on'), 'OK');
+  assert.match(set(1001, 'on'), /at most 1000 users/);
+  const room = 65_536 - 'user 1 on  resetchannels -@all'.length;
+  assert.match(set(1, '~'.repeat(room + 1)), /at most 65536 bytes/);
+  assert.equal(set(1, '~'.repeat(room)), 'OK');
 });
