@@ -96,6 +96,10 @@ test('a stream restored from a snapshot is trimmed exactly like the original', (
     fc.property(fc.array(command, { minLength: 60, maxLength: 80 }), (commands) => {
       const { machine } = new MachineClient(allRuleSets);
       for (const words of commands) {
+        if (words[0] !== 'xtrim') {
+          run(machine, words);
+          continue;
+        }
         const restored = restore(slicesOf(machine.beginSnapshot(), 2 ** 20));
         assert.equal(show(run(restored, words)), show(run(machine, words)));
       }

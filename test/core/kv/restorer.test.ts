@@ -23,8 +23,9 @@ test('a snapshot restores the same state wherever its bytes are split into chunk
     fc.property(whole, fc.array(fc.nat()), (data, places) => {
       const cuts = places.map((at) => at % data.length).sort((a, b) => a - b);
       const slices = [0, ...cuts].map((from, at) => data.slice(from, cuts[at] ?? data.length));
-      assert.deepEqual(stateOf(restore(slices)), stateOf(restore([data])));
-      assert.deepEqual(stateOf(restore([...data])), stateOf(restore([data])));
+      const expected = stateOf(restore([data]));
+      assert.deepEqual(stateOf(restore(slices)), expected);
+      assert.deepEqual(stateOf(restore([...data])), expected);
     }),
   );
 });
@@ -131,6 +132,7 @@ test('status, integer, error, bulk and nil replies that are cached for retries s
 });
 
 test('a restored state machine does not keep the chunks of the snapshot in memory', () => {
+  const beforeBytes = usedHeapBytes();
   const source = new StateMachine();
   const large = 'x'.repeat(1_000_000);
   for (let at = 0; at < 40; at += 1) {
@@ -139,7 +141,7 @@ test('a restored state machine does not keep the chunks of the snapshot in memor
   const { store } = restore(slicesOf(source.beginSnapshot(), 4_000_000));
   source.store.clear();
   for (let at = 0; at < 40; at += 1) store.delete(`large ${at}`);
-  const heapUsed = usedHeapBytes();
+  const heapUsed = usedHeapBytes() - beforeBytes;
   assert.equal(store.size, 40);
-  assert.ok(heapUsed < 30_000_000, `${heapUsed} bytes are used for ${store.usedBytes}`);
+  assert.ok(heapUsed < 15_000_000, `${heapUsed} bytes are used for ${store.usedBytes}`);
 });

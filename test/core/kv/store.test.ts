@@ -46,12 +46,13 @@ test("a store's usedBytes equals the size of its keys and values plus a fixed ov
 
 test("a small value stored by MSET does not prevent garbage collection of the command's other, large arguments", () => {
   const machine = new StateMachine();
-  const large = 4_000_000;
+  const large = 1_000_000;
+  const beforeBytes = usedHeapBytes();
   for (let at = 0; at < 25; at += 1) {
     run(machine, ['mset', 'large', 'x'.repeat(large), `key ${at}`, `a value of its own ${at}`]);
     run(machine, ['del', 'large']);
   }
-  const heapUsed = usedHeapBytes();
+  const heapUsed = usedHeapBytes() - beforeBytes;
   assert.ok(machine.store.usedBytes < 5000);
   assert.ok(heapUsed < 10 * large, `${heapUsed} bytes are used for ${machine.store.usedBytes}`);
 });

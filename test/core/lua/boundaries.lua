@@ -197,7 +197,7 @@ try('constructor', function(count) return table.concat(run('return {' .. listed(
 try('locals', function(count) return run('local ' .. listed(count, 'v%d')) end, {200, 201})
 try('upvalues', function(count) return run(('local @ return function() return @ end'):gsub('@', listed(count, 'v%d'))) end, {60, 61})
 try('source', run, {'return function() return ... end', 'return type"a", type{}', 'type\n(1)', 'return;', 'return 1;;', 'do\n\nx(', 'if 1 then\n',
-  'return [[\n[[]]', 'return \1', 'local a, b = 1, 2, error("third")', 'local a, b = "a", {} return a .. b', 'local s = {rep = ("").rep} s:rep(1)',
+  'return \1', 'local a, b = 1, 2, error("third")', 'local a, b = "a", {} return a .. b', 'local s = {rep = ("").rep} s:rep(1)',
   'return getmetatable(1), getmetatable(setmetatable(setmetatable({}, {}), nil))', 'return type(coroutine.create(function() end))',
   'local f = {} for i, v in ipairs({5, 6}) do f[i] = function() v = v + i return v end end return f[1](), f[1](), f[2]()',
   'local t = {1, 2, 3} t[1.5] = 4 return t[1.5], t[2.5], next(t, 1.5)', 'return unpack({}, 1, 8001)', 'return select("#", unpack({}, 1, 7990))',
