@@ -48,6 +48,7 @@ const exchanges: readonly (readonly [
   [onKey('b'), 'novel a b; novel b a', [1, 1], 'novel b a'],
   [{ commands: ['del'], key: 'b' }, 'del a; incr b; del b', [1, 1, 1], 'del b'],
   [any, 'setnx a 1', [0], 'setnx a 1, in vain'],
+  [any, 'set reply off', ['OK'], 'set reply off'],
   [any, 'setnx a 1', [1], 'setnx a 1'],
   [any, 'set a get NX', [null], 'set a get NX, in vain'],
   [any, 'set a 1 GET', [null], 'set a 1 GET'],
@@ -80,6 +81,7 @@ test('a command that was sent before the fault is hit only if it blocks, and the
   for (const [aim, command, isHit] of [
     [named('brpop'), 'brpop a 0', true],
     [any, 'brpop a 0', false],
+    [named('blpop'), 'brpop a 0', false],
     [named('rpop'), 'rpop a 2', false],
     [named('xread'), 'xread BLOCK 0 streams a 0', true],
     [named('xread'), 'xread streams a 0', false],

@@ -207,3 +207,9 @@ test('only what has changed between two polls is put into words', () => {
     ],
   );
 });
+
+test('the members are those of the log with the latest term, even if another log is longer', async (t) => {
+  const { follower, told } = await attached(t);
+  Object.assign(follower.status, { lastLogTerm: 3, lastLogIndex: 8, learners: ['n3'] });
+  await told('n3 has joined as a learner');
+});

@@ -16,8 +16,17 @@ import {
   toCheckReport,
 } from '../../../src/programs/cli/cluster/measure/check-report.js';
 import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.js';
-import { eventually, stub } from '../../engines/cluster/fakes.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { exampleEvent } from '../../core/control/example-events.js';
+import { clusterView } from '../../core/control/fixtures.js';
+import {
+  eventually,
+  fakeCluster,
+  fakeRedis,
+  n1,
+  reporting,
+  stub,
+} from '../../engines/cluster/fakes.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { linesOf, programInProcess, serveToVerbs } from './in-process.js';
 
 const write = stub<Operation>({
@@ -187,4 +196,31 @@ test('`bench --save` compares with the last line of its file, appends a line, an
   assert.equal(readFileSync(file, 'utf8'), `{}\n${line}\n${line}\n`);
   writeFileSync(file, '{}');
   await assert.rejects(SavedFigures.open(file), { code: 'LETO_FILE_UNREADABLE' });
+});
+
+test('`check` exits with 1 if reads return what nobody wrote or a node crashes, and with 4 if no write succeeds', async (t) => {
+  for (const [value, crashes, code, verdict] of [
+    ['invented', false, 1, 'NOT linearizable'],
+    [null, true, 1, 'unknown'],
+    [null, false, 4, 'unknown'],
+  ] as const) {
+    const { port, asked } = await fakeRedis(t, (line) =>
+      /^get /i.test(line) ? value : new Error('not leader'),
+    );
+    const { cluster, board } = fakeCluster({
+      ...clusterView(),
+      nodes: [{ ...reporting('n1', { voters: [n1] }), respPort: port }],
+    });
+    const { mock } = t.mock.method(LocalCluster, 'start', async () => cluster);
+    const check = programInProcess(t).start(
+      ...'check --faults none --seed 7 --clients 1'.split(' '),
+    );
+    atEnd(t, check.interrupt);
+    await eventually(() => asked.length > 0);
+    if (crashes) board.record(n1, exampleEvent('crashed'));
+    const outcome = await check.interrupt();
+    mock.restore();
+    assert.ok(outcome.stdout.includes(`\nverdict: ${verdict}`), outcome.stdout + outcome.stderr);
+    assert.deepEqual([outcome.code, cluster.isClosed], [code, true]);
+  }
 });

@@ -280,3 +280,12 @@ test("data may fill a target's databases, memory and largest value, but not exce
   await check({}, [...largest, ...largest]);
   await assert.rejects(check(node, [['SET', 'k', 'x'], ...largest]), /"k" holds a value .* 64 MiB/);
 });
+
+test('a list that grows while it is read causes a warning, and one that keeps vanishing is given up', async (t) => {
+  const list = { DBSIZE: 1, SCAN: ['0', ['k']], TYPE: 'list', LLEN: 1, MEMORY: 1, PEXPIRETIME: -1 };
+  const read = async (items: string[]) =>
+    readingOf(await open(t, { ...list, 'LRANGE k 0 511': items }));
+  assert.equal(await read(['a']), 'SELECT 0\nDEL k\nRPUSH k a');
+  assert.match(await read(['a', 'b']), /it changed while it was read/);
+  await assert.rejects(read([]), /"k" changes whenever it is read/);
+});
