@@ -150,6 +150,13 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
     'time is running',
   ],
   ['n2 is cut off', sceneOf(cutOff('n2')), 'n2 is running and cut off', healthy, 'n2 is running'],
+  [
+    '1 node is dead',
+    sceneOf(clusterView(dead('n2'))),
+    'n2 is dead',
+    leaderless,
+    'n1 and n2 are dead',
+  ],
   ['at least 2 nodes are dead', leaderless, 'n1 and n2 are dead', healthy, 'no node is dead'],
   [
     '2 nodes are dead',
@@ -425,7 +432,6 @@ const nearMisses: readonly (readonly [string, ...LessonScene[]])[] = [
   ['the learner is running', healthy],
   ['no nodes are dead', leaderless],
   ['all nodes are followers', healthy],
-  ['1 node is dead', leaderless],
   [
     'n2 is cut off',
     sceneOf({ ...clusterView(), links: cutOff('n2').links.slice(1) }),

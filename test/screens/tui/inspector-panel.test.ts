@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import { nodeId } from '../../../src/core/raft/index.js';
+import { Controls } from '../../../src/screens/tui/input/controls.js';
 import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.js';
 import type { Inspection } from '../../../src/screens/tui/scene.js';
-import { change, crash, healthy, makeReport } from './fixtures.js';
+import { change, crash, FakeCluster, healthy, makeReport } from './fixtures.js';
 import {
   checkFits,
   checkPanelGolden,
@@ -124,4 +126,19 @@ test('in a cluster without nodes, the inspector shows "no node"', () => {
 test('with only four rows, the inspector still shows one line of log output below its heading', () => {
   const scene = sceneOf(healthy(), { selected, inspection: { ...inspection, prefix: '' } });
   assert.match(textOf(inspectorPanel.draw(scene, 56, 4).lines), /log lines.*\n2026/);
+});
+
+test('the inspector asks a newly selected node immediately, but skips one that was selected only while another answered', async (t) => {
+  const cluster = new FakeCluster(healthy());
+  const options = { cluster, sendCommand: cluster.sendCommand, quitMode: 'stop' } as const;
+  const controls = new Controls(options, { redraw() {}, suspend() {}, quit() {} });
+  t.mock.method(globalThis, 'setInterval', () => ({ unref: () => null }));
+  t.after(() => controls.stop());
+  controls.inspect(true);
+  for (const keys of [['j', 'j'], ['k']]) {
+    controls.press(keys);
+    await setImmediate();
+  }
+  const asked = cluster.questions.filter(({ type }) => type === 'lines').map(({ node }) => node);
+  assert.deepEqual([asked, controls.current().inspection?.node], [['n1', 'n3', 'n2'], 'n2']);
 });
