@@ -63,7 +63,7 @@ export async function runCell(
   const nextPipeline = pipelinesOf(cell);
   const latenciesMs: number[] = [];
   let refused = 0;
-  let server = findServer();
+  let server: ReturnType<FindServer> | null = null;
   const beganMs = performance.now();
   const deadlineMs = beganMs + 1000 * seconds;
   // At least one pipeline is tried, so that a slow machine gets a result too.
@@ -82,12 +82,14 @@ export async function runCell(
   const runClient = async () => {
     while (!isOver()) {
       signal.throwIfAborted();
-      const used = server;
+      // Search only when the result is awaited, because a search that fails unobserved would crash the process.
+      server ??= findServer();
+      const used: ReturnType<FindServer> = server;
       const connection = await ClientConnection.open(await used, replyTimeoutMs);
       await loadUntilRefused(connection);
       connection.close();
       // The first client to see that the leader changed looks for the new one, for all clients.
-      if (server === used) server = findServer();
+      if (server === used) server = null;
     }
   };
 

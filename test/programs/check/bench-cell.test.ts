@@ -70,11 +70,18 @@ test('a benchmark counts pipelines that get a "not leader" error, but excludes t
 test('a non-retryable error such as OOM aborts the benchmark run', async () => {
   const refuse = () => errorReply('OOM command not allowed');
   for (const op of ['set', 'get'] as const) {
-    await assert.rejects(measure({ op, clients: 1 }, refuse), {
+    await assert.rejects(measure({ op }, refuse), {
       code: 'LETO_NODE_STATE',
       message: /OOM/,
     });
   }
+});
+
+test('a benchmark run that is over does not search for the leader again', async (t) => {
+  await using node = await FakeNode.listen((args) => new FakeMember('n1').answer(args));
+  const findServer = t.mock.fn(async () => node.address);
+  await runCell(findServer, cell, 0, signal);
+  assert.equal(findServer.mock.callCount(), 1);
 });
 
 test('percentile uses the nearest-rank method', () => {
