@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import type { AdminOutcome } from '../../../src/core/replica/index.js';
+import type { AdminOutcome } from '../../../src/core/raft/index.js';
 import type { NodeAdminRequest } from '../../../src/node/server/index.js';
 import { n1, n2, n3 } from '../../core/raft/node.js';
 import type { TestClient } from './test-client.js';

@@ -317,3 +317,15 @@ test('an EXEC that a follower refuses gets the error, not the null that means a 
   const client = await (await startElected(t)).nodes[1].connect(t);
   await client.check(['multi', '+OK'], ['set a 1', '+QUEUED'], ['exec', /^-not leader/]);
 });
+
+test('WATCH tells existing keys that are unchanged from one that was deleted', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  await client.check(['set a 1', '+OK'], ['rpush b 1', 1]);
+  for (const [between, reply] of [
+    ['get a', ['1']],
+    ['del b', null],
+  ] as const) {
+    client.send('watch a missing b', between, 'multi', 'get a', 'exec');
+    assert.deepEqual((await client.values(5)).at(-1), reply);
+  }
+});

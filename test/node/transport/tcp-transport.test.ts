@@ -10,9 +10,11 @@ import { listen } from '../../../src/node/platform/index.js';
 import { TcpTransport } from '../../../src/node/transport/index.js';
 import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.js';
 import { endWithTest } from '../../helpers/resources.js';
+import { stopTime } from '../runtime/stopped-time.js';
 import { Changes } from './changes.js';
 import { Endpoint } from './endpoint.js';
 import { append, mebibyte, receiver, sender, vote } from './messages.js';
+import { DialingEndpoint } from './pair.js';
 import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.js';
 
 /** Starts a server that poses as a peer. Returns its port. */
@@ -240,3 +242,30 @@ test(
     assert.equal(deferred.length, 1);
   },
 );
+
+test('after a connection that lasted 1 s, a node redials the first address quickly, and reports a known failure again', async (t) => {
+  const pass = stopTime(t);
+  t.mock.method(Math, 'random', () => 0);
+  const timers = t.mock.method(globalThis, 'setTimeout').mock;
+  const changes = new Changes();
+  const lastingMs = [0, 999, 1000];
+  const dialled: string[] = [];
+  const addressOf = async (name: string) => {
+    const hangUp = (socket: Socket) => {
+      dialled.push(name);
+      changes.happened();
+      const ms = lastingMs.shift();
+      if (ms === undefined) return;
+      pass(ms);
+      socket.destroy();
+    };
+    return { host, port: await fakePeer(t, (socket) => socket.once('data', () => hangUp(socket))) };
+  };
+  const a = new DialingEndpoint(sender);
+  const transport = await new TcpNetwork(t).start(a);
+  transport.link(receiver, await addressOf('first'), await addressOf('second'));
+  await changes.until(() => dialled.length === 4);
+  assert.deepEqual(dialled, ['first', 'second', 'first', 'first']);
+  const delaysMs = timers.calls.map((call) => Number(call.arguments[1])).filter((ms) => ms <= 1000);
+  assert.deepEqual([delaysMs, a.reasons.length], [[10, 20, 10], 2]);
+});
