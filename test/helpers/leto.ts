@@ -1,5 +1,6 @@
 /** Runs `leto` processes for tests, and talks to them as Redis and HTTP clients. */
 
+import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
@@ -10,7 +11,8 @@ import type { Redis } from 'ioredis';
 import { type ClientAccess, openClient } from './load.js';
 import { reservePorts } from './ports.js';
 import { atEnd, type CleanupScope, temporaryFolder } from './resources.js';
-import { countRetry } from './retries.js';
+import { retryUntil } from './retries.js';
+import { steadyLetoFlags } from './timing.js';
 
 const letoFile = fileURLToPath(new URL('../../../bin/leto.js', import.meta.url));
 /** How long a test waits for something before it fails instead of hanging. */
@@ -19,8 +21,6 @@ const waitTimeoutMs = 60_000;
  * The pause between two checks of a condition, which leaves CPU time for the processes under test.
  */
 const pollIntervalMs = 25;
-/** The pause before a retry, long enough that an election costs only a few retries. */
-const retryPauseMs = 100;
 
 interface SpawnOptions {
   readonly cwd?: string;
@@ -83,10 +83,15 @@ export class LetoProcess {
   }
 }
 
-/** The flags that all nodes get, and how clients connect to them. */
-interface Access {
-  readonly flags: readonly string[];
-  readonly client: ClientAccess;
+interface NodesOptions {
+  /** The flags that all nodes get, except those of `runStatic`. */
+  readonly flags?: readonly string[];
+  readonly client?: ClientAccess;
+  /**
+   * False leaves out `steadyLetoFlags`, so that a busy machine can cause elections. A cluster with a member older than
+   * 0.3.0 needs this: that build has no -election-timeout, and all members should have the same timeouts.
+   */
+  readonly isSteady?: boolean;
 }
 
 /**
@@ -95,24 +100,23 @@ interface Access {
  */
 export class LetoNodes {
   readonly folder: string;
+  readonly isSteady: boolean;
   readonly #test: CleanupScope;
   readonly #port: number;
-  readonly #access: Access;
+  readonly #options: NodesOptions;
   readonly #processes: LetoProcess[] = [];
 
-  private constructor(test: CleanupScope, folder: string, port: number, access: Access) {
+  private constructor(test: CleanupScope, folder: string, port: number, options: NodesOptions) {
     this.#test = test;
-    this.#access = access;
+    this.#options = options;
+    this.isSteady = options.isSteady ?? true;
     this.folder = folder;
     this.#port = port;
   }
 
-  static async create(
-    t: CleanupScope,
-    access: Access = { flags: [], client: {} },
-  ): Promise<LetoNodes> {
+  static async create(t: CleanupScope, options: NodesOptions = {}): Promise<LetoNodes> {
     const folder = temporaryFolder(t, 'process');
-    const nodes = new LetoNodes(t, folder, await reservePorts(20), access);
+    const nodes = new LetoNodes(t, folder, await reservePorts(20), options);
     atEnd(t, () => nodes.#end());
     return nodes;
   }
@@ -123,7 +127,8 @@ export class LetoNodes {
   }
 
   #start(args: readonly string[], options: SpawnOptions): LetoProcess {
-    const process = new LetoProcess(this.#test, args, options);
+    const timing = this.isSteady ? steadyLetoFlags : [];
+    const process = new LetoProcess(this.#test, [...timing, ...args], options);
     this.#processes.push(process);
     return process;
   }
@@ -134,7 +139,9 @@ export class LetoNodes {
     const first = nodes.run(1, ...args);
     await nodes.leader(1);
     const second = await nodes.join(2, 1, ...args);
-    return { nodes, first, second, third: await nodes.join(3, 2, ...args) };
+    const third = await nodes.join(3, 2, ...args);
+    await nodes.ready(1, 2, 3);
+    return { nodes, first, second, third };
   }
 
   respPort(number: number): number {
@@ -163,7 +170,8 @@ export class LetoNodes {
       '-raftbind',
       `:${this.raftPort(number)}`,
     ];
-    return this.#start([...own, ...ports, '-v', ...this.#access.flags, ...args], { program });
+    const { flags = [] } = this.#options;
+    return this.#start([...own, ...ports, '-v', ...flags, ...args], { program });
   }
 
   /**
@@ -176,41 +184,29 @@ export class LetoNodes {
     return this.#start([...own, '-v', ...args], { cwd: this.folder });
   }
 
-  /** Sends an HTTP request, and retries it while the node is down or there is no leader. */
   async http(number: number, path: string, options: RequestInit = {}): Promise<HttpReply> {
-    let reply: HttpReply | null = null;
-    await retryUntil('an HTTP request was refused', async () => {
-      reply = await askHttp(this.#url(number, path), options);
-      return reply !== null && reply.status !== 504 && !isNoLeader(reply);
-    });
-    return reply as unknown as HttpReply;
-  }
-
-  #url(number: number, path: string): string {
-    return `http://127.0.0.1:${this.httpPort(number)}${path}`;
+    const reply = await fetch(`http://127.0.0.1:${this.httpPort(number)}${path}`, options);
+    const { status, headers } = reply;
+    return { status, text: await reply.text(), location: headers.get('location') };
   }
 
   /**
    * Resolves when the HTTP port of each node serves linearizable reads. Call it after starting or killing nodes, so
-   * that later requests do not run into the resulting election and get counted as retries.
+   * that later requests do not run into the resulting election.
    */
   async serveHttp(...numbers: number[]): Promise<void> {
-    for (const number of numbers) {
-      await until(
-        async () => (await askHttp(this.#url(number, '/db/no-such-key'), {}))?.status === 404,
-      );
-    }
+    for (const number of numbers)
+      await this.httpAnswers(number, [404, 'key not found'], '/db/no-such-key');
   }
 
-  /** Resolves when the HTTP port replies with this status and text. */
+  /** Repeats a read until the node itself, without a redirect, replies with this status and text. */
   async httpAnswers(
     number: number,
     [status, text]: [status: number, text: string],
     path: string,
-    options: RequestInit = {},
   ): Promise<void> {
     await until(async () => {
-      const reply = await askHttp(this.#url(number, path), options);
+      const reply = await this.http(number, path, { redirect: 'manual' }).catch(() => null);
       return reply?.status === status && reply.text === text;
     });
   }
@@ -228,7 +224,7 @@ export class LetoNodes {
   }
 
   async askAt(port: number, ...words: [string, ...string[]]): Promise<unknown> {
-    const client = openClient(port, this.#access.client);
+    const client = openClient(port, this.#options.client);
     try {
       await client.connect();
       return await askOn(client, words);
@@ -237,27 +233,43 @@ export class LetoNodes {
     }
   }
 
-  /** Like `ask`, but retries the command during elections. */
-  askWithRetry(number: number, ...words: [string, ...string[]]): Promise<unknown> {
-    return withRetry(() => this.ask(number, ...words));
+  /**
+   * Resolves with the number of the leader once these nodes agree that one of them leads, and each serves linearizable
+   * reads. Such a read proves that the leader has committed an entry of its term, and that the node has applied all
+   * committed membership changes. Call it after starting, stopping, adding or removing nodes.
+   */
+  async ready(...numbers: number[]): Promise<number> {
+    let leaders: number[] = [];
+    await until(async () => {
+      for (const number of numbers) await this.waitForReply(number, 0, 'exists', 'no-such-key');
+      leaders = await Promise.all(numbers.map((number) => this.leader(number)));
+      return leaders.every((leader) => leader === leaders[0] && numbers.includes(leader));
+    });
+    return leaders[0] as number;
   }
 
   /** Resolves with the numbers of the leader and of the two followers. */
   async roles(): Promise<[leader: number, ...followers: [number, number]]> {
-    const leader = await this.leader(1);
+    const leader = await this.ready(1, 2, 3);
     const [one, two] = [1, 2, 3].filter((number) => number !== leader) as [number, number];
     return [leader, one, two];
   }
 
-  /** Sends a command to the leader that node `number` reports, and retries until it succeeds. */
+  /** Sends a command once to the leader that node `number` reports, and asserts that the reply is OK. */
   async command(number: number, ...words: [string, ...string[]]): Promise<void> {
+    assert.equal(await this.ask(await this.leader(number), ...words), 'OK');
+  }
+
+  /** Like `command`, but retries. Only for clusters that are not steady, in which an election can begin at any time. */
+  async commandWithRetry(number: number, ...words: [string, ...string[]]): Promise<void> {
+    assert.ok(!this.isSteady, 'a steady cluster needs no retry: await ready(), and use command()');
     await retryUntil('a command was refused', async () => {
       const answer = await this.ask(await this.leader(number), ...words).catch(() => null);
-      return answer === 'OK' || typeof answer === 'number';
+      return answer === 'OK';
     });
   }
 
-  /** Resolves with the number of the leader, as reported by node `number`. */
+  /** Resolves with the number of the leader, as reported by node `number`. That leader may have just stopped. */
   async leader(number: number): Promise<number> {
     let leader: unknown = null;
     await until(async () => {
@@ -267,7 +279,7 @@ export class LetoNodes {
     return Number((leader as [string])[0].replace('id', ''));
   }
 
-  /** Resolves when the node replies with `expected`. */
+  /** Repeats a read until the node replies with `expected`. */
   async waitForReply(
     number: number,
     expected: unknown,
@@ -281,17 +293,6 @@ interface HttpReply {
   readonly status: number;
   readonly text: string;
   readonly location: string | null;
-}
-
-function isNoLeader({ status, text }: HttpReply): boolean {
-  return status === 503 && text === 'raft.Server: Not current leader';
-}
-
-async function askHttp(url: string, options: RequestInit): Promise<HttpReply | null> {
-  const reply = await fetch(url, options).catch(() => null);
-  if (reply === null) return null;
-  const { status, headers } = reply;
-  return { status, text: await reply.text(), location: headers.get('location') };
 }
 
 async function askOn(client: Redis, [name, ...args]: [string, ...string[]]): Promise<unknown> {
@@ -308,36 +309,4 @@ export async function until(holds: () => boolean | Promise<boolean>): Promise<vo
     if (performance.now() > deadlineMs) throw new Error(`timed out waiting until ${holds}`);
     await pause(pollIntervalMs);
   }
-}
-
-/**
- * Retries an operation that can fail during an election until it succeeds, and counts each retry.
- * Tests of `leto` processes need this because `leto` has no flag for a longer election timeout.
- */
-export async function retryUntil(reason: string, succeeds: () => Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + waitTimeoutMs;
-  while (!(await succeeds())) {
-    if (performance.now() > deadlineMs) throw new Error(`gave up after retries: ${reason}`);
-    countRetry(reason);
-    await pause(retryPauseMs);
-  }
-}
-
-/** Retries a command that is rejected during an election, as a user would. */
-export async function withRetry<T>(ask: () => Promise<T>): Promise<T> {
-  let answer: T | null = null;
-  await retryUntil('a command was refused', async () => {
-    try {
-      answer = await ask();
-    } catch (error) {
-      if (isRefusal((error as Error).message)) return false;
-      throw error;
-    }
-    return typeof answer !== 'string' || !isRefusal(answer);
-  });
-  return answer as T;
-}
-
-function isRefusal(text: string): boolean {
-  return /^(not leader|UNCERTAIN|CLUSTERDOWN|BUSY)/.test(text);
 }

@@ -1,12 +1,11 @@
 /** Write load on a cluster, and the check that no acknowledged write is lost. */
 
-import { setTimeout as pause } from 'node:timers/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { Redis } from 'ioredis';
 import { leaderOf } from '../../src/core/control/index.js';
 import type { LocalCluster } from '../../src/engines/cluster/index.js';
 import { type CleanupScope, endWithTest } from './resources.js';
-import { countRetry } from './retries.js';
+import { retryUntil } from './retries.js';
 
 /** The writes that were acknowledged, and how many others were refused or are uncertain. */
 export interface Tally {
@@ -129,33 +128,42 @@ export function shortPause(): Promise<void> {
 }
 
 const keysPerRead = 500;
-const readAttemptsMax = 300;
-const readPauseMs = 100;
 
-/** Returns the keys of acknowledged writes that linearizable reads at a node do not find. */
-export async function missingOn(port: number, tally: Tally): Promise<string[]> {
+/**
+ * Returns the keys of acknowledged writes that linearizable reads at a node do not find. A refused read is an error,
+ * unless `isSteady` is false: without the timeouts of timing.ts, a busy machine can cause an election at any time.
+ */
+export async function missingOn(
+  port: number,
+  tally: Tally,
+  { isSteady = true } = {},
+): Promise<string[]> {
   const client = openClient(port);
-  await client.connect();
   const missing: string[] = [];
   const keys = [...tally.acknowledged.keys()];
-  for (let at = 0; at < keys.length; at += keysPerRead) {
-    const some = keys.slice(at, at + keysPerRead);
-    const values = await readAll(client, some);
-    missing.push(...some.filter((key, i) => values[i] !== tally.acknowledged.get(key)));
+  try {
+    await client.connect();
+    for (let at = 0; at < keys.length; at += keysPerRead) {
+      const some = keys.slice(at, at + keysPerRead);
+      const values = await (isSteady ? client.mget(some) : readWithRetry(client, some));
+      missing.push(...some.filter((key, i) => values[i] !== tally.acknowledged.get(key)));
+    }
+    return missing;
+  } finally {
+    client.disconnect();
   }
-  client.disconnect();
-  return missing;
 }
 
-/** Reads the keys, and retries during an election, when reads are rejected. */
-async function readAll(client: Redis, keys: string[]): Promise<(string | null)[]> {
-  for (let attempt = 1; ; attempt += 1) {
+async function readWithRetry(client: Redis, keys: string[]): Promise<(string | null)[]> {
+  let values: (string | null)[] = [];
+  await retryUntil('a read was refused', async () => {
     try {
-      return await client.mget(keys);
+      values = await client.mget(keys);
+      return true;
     } catch (error) {
-      if (!/not leader/.test(String(error)) || attempt === readAttemptsMax) throw error;
-      countRetry('a read was refused');
-      await pause(readPauseMs);
+      if (!/not leader/.test(String(error))) throw error;
+      return false;
     }
-  }
+  });
+  return values;
 }

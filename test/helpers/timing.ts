@@ -22,3 +22,6 @@ export const steadyFlags = [
   ...['--election-timeout', steadyTiming.electionTimeoutMs.join('-')],
   ...['--failover', steadyTiming.failover],
 ];
+
+/** The options in `steadyTimeouts`, as flags for `leto`, which has no fast failover. */
+export const steadyLetoFlags = ['-election-timeout', steadyTimeouts.electionTimeoutMs.join('-')];

@@ -35,7 +35,8 @@ export async function soakProcesses(
   t: CleanupScope,
   { kills, seed, onProgress }: Omit<SoakOptions, 'transport'>,
 ): Promise<SoakResult> {
-  const servers = new ServerProcesses(await LetoNodes.create(t));
+  // With long election timeouts, few elections would finish between two kills.
+  const servers = new ServerProcesses(await LetoNodes.create(t, { isSteady: false }));
   const load = new WriteLoad(() => servers.leaderPort(), 6);
   const prng = new Prng(seed);
   for (let done = 0; done < kills; ) {
@@ -50,7 +51,8 @@ export async function soakProcesses(
   await load.acknowledged(1);
   const tally = await load.stop();
   const missing: string[] = [];
-  for (const port of servers.ports) missing.push(...(await missingOn(port, tally)));
+  for (const port of servers.ports)
+    missing.push(...(await missingOn(port, tally, { isSteady: false })));
   return { tally, missing, crashes: [...servers.crashes] };
 }
 
@@ -98,7 +100,7 @@ class ServerProcesses {
     await this.untilAllAreVoters();
     const number = prng.pick([2, 3]);
     await this.#kill(number);
-    await this.#nodes.waitForReply(1, 'OK', 'leave', `id${number}`);
+    await this.#nodes.commandWithRetry(1, 'leave', `id${number}`);
     await rm(join(this.#nodes.folder, `id${number}`), { recursive: true });
     const leader = await this.#nodes.leader(1);
     await this.#start(number).waitForLog(/to join its cluster/);

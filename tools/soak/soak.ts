@@ -62,7 +62,8 @@ export async function soak({
   await load.acknowledged(1);
   const tally = await load.stop();
   const missing: string[] = [];
-  for (const { port } of cluster.addresses()) missing.push(...(await missingOn(port, tally)));
+  for (const { port } of cluster.addresses())
+    missing.push(...(await missingOn(port, tally, { isSteady: false })));
   return { tally, missing, crashes };
 }
 

@@ -5,10 +5,9 @@ import { type TestContext, test } from 'node:test';
 import type { ClusterEvent, TransportKind } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { retryUntil } from '../../helpers/leto.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { endWithTest } from '../../helpers/resources.js';
-import { countRetry } from '../../helpers/retries.js';
+import { countRetry, retryUntil } from '../../helpers/retries.js';
 import { steadyTimeouts } from '../../helpers/timing.js';
 import {
   assertEqualLogs,

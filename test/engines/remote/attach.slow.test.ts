@@ -10,9 +10,10 @@ import { attachToMembers } from '../../../src/engines/remote/index.js';
 import type { MemberAccess } from '../../../src/engines/remote/member-connection.js';
 import { toTlsDialOptions } from '../../../src/node/transport/index.js';
 import { Authority } from '../../helpers/certificates.js';
-import { LetoNodes, retryUntil, until } from '../../helpers/leto.js';
+import { LetoNodes, until } from '../../helpers/leto.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { atEnd, endWithTest } from '../../helpers/resources.js';
+import { retryUntil } from '../../helpers/retries.js';
 import { missing } from '../../helpers/tools.js';
 import { releaseBuild } from '../../product/releases/release-build.js';
 
@@ -33,7 +34,7 @@ async function attach(t: TestContext, port: number, access = open) {
 
 test('the view of a remote cluster updates as members join, fail and leave, even if one runs an earlier release', async (t) => {
   const earlier = join(await releaseBuild('eeee35a'), 'bin', 'leto.js');
-  const nodes = await LetoNodes.create(t);
+  const nodes = await LetoNodes.create(t, { isSteady: false });
   const first = nodes.runProgram(earlier, 1);
   await nodes.leader(1);
   const { cluster, shows, reports } = await attach(t, nodes.respPort(1));
@@ -43,6 +44,7 @@ test('the view of a remote cluster updates as members join, fail and leave, even
 
   await until(() => isReady(cluster.view()));
   const id2Leads = () => leaderOf(cluster.view())?.id === 'id2';
+  // A transfer must finish within an election timeout, which the earlier release cannot lengthen.
   await retryUntil('a transfer failed', () =>
     cluster.dispatch({ type: 'transfer', target: 'id2' }).then(() => true, id2Leads),
   );
@@ -62,7 +64,7 @@ test('the view of a remote cluster updates as members join, fail and leave, even
   await assert.rejects(cluster.dispatch({ type: 'snapshot', target: 'id1' }), /id1 is unreachable/);
   nodes.runProgram(earlier, 1);
   await reports(/^id1 has restarted$/);
-  await nodes.command(2, 'leave', 'id1');
+  await nodes.commandWithRetry(2, 'leave', 'id1');
   await shows('id2 running', 'id3 running');
   await reports(/^id1 has left the cluster$/);
 });

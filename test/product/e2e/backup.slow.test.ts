@@ -12,21 +12,7 @@ import { connectTo, missingOn, WriteLoad } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { countRetry } from '../../helpers/retries.js';
 import { steadyFlags } from '../../helpers/timing.js';
-
-const backupAttemptsMax = 10;
-
-/** Takes a backup, and retries if an election interfered, as a user would. */
-async function backUp(run: () => LetoProcess): Promise<LetoProcess> {
-  let backup = run();
-  for (let attempt = 1; attempt < backupAttemptsMax; attempt += 1) {
-    if ((await backup.ended()) === 0 || !backup.log.includes('not leader')) break;
-    countRetry('a backup was refused');
-    backup = run();
-  }
-  return backup;
-}
 
 test('a backup taken under load restores all earlier acknowledged writes after every node is lost', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);
@@ -34,9 +20,7 @@ test('a backup taken under load restores all earlier acknowledged writes after e
   await load.acknowledged(300);
   const acknowledged = new Map(load.tally.acknowledged);
   const file = join(nodes.folder, 'backup');
-  const backup = await backUp(() =>
-    nodes.run(4, '-backup', file, '-join', `:${nodes.respPort(2)}`),
-  );
+  const backup = nodes.run(4, '-backup', file, '-join', `:${nodes.respPort(2)}`);
   assert.equal(await backup.ended(), 0, backup.log);
   assert.match(backup.stdout, /^wrote \S+: the state at index \d+ of term \d+, \d+ bytes\n$/);
   await load.acknowledged(1);
@@ -50,6 +34,7 @@ test('a backup taken under load restores all earlier acknowledged writes after e
   assert.match(restored.stdout, /^restored \d{3,} keys from /);
   const other = await nodes.join(2, 1);
   const last = await nodes.join(3, 2);
+  await nodes.ready(1, 2, 3);
   assert.deepEqual(await missingOn(nodes.respPort(3), { ...load.tally, acknowledged }), []);
 
   const again = nodes.run(4, '-raftdir', join(nodes.folder, 'id1'), '-restore', file);

@@ -38,7 +38,9 @@ export function testKilledLeaders(
     }
     const tally = await load.stop();
     assert.ok(tally.acknowledged.size >= rounds * 40);
-    for (const { port } of cluster.addresses()) assert.deepEqual(await missingOn(port, tally), []);
+    const isSteady = timing === steadyTiming;
+    for (const { port } of cluster.addresses())
+      assert.deepEqual(await missingOn(port, tally, { isSteady }), []);
   });
 }
 

@@ -8,10 +8,10 @@ import type { Status } from '../../../src/core/control/index.js';
 import { isOnPath } from '../../../src/node/platform/index.js';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { needsRedis, type TimedLessonEvent } from '../../../src/screens/lesson/index.js';
-import { retryUntil } from '../../helpers/leto.js';
 import { shortPause } from '../../helpers/load.js';
 import { Program } from '../../helpers/program.js';
 import { fileScope } from '../../helpers/resources.js';
+import { retryUntil } from '../../helpers/retries.js';
 import { missing } from '../../helpers/tools.js';
 import { fixtureText } from '../releases/format-fixtures.js';
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { curl } from '../../helpers/http.js';
-import { LetoNodes, retryUntil } from '../../helpers/leto.js';
+import { LetoNodes } from '../../helpers/leto.js';
 import { missing } from '../../helpers/tools.js';
 import { ask } from '../../node/server/http-node.js';
 
@@ -22,12 +22,10 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
   await first.waitForLog(new RegExp(`HTTP at 127\\.0\\.0\\.1:${nodes.httpPort(1)}, peers at`));
   const request = { method: 'POST', body: 'one' };
   const text = 'raft.Server: Not current leader';
-  await retryUntil('the leader changed', async () => {
-    const [leader, follower] = await nodes.roles();
-    const response = await nodes.http(follower, '/db/a', { ...request, redirect: 'manual' });
-    const location = `http://127.0.0.1:${nodes.httpPort(leader)}/db/a`;
-    return response.status === 307 && response.location === location && response.text === text;
-  });
+  const [leader, follower] = await nodes.roles();
+  const response = await nodes.http(follower, '/db/a', { ...request, redirect: 'manual' });
+  const location = `http://127.0.0.1:${nodes.httpPort(leader)}/db/a`;
+  assert.deepEqual(response, { status: 307, text, location });
   assert.equal((await nodes.http(3, '/db/a', request)).status, 200);
   for (const number of [1, 2, 3]) assert.equal((await nodes.http(number, '/db/a')).text, 'one');
   const status = JSON.parse((await nodes.http(2, '/status')).text);
@@ -41,14 +39,9 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
     { skip: missing('curl') },
     async () => {
       const url = `http://localhost:${nodes.httpPort(3)}/db/a`;
-      await retryUntil(
-        'an HTTP request was refused',
-        async () => (await curl('-L', '-X', 'PUT', '--data-binary', 'two', url)).status === 200,
-      );
-      await retryUntil(
-        'an HTTP request was refused',
-        async () => (await curl('-L', url)).body === 'two',
-      );
+      const written = await curl('-L', '-X', 'PUT', '--data-binary', 'two', url);
+      assert.deepEqual(written, { status: 200, body: '' });
+      assert.deepEqual(await curl('-L', url), { status: 200, body: 'two' });
     },
   );
   await t.test('the error for an HTTP port in use names the -http flag', async () => {
@@ -68,16 +61,14 @@ test('a follower answers HTTP writes with 503 while the leader has no HTTP port,
   await second.waitForLog(/has joined/);
   const text =
     'raft.Server: Not current leader: the leader id1 serves no HTTP; start it with -http';
-  await retryUntil('the leader changed', async () => {
-    await nodes.command(1, 'del', 'a');
-    await nodes.ask(2, 'raft', 'transfer', 'id1');
-    const response = await nodes.http(2, '/db/a', { method: 'PUT', body: 'x' });
-    return response.status === 503 && response.text === text;
-  });
+  const put = () => nodes.http(2, '/db/a', { method: 'PUT', body: 'x' });
+  await nodes.ready(1, 2);
+  assert.deepEqual(await put(), { status: 503, text, location: null });
   assert.equal((await nodes.http(2, '/db/a')).status, 404);
 
   await first.end('SIGKILL');
   nodes.run(1, ...http(nodes, 1));
-  await nodes.httpAnswers(2, [200, ''], '/db/a', { method: 'PUT', body: 'x' });
+  await nodes.serveHttp(1, 2);
+  assert.deepEqual(await put(), { status: 200, text: '', location: null });
   assert.equal((await nodes.http(1, '/db/a')).text, 'x');
 });

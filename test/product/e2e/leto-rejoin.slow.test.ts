@@ -6,16 +6,17 @@ import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { listen } from '../../../src/node/platform/index.js';
-import { LetoNodes, type LetoProcess, retryUntil, until, withRetry } from '../../helpers/leto.js';
+import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
-import { steadyTimeouts } from '../../helpers/timing.js';
+import { retryUntil } from '../../helpers/retries.js';
 
 const host = '127.0.0.1';
-const steady = ['-election-timeout', steadyTimeouts.electionTimeoutMs.join('-')];
 /** A log so long that the proxy of `startGate` stalls its transfer before the learner can catch up and be promoted. */
 const longLog = { entries: 3000, valueBytes: 2000 };
 const gateBytesMax = 2_000_000;
+/** Few enough that no write times out behind the others on a busy machine. */
+const openWritesMax = 100;
 
 async function fieldOf(nodes: LetoNodes, number: number, name: string): Promise<unknown> {
   const status = (await nodes.ask(number, 'raft', 'status').catch(() => [])) as unknown[];
@@ -27,24 +28,24 @@ function untilListed(nodes: LetoNodes, number: number, role: string, id: string)
 }
 
 async function startVoters(t: TestContext, count: number) {
-  const nodes = await LetoNodes.create(t, { flags: steady, client: {} });
+  const nodes = await LetoNodes.create(t);
   const processes = [nodes.run(1, '-http', `:${nodes.httpPort(1)}`)];
   await nodes.leader(1);
   for (let number = 2; number <= count; number += 1) processes.push(await nodes.join(number, 1));
+  await nodes.ready(...processes.map((_, at) => at + 1));
   const get = (number: number) => processes[number - 1] as LetoProcess;
   return { nodes, get, viaFirst: ['-join', `:${nodes.respPort(1)}`] };
 }
 
 async function fillLog(t: TestContext, nodes: LetoNodes, log = longLog): Promise<void> {
-  await retryUntil('a write was refused', async () => {
-    const client = connectTo(t, nodes.respPort(await nodes.leader(1)));
-    await client.connect();
-    const value = 'x'.repeat(log.valueBytes);
-    const writes = Array.from({ length: log.entries }, () => client.set('a', value));
-    const outcomes = await Promise.allSettled(writes);
-    client.disconnect();
-    return outcomes.every(({ status }) => status === 'fulfilled');
-  });
+  const client = connectTo(t, nodes.respPort(await nodes.leader(1)));
+  await client.connect();
+  const value = 'x'.repeat(log.valueBytes);
+  for (let left = log.entries; left > 0; left -= openWritesMax) {
+    const length = Math.min(left, openWritesMax);
+    await Promise.all(Array.from({ length }, () => client.set('a', value)));
+  }
+  client.disconnect();
 }
 
 /**
@@ -98,7 +99,7 @@ async function interruptJoin(t: TestContext) {
   const runVoters = async () => {
     nodes.run(1, '-http', `:${nodes.httpPort(1)}`);
     nodes.run(2);
-    await nodes.leader(1);
+    await nodes.ready(1, 2);
   };
   return { nodes, gate, viaFirst, runVoters };
 }
@@ -158,6 +159,7 @@ test('LEAVE cancels the join of a node that is still catching up', async (t) => 
   await runVoters();
   const again = nodes.run(3, ...viaFirst, ...gate.flags);
   await again.waitForLog(/is not a voter yet/);
+  // The node logs that line before it sends JOIN, and nothing shows when the leader has received it.
   await retryUntil('the JOIN came after the LEAVE', async () => {
     await nodes.command(1, 'leave', 'id3');
     const isAdded = async () =>
@@ -262,11 +264,11 @@ test('a node restarted with the wrong password logs "cannot confirm its membersh
 
 test('a node of a statically configured cluster logs "has left the cluster" on restart if it was removed while down', async (t) => {
   const nodes = await LetoNodes.create(t);
-  const run = (number: number) =>
-    nodes.runStatic(number, '-listen', `:${nodes.respPort(number)}`, ...steady);
+  const run = (number: number) => nodes.runStatic(number, '-listen', `:${nodes.respPort(number)}`);
   const [, , third] = [run(1), run(2), run(3)];
   await nodes.serveHttp(1, 2, 3);
   await third.end('SIGTERM');
-  assert.equal(await withRetry(() => nodes.ask(1, 'leave', '3')), 'OK');
+  await nodes.ready(1, 2);
+  assert.equal(await nodes.ask(1, 'leave', '3'), 'OK');
   await run(3).waitForLog(/3 has left the cluster/);
 });

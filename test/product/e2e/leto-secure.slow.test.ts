@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import { Authority } from '../../helpers/certificates.js';
-import { LetoNodes, until, withRetry } from '../../helpers/leto.js';
+import { LetoNodes, until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { askByTls, lacksTls } from '../../helpers/redis-cli.js';
 import { temporaryFolder } from '../../helpers/resources.js';
@@ -22,12 +22,15 @@ const run = promisify(execFile);
 async function three(nodes: LetoNodes) {
   const first = nodes.run(1);
   await nodes.leader(1);
-  return { first, second: await nodes.join(2, 1), third: await nodes.join(3, 2) };
+  const second = await nodes.join(2, 1);
+  const third = await nodes.join(3, 2);
+  await nodes.ready(1, 2, 3);
+  return { first, second, third };
 }
 
 async function replicates(nodes: LetoNodes): Promise<void> {
   await nodes.command(1, 'set', 'a', '1');
-  for (const number of [1, 2, 3]) await nodes.waitForReply(number, '1', 'get', 'a');
+  for (const number of [1, 2, 3]) assert.equal(await nodes.ask(number, 'get', 'a'), '1');
 }
 
 const secret = 'a secret of this test';
@@ -98,6 +101,7 @@ test(
     const plain = connectTo(t, nodes.respPort(1));
     await assert.rejects(plain.connect());
     assert.equal(await first.end('SIGTERM'), 0);
+    await nodes.ready(2, 3);
     await nodes.command(2, 'set', 'a', '2');
   },
 );
@@ -111,9 +115,8 @@ test(
     const { nodes, files } = await threeByTls(t);
     const ask = (number: number, ...words: string[]) =>
       askByTls(files, nodes.respPort(number), ...words);
-    const set = async () => ask(await nodes.leader(1), 'set', 'foo', 'bar');
-    assert.equal(await withRetry(set), 'OK');
-    assert.equal(await withRetry(() => ask(3, 'get', 'foo')), 'bar');
+    assert.equal(await ask(await nodes.leader(1), 'set', 'foo', 'bar'), 'OK');
+    assert.equal(await ask(3, 'get', 'foo'), 'bar');
     const port = nodes.respPort(1);
     const stranger = run('redis-cli', ['--tls', '--cacert', files.ca, '-p', String(port), 'ping']);
     const answer = await stranger.then(

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { LetoNodes, LetoProcess, withRetry } from '../../helpers/leto.js';
+import { LetoNodes, LetoProcess } from '../../helpers/leto.js';
 
 /** Starts all three members. Each one waits until the others are running. */
 async function startAll(t: TestContext) {
@@ -58,9 +58,10 @@ test('a node that lost its data folder refuses to start, but can be removed from
   const [, port = ''] = refusal.exec(emptied.log) ?? assert.fail(emptied.log);
   assert.deepEqual((await readdir(nodes.folder)).sort(), ['node-1', 'node-3']);
 
-  assert.equal(await withRetry(() => nodes.askAt(Number(port), 'leave', '2')), 'OK');
+  assert.equal(await nodes.askAt(Number(port), 'leave', '2'), 'OK');
   const back = nodes.runStatic(2, '-join', `:${port}`);
   await back.waitForLog(/2 has joined/);
+  await nodes.serveHttp(2);
   assert.equal((await nodes.http(2, '/get?key=b')).text, '2');
   assert.equal(await back.end('SIGTERM'), 0);
   nodes.runStatic(2);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoNodes, retryUntil } from '../../helpers/leto.js';
+import { LetoNodes } from '../../helpers/leto.js';
 
 test('after all nodes are killed, they restart with their data, with or without -join', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);
@@ -14,27 +14,29 @@ test('after all nodes are killed, they restart with their data, with or without 
   // The member that -join points to is not up yet, which must not matter.
   nodes.run(2, '-join', `:${nodes.respPort(3)}`);
   nodes.run(3);
+  await nodes.ready(1, 2, 3);
   for (const number of [1, 2, 3]) {
-    await nodes.waitForReply(number, keys.length, 'dbsize');
-    assert.deepEqual(await nodes.askWithRetry(number, 'mget', ...keys), keys);
+    assert.equal(await nodes.ask(number, 'dbsize'), keys.length);
+    assert.deepEqual(await nodes.ask(number, 'mget', ...keys), keys);
   }
 });
 
 test('LEAVE removes a follower or the leader, JOIN adds a node back, and repeating either is harmless', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);
   const address = `127.0.0.1:${nodes.raftPort(3)}`;
-  assert.equal(await nodes.askWithRetry(2, 'join', address, 'id3'), 'OK');
-  assert.equal(await nodes.askWithRetry(2, 'leave', 'id3'), 'OK');
+  assert.equal(await nodes.ask(2, 'join', address, 'id3'), 'OK');
+  assert.equal(await nodes.ask(2, 'leave', 'id3'), 'OK');
   await third.waitForLog(/id3 has left the cluster/);
   await nodes.command(1, 'set', 'a', '1');
-  assert.equal(await nodes.askWithRetry(2, 'join', address, 'id3'), 'OK');
+  assert.equal(await nodes.ask(2, 'join', address, 'id3'), 'OK');
   await nodes.waitForReply(3, '1', 'get', 'a');
 
   const [leader, one, two] = await nodes.roles();
-  assert.equal(await nodes.askWithRetry(leader, 'leave', `id${leader}`), 'OK');
+  assert.equal(await nodes.ask(leader, 'leave', `id${leader}`), 'OK');
   await [first, second, third][leader - 1]?.waitForLog(/has left the cluster/);
-  await nodes.waitForReply(one, 'OK', 'leave', `id${leader}`);
-  const status = (await nodes.ask(await nodes.leader(one), 'raft', 'status')) as unknown[];
+  const successor = await nodes.ready(one, two);
+  assert.equal(await nodes.ask(one, 'leave', `id${leader}`), 'OK');
+  const status = (await nodes.ask(successor, 'raft', 'status')) as unknown[];
   assert.deepEqual(status[status.indexOf('voters') + 1], [`id${one}`, `id${two}`]);
 });
 
@@ -59,12 +61,8 @@ test('a member cannot rejoin with an empty data folder, but can restart on other
 
   const moved = ['-raftbind', `:${nodes.raftPort(4)}`, '-listen', `:${nodes.respPort(4)}`];
   nodes.run(3, ...moved);
-  await nodes.leader(4);
+  await nodes.ready(1, 2, 4);
+  await nodes.command(1, 'raft', 'transfer', 'id3');
   const hint = `not leader, leader is id3 at 127.0.0.1:${nodes.respPort(4)}`;
-  await retryUntil('a transfer failed', async () => {
-    const leader = await nodes.leader(1);
-    if (leader !== 3) await nodes.ask(leader, 'raft', 'transfer', 'id3');
-    await nodes.leader(1);
-    return (await nodes.ask(1, 'set', 'a', '1')) === hint;
-  });
+  assert.equal(await nodes.ask(1, 'set', 'a', '1'), hint);
 });

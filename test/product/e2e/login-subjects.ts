@@ -113,7 +113,6 @@ export class LetoSubject implements Subject {
       at + 1,
       ...['-raftdir', this.#folderOf(at), '-config', join(nodes.folder, 'leto.conf')],
       ...['-http', `:${nodes.httpPort(at + 1)}`, '-follower', 'proxy', ...flags],
-      ...['-election-timeout', steadyTiming.electionTimeoutMs.join('-')],
     );
     this.#processes[at] = node;
     await node.waitForLog(/is running/);

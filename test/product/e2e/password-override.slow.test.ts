@@ -9,7 +9,6 @@ import { startCluster } from '../../../src/programs/library/index.js';
 import { LetoNodes, until } from '../../helpers/leto.js';
 import { Program } from '../../helpers/program.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
 import { TestClient } from '../../node/server/test-client.js';
 import { releaseBuild } from '../releases/release-build.js';
 
@@ -22,10 +21,7 @@ function passwordFile(t: TestContext): string {
 }
 
 async function setUp(t: TestContext) {
-  const nodes = await LetoNodes.create(t, {
-    flags: ['-election-timeout', steadyTiming.electionTimeoutMs.join('-')],
-    client: {},
-  });
+  const nodes = await LetoNodes.create(t);
   const ask = async (number: number, ...lines: string[]) => {
     const client = await TestClient.connect(t, nodes.respPort(number));
     client.send(...lines);

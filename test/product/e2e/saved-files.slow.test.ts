@@ -61,11 +61,12 @@ test('ACL SETUSER can remove a password that was read from a file with a byte or
 
 test('a node can join a cluster on an earlier release even if the shared secret file is encoded as UTF-16', async (t) => {
   const flags = [...filesIn(t, 'UTF-8 with a mark').slice(0, 2), ...filesIn(t, utf16).slice(2)];
-  const nodes = await LetoNodes.create(t, { flags, client: { password: `\ufeff${password}` } });
+  const client = { password: `\ufeff${password}` };
+  const nodes = await LetoNodes.create(t, { flags, client, isSteady: false });
   nodes.runProgram(join(await releaseBuild('eeee35a'), 'bin', 'leto.js'), 1);
   await nodes.leader(1);
   await nodes.join(2, 1);
-  await nodes.command(1, 'set', 'a', '1');
+  await nodes.commandWithRetry(1, 'set', 'a', '1');
   await until(async () => (await nodes.leader(2)) > 0);
 });
 

@@ -9,9 +9,7 @@ import { readdir, readFile, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { LetoNodes, type LetoProcess, retryUntil, until } from '../../helpers/leto.js';
-
-const done: [status: number, text: string] = [200, ''];
+import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
 
 /** Starts a static cluster of these nodes; resolves when there is a leader. */
 async function start(t: TestContext, ...members: [number, ...number[]]) {
@@ -39,17 +37,19 @@ test('with one of two nodes dead, writes fail instead of hanging, and succeed on
     nodes.ask(leader, 'set', 'a', '2'),
     fetch(`${url}/set?key=b&value=2`, { redirect: 'manual' }),
   ]);
-  // If an election happened just before the kill, the node may briefly redirect to the dead leader.
+  // The writes are uncertain if they arrive before the leader steps down, and refused if they arrive later.
   assert.match(String(byResp), /^(UNCERTAIN|not leader)/);
-  assert.ok([307, 503, 504].includes(byHttp.status), String(byHttp.status));
-  await nodes.waitForReply(leader, 'not leader', 'set', 'a', '3');
+  assert.ok([503, 504].includes(byHttp.status), String(byHttp.status));
+  await nodes.waitForReply(leader, null, 'raft', 'leader');
+  assert.equal(await nodes.ask(leader, 'set', 'a', '3'), 'not leader');
   assert.equal((await fetch(`${url}/set?key=a&value=3`)).status, 503);
   assert.equal((await fetch(`${url}/get?key=a`)).status, 503);
   assert.equal((await fetch(`${url}/get?key=a&relaxed=true`)).status, 200);
 
   run(other);
-  await nodes.httpAnswers(leader, done, '/set?key=a&value=4');
-  await nodes.httpAnswers(other, [200, '4'], '/get?key=a');
+  await nodes.serveHttp(1, 2);
+  assert.equal((await nodes.http(leader, '/set?key=a&value=4')).status, 200);
+  assert.equal((await nodes.http(other, '/get?key=a')).text, '4');
 });
 
 const noProcesses = existsSync('/proc/self/stat') ? false : 'there is no /proc';
@@ -96,12 +96,8 @@ test('a three-node leto cluster is free of the bugs reported against goraft, a R
   );
 
   await t.test('a follower answers HTTP /get, and redirects /set to the leader', async () => {
-    await retryUntil('the leader changed', async () => {
-      const leads = await nodes.leader(0);
-      const follower = all.find((number) => number !== leads) as number;
-      const response = await nodes.http(follower, '/set?key=a&value=1', { redirect: 'manual' });
-      return response.status === 307 && response.text === 'raft.Server: Not current leader';
-    });
+    const { status, text } = await nodes.http(one, '/set?key=a&value=1', { redirect: 'manual' });
+    assert.deepEqual([status, text], [307, 'raft.Server: Not current leader']);
     assert.equal((await nodes.http(one, '/set?key=a&value=1')).status, 200);
     for (const number of all) assert.equal((await nodes.http(number, '/get?key=a')).text, '1');
   });

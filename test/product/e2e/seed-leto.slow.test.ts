@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import type { Redis } from 'ioredis';
-import { LetoNodes, LetoProcess, retryUntil, until, withRetry } from '../../helpers/leto.js';
+import { LetoNodes, LetoProcess } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { missing, redisCli } from '../../helpers/tools.js';
@@ -21,54 +21,33 @@ test(
   async (t) => {
     const { nodes, first, second, third } = await LetoNodes.three(t);
     const cli = (number: number, ...words: string[]) => redisCli(nodes.respPort(number), ...words);
-    const atLeader = (...words: string[]) =>
-      withRetry(async () => cli(await nodes.leader(1), ...words));
-    const get = (number: number) => withRetry(() => cli(number, 'get', 'foo'));
+    const atLeader = async (...words: string[]) => cli(await nodes.leader(1), ...words);
+    const get = (number: number) => cli(number, 'get', 'foo');
     assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
     for (const number of [1, 2, 3]) assert.equal(await get(number), 'bar');
-    // Retry the write and the DELETE together. If an election interferes, the key may already be gone when DELETE is
-    // repeated.
-    await retryUntil('the leader changed', async () => {
-      assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
-      return (await cli(await nodes.leader(1), 'delete', 'foo')) === '1';
-    });
+    assert.equal(await atLeader('delete', 'foo'), '1');
     assert.equal(await get(3), '');
-    await retryUntil('the leader changed', async () => {
-      const [leader, follower] = await nodes.roles();
-      const hint = `not leader, leader is id${leader} at 127.0.0.1:${nodes.respPort(leader)}`;
-      return (await cli(follower, 'set', 'foo', 'bar')) === hint;
-    });
+    const [leader, follower, other] = await nodes.roles();
+    const hint = `not leader, leader is id${leader} at 127.0.0.1:${nodes.respPort(leader)}`;
+    assert.equal(await cli(follower, 'set', 'foo', 'bar'), hint);
     assert.equal(await cli(1, 'snapshot'), 'OK');
 
-    assert.equal(await withRetry(() => cli(2, 'leave', 'id3')), 'OK');
+    assert.equal(await cli(2, 'leave', 'id3'), 'OK');
     await third.waitForLog(/id3 has left the cluster/);
     assert.equal(await atLeader('set', 'foo', 'bar'), 'OK');
     const address = `:${nodes.raftPort(3)}`;
-    assert.equal(await withRetry(() => cli(2, 'join', address, 'id3')), 'OK');
+    assert.equal(await cli(2, 'join', address, 'id3'), 'OK');
     await nodes.waitForReply(3, 'bar', 'get', 'foo');
 
-    const [leader, follower] = await nodes.roles();
     const ending = [first, second, third][leader - 1] as LetoProcess;
     assert.equal(await ending.end('SIGTERM'), 0);
-    assert.match(
-      ending.log,
-      wasLeader(ending) ? /id\d starts transferring leadership to id\d/ : /is stopping/,
-    );
-    await until(async () => (await nodes.leader(follower)) !== leader);
-    const set = async () => cli(await nodes.leader(follower), 'set', 'foo', 'baz');
-    assert.equal(await withRetry(() => set().catch(() => 'not leader')), 'OK');
+    assert.match(ending.log, /id\d starts transferring leadership to id\d/);
+    const successor = await nodes.ready(follower, other);
+    assert.equal(await cli(successor, 'set', 'foo', 'baz'), 'OK');
     nodes.run(leader);
     await nodes.waitForReply(leader, 'baz', 'get', 'foo');
   },
 );
-
-/**
- * Returns whether the process was leader when it ended. On a busy machine, another node may have
- * taken over.
- */
-function wasLeader({ log }: LetoProcess): boolean {
-  return log.match(/won the election|follows|stepped down/g)?.at(-1) === 'won the election';
-}
 
 /** Sends bytes; resolves with all bytes received up to `end`, or until the node hangs up. */
 async function sendRaw(
@@ -102,51 +81,44 @@ const replies = [
 const attack = '*2147483648\r\n';
 const secret = 'sesame';
 
-/** Connects to each node; `answerTo` and `atLeader` repeat a command during elections. */
+/** Connects to each node. */
 async function connectToAll(t: TestContext, nodes: LetoNodes) {
   const clients = [1, 2, 3].map((number) => connectTo(t, nodes.respPort(number)));
   const [one] = clients as [Redis, Redis, Redis];
   await Promise.all(clients.map((client) => client.connect()));
-  const answerTo = <T>(ask: () => Promise<T>) =>
-    withRetry(() => ask().catch((error: Error) => error.message));
-  const atLeader = <T>(ask: (leader: Redis) => Promise<T>) =>
-    answerTo(async () => ask(clients[(await nodes.leader(1)) - 1] as Redis));
-  return { clients, one, answerTo, atLeader };
+  const leader = clients[(await nodes.leader(1)) - 1] as Redis;
+  return { clients, one, leader };
 }
 
 test('a three-node cluster returns null for missing keys, preserves binary values, serves no stale reads and survives bad input', async (t) => {
   const { nodes, first } = await LetoNodes.three(t, '-trace');
-  const { clients, one, answerTo, atLeader } = await connectToAll(t, nodes);
+  const { clients, one, leader } = await connectToAll(t, nodes);
   await t.test('GET returns null for a missing key, not an empty string', async () => {
-    assert.equal(await atLeader((leader) => leader.get('missing')), null);
-    assert.equal(await atLeader((leader) => leader.set('empty', '')), 'OK');
-    assert.equal(await atLeader((leader) => leader.get('empty')), '');
+    assert.equal(await leader.get('missing'), null);
+    assert.equal(await leader.set('empty', ''), 'OK');
+    assert.equal(await leader.get('empty'), '');
   });
 
   await t.test('DEL and DELETE return how many keys they removed', async () => {
-    assert.equal(await atLeader((leader) => leader.del('missing')), 0);
-    // Retry the write and the DELETE together. If an election interferes, the key may already be gone when DELETE is
-    // repeated.
-    await retryUntil('the leader changed', async () => {
-      assert.equal(await atLeader((leader) => leader.set('empty', '')), 'OK');
-      return (await atLeader((leader) => leader.call('delete', 'empty'))) === 1;
-    });
+    assert.equal(await leader.del('missing'), 0);
+    assert.equal(await leader.set('empty', ''), 'OK');
+    assert.equal(await leader.call('delete', 'empty'), 1);
   });
 
   await t.test('non-UTF-8 values are read back intact on every node', async () => {
     for (const value of values) {
-      assert.equal(await atLeader((leader) => leader.set(value, value)), 'OK');
+      assert.equal(await leader.set(value, value), 'OK');
       for (const client of clients) {
-        assert.deepEqual(await answerTo(() => client.getBuffer(value)), value);
+        assert.deepEqual(await client.getBuffer(value), value);
       }
     }
   });
 
   await t.test('GET returns the last written value on every node', async () => {
     for (let count = 0; count < 50; count += 1) {
-      assert.equal(await atLeader((leader) => leader.set('count', count)), 'OK');
+      assert.equal(await leader.set('count', count), 'OK');
       for (const client of clients) {
-        assert.equal(await answerTo(() => client.get('count')), String(count));
+        assert.equal(await client.get('count'), String(count));
       }
     }
   });
@@ -160,21 +132,17 @@ test('a three-node cluster returns null for missing keys, preserves binary value
 
   await t.test('a connection still accepts inline commands after an error', async () => {
     const bytes = lines.map((line) => `${line}\r\n`).join('');
-    let received = '';
-    await retryUntil('the leader changed', async () => {
-      received = await sendRaw(t, nodes.respPort(await nodes.leader(1)), bytes, 'hello\r\n');
-      return !/^-(not leader|UNCERTAIN)/m.test(received);
-    });
+    const received = await sendRaw(t, nodes.respPort(await nodes.leader(1)), bytes, 'hello\r\n');
     assert.equal(received, `${replies.join('\r\n')}\r\n`);
   });
 
   await t.test(
     "stored values never appear in a node's log output, not even with -trace or during a snapshot",
     async () => {
-      assert.equal(await atLeader((leader) => leader.set('door', secret)), 'OK');
-      assert.equal(await answerTo(() => one.get('door')), secret);
+      assert.equal(await leader.set('door', secret), 'OK');
+      assert.equal(await one.get('door'), secret);
       assert.equal(await one.call('snapshot'), 'OK');
-      await assert.rejects(one.set('door', secret, 'nonsense' as 'NX'), /syntax error|not leader/);
+      await assert.rejects(one.set('door', secret, 'nonsense' as 'NX'), /syntax error/);
       await assert.rejects(one.call('nonsense', secret), /unknown command/);
       await first.end('SIGTERM');
       const again = nodes.run(1, '-trace');
@@ -194,7 +162,7 @@ test('a deleted key stays deleted on a node that catches up from a snapshot', as
   await nodes.command(1, 'set', 'deleted', 'old');
   await nodes.waitForReply(3, 'old', 'get', 'deleted');
   await third.end('SIGKILL');
-  await nodes.command(1, 'del', 'deleted');
+  assert.equal(await nodes.ask(await nodes.leader(1), 'del', 'deleted'), 1);
   // A leader keeps some entries from before its snapshot for lagging nodes. Write more than that, so the third node
   // must be sent the snapshot.
   for (let part = 0; part < 9; part += 1) {
@@ -204,15 +172,13 @@ test('a deleted key stays deleted on a node that catches up from a snapshot', as
   for (const number of [1, 2]) {
     await nodes.waitForReply(number, 9, 'dbsize');
     // After this many writes, the node may already have taken a snapshot automatically.
-    await retryUntil('a snapshot was refused', async () =>
-      /^(OK|nothing new)/.test(`${await nodes.ask(number, 'snapshot')}`),
-    );
+    assert.match(`${await nodes.ask(number, 'snapshot')}`, /^(OK|nothing new to snapshot)$/);
   }
   const back = nodes.run(3, '-debug');
   await back.waitForLog(/id3 installed id[12]'s snapshot/);
   await nodes.waitForReply(3, 1024 * 1024, 'strlen', 'large8');
-  assert.equal(await nodes.askWithRetry(3, 'get', 'deleted'), null);
-  assert.equal(await nodes.askWithRetry(3, 'dbsize'), 9);
+  assert.equal(await nodes.ask(3, 'get', 'deleted'), null);
+  assert.equal(await nodes.ask(3, 'dbsize'), 9);
 });
 
 test('SIGTERM and SIGINT stop leto gracefully without losing data', async (t) => {

@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { curl, type HttpReply } from '../../helpers/http.js';
-import { LetoNodes, retryUntil } from '../../helpers/leto.js';
+import { curl } from '../../helpers/http.js';
+import { LetoNodes } from '../../helpers/leto.js';
 import { missing } from '../../helpers/tools.js';
 
 const skip = missing('curl');
@@ -27,17 +27,8 @@ async function three(t: TestContext) {
     processes.push(joiner);
     await joiner.waitForLog(/has joined/);
   }
+  await nodes.serveHttp(1, 2, 3);
   return { nodes, run, processes, urls: [1, 2, 3].map((number) => urlOf(nodes, number)) };
-}
-
-/** Retries a request that fails during an election, as a user would. */
-async function curlWithRetry(...words: string[]): Promise<HttpReply> {
-  let reply: HttpReply = { status: 0, body: '' };
-  await retryUntil('an HTTP request was refused', async () => {
-    reply = await curl(...words);
-    return ![0, 503, 504].includes(reply.status);
-  });
-  return reply;
 }
 
 const written = { status: 200, body: '' };
@@ -46,39 +37,31 @@ test('the HTTP API runs the README examples of raftd, a Go key-value server, inc
   skip,
 }, async (t) => {
   const { nodes, run, urls, processes } = await three(t);
-  const urlsByRole = async () => (await nodes.roles()).map((number) => urlOf(nodes, number));
-  await retryUntil('the leader changed', async () => {
-    const [leader] = await urlsByRole();
-    return (
-      (await curlWithRetry('-XPOST', `${leader}/db/foo`, '-d', 'bar')).status === written.status
-    );
-  });
+  const [leader, follower] = (await nodes.roles()).map((number) => urlOf(nodes, number));
+  assert.deepEqual(await curl('-XPOST', `${leader}/db/foo`, '-d', 'bar'), written);
   for (const url of urls) {
-    assert.deepEqual(await curlWithRetry(`${url}/db/foo`), { status: 200, body: 'bar' });
+    assert.deepEqual(await curl(`${url}/db/foo`), { status: 200, body: 'bar' });
   }
-  await retryUntil('the leader changed', async () => {
-    const [, follower] = await urlsByRole();
-    const { status, body } = await curlWithRetry('-XPOST', `${follower}/db/foo`, '-d', 'baz');
-    return status === 307 && body === 'raft.Server: Not current leader';
-  });
-  assert.deepEqual(await curlWithRetry('-L', `${urls[1]}/db/foo`, '-d', 'baz'), written);
-  for (const url of urls) assert.equal((await curlWithRetry(`${url}/db/foo`)).body, 'baz');
+  const redirected = { status: 307, body: 'raft.Server: Not current leader' };
+  assert.deepEqual(await curl('-XPOST', `${follower}/db/foo`, '-d', 'baz'), redirected);
+  assert.deepEqual(await curl('-L', `${urls[1]}/db/foo`, '-d', 'baz'), written);
+  for (const url of urls) assert.equal((await curl(`${url}/db/foo`)).body, 'baz');
 
   const [killed, ...others] = await nodes.roles();
   await processes[killed - 1]?.end('SIGKILL');
   await nodes.serveHttp(...others);
   for (const number of others) {
     const expected = { status: 200, body: 'baz' };
-    assert.deepEqual(await curlWithRetry(`${urlOf(nodes, number)}/db/foo`), expected);
+    assert.deepEqual(await curl(`${urlOf(nodes, number)}/db/foo`), expected);
   }
   for (const number of others) {
     const url = `${urlOf(nodes, number)}/db/foo`;
-    assert.deepEqual(await curlWithRetry('-L', url, '-d', 'qux'), written);
+    assert.deepEqual(await curl('-L', url, '-d', 'qux'), written);
   }
   run(killed);
   await nodes.serveHttp(killed);
   const expected = { status: 200, body: 'qux' };
-  assert.deepEqual(await curlWithRetry(`${urlOf(nodes, killed)}/db/foo`), expected);
+  assert.deepEqual(await curl(`${urlOf(nodes, killed)}/db/foo`), expected);
 });
 
 test('a three-node cluster serves reads, writes and deletes over HTTP, and keeps its data when a node restarts', {
@@ -88,26 +71,22 @@ test('a three-node cluster serves reads, writes and deletes over HTTP, and keeps
   const [one, two, three_] = urls as [string, string, string];
 
   await t.test('GET /db/<key> returns 404 for a missing key, not an empty value', async () => {
-    assert.equal((await curlWithRetry(`${two}/db/missing`)).status, 404);
-    assert.deepEqual(await curlWithRetry('-L', '-XPOST', `${one}/db/empty`), written);
-    assert.deepEqual(await curlWithRetry(`${two}/db/empty`), { status: 200, body: '' });
+    assert.equal((await curl(`${two}/db/missing`)).status, 404);
+    assert.deepEqual(await curl('-L', '-XPOST', `${one}/db/empty`), written);
+    assert.deepEqual(await curl(`${two}/db/empty`), { status: 200, body: '' });
   });
 
   await t.test('DELETE /db/<key> removes the key', async () => {
-    // Retry the write and the DELETE together. If an election interferes, the key may already be gone when DELETE is
-    // repeated.
-    await retryUntil('the leader changed', async () => {
-      await curlWithRetry('-L', '-XPOST', `${one}/db/empty`);
-      return (await curlWithRetry('-L', '-XDELETE', `${three_}/db/empty`)).status === 200;
-    });
-    assert.equal((await curlWithRetry(`${two}/db/empty`)).status, 404);
+    assert.deepEqual(await curl('-L', '-XPOST', `${one}/db/empty`), written);
+    assert.deepEqual(await curl('-L', '-XDELETE', `${three_}/db/empty`), written);
+    assert.equal((await curl(`${two}/db/empty`)).status, 404);
   });
 
   await t.test(
     'a node can join through a follower, and every node serves its own status at /status',
     async () => {
       for (const [at, url] of urls.entries()) {
-        const status = JSON.parse((await curlWithRetry(`${url}/status`)).body);
+        const status = JSON.parse((await curl(`${url}/status`)).body);
         assert.deepEqual([status.id, status.voter], [`id${at + 1}`, true]);
       }
     },
@@ -115,9 +94,8 @@ test('a three-node cluster serves reads, writes and deletes over HTTP, and keeps
 
   await t.test('GET /db/<key> returns the last written value on every node', async () => {
     for (let count = 0; count < 10; count += 1) {
-      await curlWithRetry('-L', `${one}/db/count`, '-d', `${count}`);
-      for (const url of urls)
-        assert.equal((await curlWithRetry(`${url}/db/count`)).body, `${count}`);
+      assert.deepEqual(await curl('-L', `${one}/db/count`, '-d', `${count}`), written);
+      for (const url of urls) assert.equal((await curl(`${url}/db/count`)).body, `${count}`);
     }
   });
 
@@ -126,7 +104,7 @@ test('a three-node cluster serves reads, writes and deletes over HTTP, and keeps
     await processes[0]?.end('SIGKILL');
     const again = run(1, '-join', `:${nodes.respPort(2)}`);
     await nodes.serveHttp(1);
-    assert.deepEqual(await curlWithRetry(`${one}/db/count`), { status: 200, body: '9' });
+    assert.deepEqual(await curl(`${one}/db/count`), { status: 200, body: '9' });
     assert.doesNotMatch(again.log, /^leto: /m);
   });
 });

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { type MessageNote, termOf } from '../../../src/core/control/index.js';
-import { retryUntil } from '../../helpers/leto.js';
 import { shortPause } from '../../helpers/load.js';
 import { Program } from '../../helpers/program.js';
 import { fileScope } from '../../helpers/resources.js';
+import { retryUntil } from '../../helpers/retries.js';
 import { missing } from '../../helpers/tools.js';
 import { TuiDriver } from './tui.js';
 

@@ -9,9 +9,9 @@ import { test } from 'node:test';
 import { Redis } from 'ioredis';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { retryUntil } from '../../helpers/leto.js';
 import { shortPause } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
+import { retryUntil } from '../../helpers/retries.js';
 
 /**
  * The number of writes that a client keeps in flight. It is more than a follower forwards at a time, so some are always

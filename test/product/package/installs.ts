@@ -10,10 +10,11 @@ import { join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import type { Status } from '../../../src/core/control/index.js';
-import { until, withRetry } from '../../helpers/leto.js';
+import { until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { atEnd, fileScope, temporaryFolder } from '../../helpers/resources.js';
+import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 import {
   copyWorkingTree,
@@ -76,8 +77,9 @@ async function setAndGet(t: TestContext, port: number) {
       () => false,
     ),
   );
-  await withRetry(() => client.set('greeting', 'hello'));
-  assert.equal(await withRetry(() => client.get('greeting')), 'hello');
+  await until(async () => (await client.call('raft', 'leader')) !== null);
+  assert.equal(await client.set('greeting', 'hello'), 'OK');
+  assert.equal(await client.get('greeting'), 'hello');
   return client;
 }
 
@@ -87,7 +89,10 @@ async function setAndGet(t: TestContext, port: number) {
  */
 async function runPrograms(t: TestContext, cwd: string, cluster: string, leto: string) {
   const port = await reservePorts(5);
-  const { stdout } = await shell(`${cluster} up -d -p ${port} --failover fast --json`, cwd);
+  const { stdout } = await shell(
+    `${cluster} up -d -p ${port} ${steadyFlags.join(' ')} --json`,
+    cwd,
+  );
   atEnd(t, () => shell(`${cluster} down`, cwd));
   const { leader, nodes }: Status = JSON.parse(stdout);
   await setAndGet(t, nodes.find(({ id }) => id === leader)?.respPort ?? 0);

@@ -12,6 +12,8 @@ import { temporaryFolder } from '../../helpers/resources.js';
 import { releaseBuild } from './release-build.js';
 
 const numbers = [1, 2, 3];
+/** The releases before 0.3.0, whose `leto` has no -election-timeout. */
+const unsteadyReleases = ['7d4de23', 'eeee35a', 'e392ced'];
 
 /** Three nodes that start out running the program of an earlier release. */
 class MixedCluster {
@@ -25,7 +27,8 @@ class MixedCluster {
 
   static async start(t: TestContext, commit: string, ...flags: string[]): Promise<MixedCluster> {
     const oldProgram = join(await releaseBuild(commit), 'bin', 'leto.js');
-    const cluster = new MixedCluster(await LetoNodes.create(t), oldProgram, flags);
+    const nodes = await LetoNodes.create(t, { isSteady: !unsteadyReleases.includes(commit) });
+    const cluster = new MixedCluster(nodes, oldProgram, flags);
     cluster.run(1, 'old');
     await cluster.nodes.leader(1);
     for (const number of [2, 3])
@@ -56,11 +59,12 @@ class MixedCluster {
   }
 
   async lead(number: number): Promise<void> {
-    await until(async () => {
-      const leader = await this.nodes.leader(number);
-      if (leader !== number) await this.nodes.ask(leader, 'raft', 'transfer', `id${number}`);
-      return leader === number;
-    });
+    const { nodes } = this;
+    const transfer = ['raft', 'transfer', `id${number}`] as const;
+    await nodes.ready(...numbers);
+    if (nodes.isSteady) await nodes.command(number, ...transfer);
+    else await nodes.commandWithRetry(number, ...transfer);
+    await nodes.ready(...numbers);
   }
 
   async leaderPort(): Promise<number | null> {
@@ -82,7 +86,7 @@ for (const commit of ['eeee35a', 'e392ced', 'f3c0a47', '1bd065a']) {
     const steps = [
       () => cluster.replace(3, 'new'),
       () => cluster.lead(3),
-      () => cluster.nodes.command(3, 'snapshot'),
+      async () => assert.equal(await cluster.nodes.ask(3, 'snapshot'), 'OK'),
       () => cluster.replace(3, 'old'),
       ...[3, 2, 1].map((number) => () => cluster.replace(number, 'new')),
     ];
@@ -92,8 +96,10 @@ for (const commit of ['eeee35a', 'e392ced', 'f3c0a47', '1bd065a']) {
     }
     await load.acknowledged(200);
     const tally = await load.stop();
+    const { isSteady } = cluster.nodes;
+    await cluster.nodes.ready(...numbers);
     for (const number of numbers)
-      assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally), []);
+      assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally, { isSteady }), []);
   });
 }
 
@@ -120,7 +126,7 @@ test('SENTINEL CKQUORUM and SENTINEL FAILOVER work on an upgraded node whose pee
 test('a node upgraded from release 7d4de23 converts its data only once a majority runs the new version', async (t) => {
   const cluster = await MixedCluster.start(t, '7d4de23');
   const { nodes } = cluster;
-  await nodes.command(1, 'set', 'greeting', 'hello');
+  await nodes.commandWithRetry(1, 'set', 'greeting', 'hello');
   await cluster.stop(3);
   const early = cluster.run(3, 'new');
   await early.waitForLog(/id3 has data of an older version .* stop the others \(id1, id2\)/);
@@ -139,11 +145,13 @@ test('a node upgraded from release 7d4de23 converts its data only once a majorit
 test('a node upgraded from release 7d4de23 rejoins even if all other voters were replaced while it was down', async (t) => {
   const cluster = await MixedCluster.start(t, '7d4de23');
   const { nodes } = cluster;
-  await nodes.command(1, 'set', 'greeting', 'hello');
+  await nodes.commandWithRetry(1, 'set', 'greeting', 'hello');
   for (const number of numbers) await cluster.stop(number);
   for (const number of [1, 2]) cluster.run(number, 'new');
   for (const number of [4, 5]) await nodes.join(number, 1);
-  for (const number of [1, 2]) await nodes.command(4, 'leave', `id${number}`);
+  await nodes.commandWithRetry(4, 'leave', 'id1');
+  await nodes.ready(2, 4, 5);
+  await nodes.commandWithRetry(4, 'leave', 'id2');
   for (const number of [1, 2]) await cluster.stop(number);
   cluster.run(3, 'new');
   await nodes.waitForReply(3, 'hello', 'get', 'greeting');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoProcess, until, withRetry } from '../../helpers/leto.js';
+import { LetoProcess, until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
@@ -99,6 +99,7 @@ test('a SIGHUP during startup does not kill leto, and triggers a reload afterwar
       () => false,
     ),
   );
-  assert.equal(await withRetry(() => client.set('a', 'b')), 'OK');
+  await until(async () => (await client.call('raft', 'leader')) !== null);
+  assert.equal(await client.set('a', 'b'), 'OK');
   assert.equal(await node.end('SIGTERM'), 0);
 });
