@@ -19,7 +19,19 @@ import { root } from '../../product/style/source-files.js';
 import { CountedNodes, searchStage } from './counted-nodes.js';
 import { plantedBugs } from './planted-bugs.js';
 import { retryBugs, snapshotBugs } from './planted-snapshot-bugs.js';
-import { deliver, getAt, heartbeatAt, restart, setAt, timeoutAt, written } from './short-steps.js';
+import {
+  compacted,
+  deliver,
+  elected,
+  getAt,
+  heartbeatAt,
+  restart,
+  sendAppend,
+  setAt,
+  snapshotAt,
+  timeoutAt,
+  written,
+} from './short-steps.js';
 import { runScenario, type Scenario, slipping } from './slips.js';
 
 interface FailingRun {
@@ -108,3 +120,88 @@ test('an earlier mistake that has nothing to do with a failure is not named as i
     }
   }
 });
+
+const install = deliver('n1', 'n3', 'InstallSnapshot');
+const secondWrite = [setAt('n1', '2'), sendAppend('n1', 'n2')];
+const repeat: Scenario = [
+  { type: 'retry', node: 'n1', key: 'x', value: '1' },
+  sendAppend('n1', 'n2'),
+];
+const snapshotOf = (node: string, lastIncludedIndex: number, store: Record<string, string>) =>
+  slipping(snapshotAt(node), {
+    reports: { snapshot: { lastIncludedIndex, lastIncludedTerm: 1, store } },
+  });
+const crashOf = (node: string) => slipping(getAt(node), { fault: 'crash' });
+
+/** Each scenario is listed under the cause of its failure. */
+const causes: Record<string, Scenario> = {
+  'n1 put x = 7 into its snapshot, but by its log it has x = 1': [
+    ...written,
+    snapshotOf('n1', 1, { x: '7' }),
+  ],
+  'n1 put x = 1 into its snapshot, but by its log it has x = 2': [
+    ...written,
+    ...secondWrite,
+    snapshotOf('n1', 2, { x: '1' }),
+  ],
+  'n1 took a snapshot up to index 2, while its lastApplied is 1': [
+    ...written,
+    setAt('n1', '2'),
+    snapshotOf('n1', 2, { x: '2' }),
+  ],
+  'n1 applied SET x 1 at index 3, although it had taken effect at index 1': [
+    ...compacted,
+    ...secondWrite,
+    ...repeat,
+    snapshotOf('n1', 3, { x: '1' }),
+  ],
+  'n1 restarted from a snapshot up to index 1, which has x = 1, but afterwards it has no x': [
+    ...compacted,
+    restart('n1'),
+    snapshotOf('n1', 1, {}),
+  ],
+  'n3 installed a snapshot up to index 1, which has x = 1, but afterwards it has no x': [
+    ...compacted,
+    install,
+    snapshotOf('n3', 1, {}),
+  ],
+  'n3 restarted from a snapshot up to index 1, which has x = 1, but afterwards it has no x': [
+    ...compacted,
+    install,
+    restart('n3'),
+    snapshotOf('n3', 1, {}),
+  ],
+  'n3 installed a snapshot up to index 1, which covers SET x 1, and later applied that command again':
+    [
+      ...compacted,
+      install,
+      deliver('n3', 'n1', 'InstallSnapshotReply'),
+      ...secondWrite,
+      ...repeat,
+      heartbeatAt('n1'),
+      sendAppend('n1', 'n3'),
+      snapshotOf('n3', 3, { x: '1' }),
+    ],
+  'n3 has a snapshot up to index 1, but its commitIndex is 0': [
+    ...compacted,
+    slipping(install, { reports: { commitIndex: 0 } }),
+    crashOf('n3'),
+  ],
+  'n1 set nextIndex[n3] to 0': [
+    ...elected,
+    slipping(heartbeatAt('n1'), { reports: { nextIndex: { n1: 0, n2: 1, n3: 0 } } }),
+    crashOf('n1'),
+  ],
+  'n1 sent n2 leaderCommit 1, but its commitIndex is 0': [
+    ...elected,
+    slipping(heartbeatAt('n1'), { sends: { leaderCommit: 1 } }),
+    slipping(sendAppend('n1', 'n2'), { fault: 'crash' }),
+  ],
+};
+
+for (const [cause, scenario] of Object.entries(causes)) {
+  test(`the grader gives as the likely cause that ${cause}`, () => {
+    const { records, harms } = runScenario(scenario);
+    assert.equal(harms[0] && likelyCause(records, harms[0])?.text, `${cause}.`);
+  });
+}

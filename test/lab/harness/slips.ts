@@ -7,6 +7,7 @@ import {
   type LabEntry,
   type LabInput,
   type LabStep,
+  type LabTask,
   type ProgramFault,
   runTask,
 } from '../../../src/lab/harness/index.js';
@@ -58,13 +59,21 @@ function answerWith(slip: Slip, nodes: CountedNodes, input: LabInput): LabAnswer
   return { messages, done: { ...right.done, ...reports } as DoneBody, stderr };
 }
 
-export function runScenario(scenario: Scenario, size = 3): JudgedRun {
-  const nodes = new CountedNodes(SnapshotRaft);
-  const run = new JudgedRun(size, 1);
+interface Playable {
+  start(): LabTask<unknown>;
+  take(step: LabStep): LabTask<unknown>;
+}
+
+export function play(scenario: Scenario, run: Playable, nodes: CountedNodes): void {
   nodes.run(run.start());
   for (const { slip = {}, ...step } of scenario) {
     const slips = [slip];
     runTask(run.take(step), (input) => answerWith(slips.pop() ?? {}, nodes, input));
   }
+}
+
+export function runScenario(scenario: Scenario, size = 3): JudgedRun {
+  const run = new JudgedRun(size, 1);
+  play(scenario, run, new CountedNodes(SnapshotRaft));
   return run;
 }

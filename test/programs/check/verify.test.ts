@@ -10,6 +10,7 @@ import {
   nullReply,
   type Reply,
 } from '../../../src/core/base/index.js';
+import { ClientConnection } from '../../../src/node/client/index.js';
 import { NodeReader } from '../../../src/programs/check/node-reader.js';
 import { stressEntries } from '../../../src/programs/check/stress-entries.js';
 import type { StressProgress } from '../../../src/programs/check/stress-progress.js';
@@ -190,4 +191,7 @@ test('a node is read field by field, again after it has hung up, and for at most
     message: 'n1 did not answer DBSIZE within 30 s: BUSY now',
   });
   assert.equal(clock.nowMs, 50_000);
+  const close = t.mock.method(ClientConnection.prototype, 'close');
+  reader.close();
+  assert.equal(close.mock.callCount(), 1);
 });
