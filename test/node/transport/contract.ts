@@ -91,7 +91,7 @@ async function checkEntrySize({ b, fromA }: Pair, bytes: number): Promise<void> 
   await b.receivedTerm(2);
 }
 
-async function checkLargeBatch({ b, fromA }: Pair): Promise<void> {
+async function checkLargeBatch({ a, b, fromA, fromB }: Pair): Promise<void> {
   // Let the handshake finish first. On a busy machine, it could time out while the batch is encoded.
   fromA.send([vote(1)]);
   await b.receivedTerm(1);
@@ -99,6 +99,10 @@ async function checkLargeBatch({ b, fromA }: Pair): Promise<void> {
   const sent = [append(4 * mebibyte, 1), append(3 * mebibyte, 2), append(64 * mebibyte, 3)];
   fromA.send(sent);
   assert.deepEqual(await b.received(3), sent);
+  // Wait for a reply, as a leader does. On Windows, the batch can arrive before the sender learns that its queue has
+  // emptied, and a full queue drops messages.
+  fromB.send([vote(3, receiver, sender)]);
+  await a.receivedTerm(3);
   fromA.send([vote(4)]);
   await b.receivedTerm(4);
 }
