@@ -216,6 +216,21 @@ const verdicts: Record<string, readonly [Scenario, ...harms: string[]]> = {
   'a replaced leader that lacks a later write': [
     [...replaced, setAt('n2', '1'), sendAppend('n2', 'n3')],
   ],
+  'a follower that lacks a write of its term, beside a replaced leader': [
+    [...replaced, setAt('n2', '1'), sendAppend('n2', 'n3'), reportedBy('n3', logFrom(1))],
+  ],
+  'the loss of a read that was answered before its commit': [
+    [...elected, slipping(getAt('n1'), { serves: ['c1'] }), ...electWith('n2', 'n3')],
+  ],
+  'a crash after another violation': [
+    [
+      ...elected,
+      slipping(timeoutAt('n3'), { reports: { role: 'leader' } }),
+      slipping(getAt('n2'), { fault: 'crash' }),
+    ],
+    'election-safety: n1 and n3 both became leader of term 1.',
+    'program: n2 broke down.',
+  ],
   'another command that is applied': [
     [...written, reportedBy('n3', { ...logFrom(1, entryOf(7)), lastApplied: 1 })],
     `state-machine-safety, lost write: n3 applied SET x 7 (term 1) in place of ${firstWrite}.`,
