@@ -371,3 +371,20 @@ test('a Lua script is aborted despite pcall when it exceeds a resource limit tha
     assert.equal(node.machine.store.has('written'), !isOurs, text);
   }
 });
+
+test('a rollback restores collections that have changed since a snapshot began, and leaves the snapshot intact', () => {
+  const writes = (n: number) =>
+    [`rpush l ${n}`, `sadd s ${n}`, `hset h ${n} v`, `zadd z 1 ${n}`, `xadd x ${n} a b`].map(
+      (line) => line.split(' '),
+    );
+  const node = new Node();
+  for (const words of writes(1)) node.run(words);
+  const atStart = stateOf(node.machine);
+  const snapshot = node.machine.beginSnapshot();
+  node.run(forms.script(['return', ...counted(writes(2))]));
+  const sizes = () =>
+    ['llen l', 'scard s', 'hlen h', 'zcard z', 'xlen x'].map((line) => node.run(line.split(' ')));
+  assert.match(node.run(forms.script(['messages', ...counted(writes(3))])), /nothing was changed/);
+  assert.deepEqual(sizes(), Array(5).fill('(integer) 2'));
+  assert.deepEqual(stateOf(restore(slicesOf(snapshot, 4096))), atStart);
+});

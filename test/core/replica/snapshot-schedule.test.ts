@@ -76,3 +76,17 @@ test('a snapshot that the disk has dropped is due again after five election time
   assert.equal(schedule.isDue(raftAt(40), machineOf()), true);
   assertDueFrom(40 + pauseMs, (nowMs) => !schedule.isPostponed(raftAt(nowMs)));
 });
+
+test('under steady writes, each snapshot waits for as long a log as the first did', () => {
+  const stepBytes = logBytes / 32;
+  const schedule = scheduleWith(stepBytes);
+  const dueSteps: number[] = [];
+  for (let step = 1; step <= 100; step += 1) {
+    if (schedule.isDue(raftAt(step * pauseMs), machineOf())) {
+      dueSteps.push(step);
+      schedule.restart();
+    }
+    grow(schedule, stepBytes);
+  }
+  assert.deepEqual(dueSteps, [32, 64, 96]);
+});

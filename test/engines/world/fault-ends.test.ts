@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { DiskFault } from '../../../src/core/control/index.js';
 import { createWorld, type World } from '../../../src/engines/world/index.js';
+import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.js';
 
 const hang: DiskFault = { type: 'slow', delayMs: 60_000 };
 
@@ -70,4 +71,31 @@ test('after a slow link is healed, new messages do not wait for the delayed ones
   const write = world.request('leader', 'SET a 1');
   world.advance(200);
   assert.equal(write.state, 'done');
+});
+
+test('a paused node that is killed and restarted runs again, without the requests that waited for it', () => {
+  const world = createWorld({ nodes: 1 });
+  world.advance(1000);
+  world.act({ type: 'pause', target: 'n1' });
+  world.request('n1', 'SET before 1');
+  world.advance(100);
+  world.act({ type: 'kill', target: 'n1' });
+  world.act({ type: 'restart', target: 'n1' });
+  world.advance(1000);
+  const write = world.request('n1', 'SET after 1');
+  world.advance(200);
+  assert.deepEqual(
+    [world.view.nodes[0]?.state, write.state, keysOf(world, 'n1')],
+    ['running', 'done', ['after']],
+  );
+});
+
+test('a simulated node keeps nothing but its disk when it dies', () => {
+  const node = new VirtualNode(0, noMembers);
+  const fresh = { ...node };
+  Object.assign(node, { replica: {}, busyUntilMs: 500, tickAtMs: 100, hasMore: true });
+  node.offer({ type: 'tick' });
+  node.die();
+  assert.deepEqual({ ...node }, { ...fresh, life: 1 });
+  assert.deepEqual([node.hasInput, node.offer({ type: 'tick' })], [false, true]);
 });

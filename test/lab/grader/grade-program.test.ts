@@ -94,6 +94,10 @@ test("stages are graded in the lab's order up to the first failure, which is sho
   assert.equal(grade.failure.cause?.step, 2);
 });
 
+test('a seed of 0 is not replaced by the default seed', async (t) => {
+  assert.equal((await graderOf(t)(PaperRaft, { stages: ['election'], seed: 0 })).seed, 0);
+});
+
 test('a failure is saved, is replayed in place of the trials, and is deleted once the stage passes', async (t) => {
   const [grade, failuresDir] = [graderOf(t), join(temporaryFolder(t), 'failures')];
   const first = await grade(Forgetful, { failuresDir });

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { failureOfRun } from '../../../src/lab/grader/diagnosis.js';
+import { replayOnProgram } from '../../../src/lab/grader/index.js';
 import {
   type AppendEntriesBody,
   cutSentences,
@@ -18,10 +19,11 @@ import {
   warningLines,
   withNeedOfCut,
 } from '../../../src/lab/harness/index.js';
+import { runInProcess } from '../grader/in-process.js';
 import { NoOpRaft } from './correct-variants.js';
 import { CountedNodes, searchStage } from './counted-nodes.js';
 import { assertBlameless } from './search-checks.js';
-import { electWith, runSteps, sendAppend, setAt } from './short-steps.js';
+import { electWith, restart, runSteps, sendAppend, setAt } from './short-steps.js';
 
 type Sent = Parameters<PaperRaft['send']>;
 
@@ -87,6 +89,34 @@ test('a failure that needs a cut message says so below the guarantee, and how a 
     failureLines(nodesOfClass(ConfirmsLastIndex)(withNeedOfCut(found))).join('\n'),
     /^Broken: .*\n.*\n {2}This run needs a message that the lab cut short, in step \d+\..*\n.*n2 would have to send entries only up to index 1, and not up to index 2\.\n.*"wholeMessages": true/m,
   );
+});
+
+test('the replay of a scenario mentions a cut message only if the failure needs it', async (t) => {
+  let Replayed: LabNodeClass = PaperRaft;
+  runInProcess(t, () => new CountedNodes(Replayed));
+  const replay = async (NodeClass: LabNodeClass, steps: readonly LabStep[]) => {
+    Replayed = NodeClass;
+    const trace = { nodes: 3, seed: 1, steps };
+    const { failure } = await replayOnProgram({ command: ['in-process'], trace });
+    return failure?.lines.join('\n') ?? 'passed';
+  };
+  assert.match(
+    await replay(ConfirmsLastIndex, needsCut),
+    /This run needs a message that the lab cut/,
+  );
+  const votesTwice = [
+    ...electWith('n2', 'n3'),
+    restart('n1'),
+    restart('n3'),
+    ...electWith('n1', 'n3'),
+  ];
+  const report = await replay(raftWithout['persistent-vote'], [
+    ...twoWrites,
+    firstEntry,
+    ...votesTwice,
+  ]);
+  assert.match(report, /cut short.*Broken: Election Safety/s);
+  assert.doesNotMatch(report, /This run (needs|has) a message/);
 });
 
 test('a report has no cut if the leader has itself sent a message with just those entries', () => {

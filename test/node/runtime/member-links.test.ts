@@ -105,3 +105,15 @@ test('a node opens a return connection when a non-member connects, but does not 
   links.handlePeerConnected(n3, at(7));
   assert.deepEqual(take(), ['link n3 b:7', 'stop n3']);
 });
+
+test('a peer that comes back on other ports is known only by the addresses that it announced last', () => {
+  const { configure, links, take, resp, http } = start();
+  configure({ n2: 'a:2' });
+  take();
+  for (const port of [7, 8, 7]) {
+    links.handlePeerConnected(n2, at(port));
+    assert.deepEqual(take(), [`link n2 b:${port} a:2`]);
+    const raft = links.members[0]?.addresses[0];
+    assert.deepEqual({ raft, resp: resp.get(n2), http: http.get(n2) }, at(port));
+  }
+});

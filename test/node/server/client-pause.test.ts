@@ -77,6 +77,32 @@ test('CLIENT PAUSE replies only after in-flight writes have finished', async (t)
   assert.deepEqual([await own.value(), await own.ask('get a')], ['+OK', '1']);
 });
 
+test('a connection counts exactly the commands in flight, whatever it has run before', async (t) => {
+  const { node, own } = await start(t);
+  const [connection] = [...node.service.connections] as [Connection];
+  const pending = () => [connection.readsPending, connection.writesPending];
+  for (const lines of [
+    ['set a 1', 'get a', 'ping', 'incr a'],
+    ['rpush l x y', 'blpop l 0', 'blmove l m left left 0'],
+    ['blpop none 0.001'],
+    ['xadd x 1 a b', 'xread block 0 streams x 0', 'xread block 1 streams x $'],
+    ['lpush a x', 'llen a', 'blpop a 0', 'set', 'nonsense'],
+    ['watch a', 'multi', 'get a', 'blpop none 0', 'exec'],
+    ['multi', 'get a', 'exec', 'multi', 'set a 2', 'discard'],
+    ['eval return(1) 0', 'eval_ro return(1) 0', 'publish news x', 'wait 0 0'],
+  ]) {
+    own.send(...lines);
+    await own.values(lines.length);
+    assert.deepEqual(pending(), [0, 0], lines.join(', '));
+  }
+  node.isDiskWorking = false;
+  own.send('set a 3');
+  await node.until(() => connection.writesPending > 0);
+  assert.deepEqual(pending(), [0, 1]);
+  node.resumeDisk();
+  assert.equal(await own.value(), '+OK');
+});
+
 test('CLIENT PAUSE replies when its timeout expires, even if a write is still in flight', async (t) => {
   const { node, own, other } = await start(t);
   node.isDiskWorking = false;

@@ -51,7 +51,7 @@ test('a check shows three warnings at most, and does not repeat the cause of its
 });
 
 test('a node that exits at once fails the check, which prints the command to repeat it with the same options', async (t) => {
-  const flags = '--stage replication --seed 7 --strict --timeout 60 --no-save --';
+  const flags = '--stage replication --seed 0 --strict --timeout 60 --no-save --';
   const { code, stdout } = await programInProcess(t).run(
     'lab',
     'check',
@@ -60,7 +60,7 @@ test('a node that exits at once fails the check, which prints the command to rep
     '--version',
   );
   assert.equal(code, 1);
-  assert.match(stdout, /^Checking .*, with seed 7\.\nreplication +FAILED\n/);
+  assert.match(stdout, /^Checking .*, with seed 0\.\nreplication +FAILED\n/);
   assert.doesNotMatch(stdout, /time limit|To watch it/);
   assert.ok(stdout.includes(` lab check ${flags} `), stdout);
 });

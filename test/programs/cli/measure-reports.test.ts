@@ -117,7 +117,7 @@ test('`check` ends its load at Ctrl-C, judges what it has, and writes the histor
   await cluster.waitForReady();
   const file = join(program.home, 'history');
   const check = program.start(
-    ...'check --attach --json --faults none --seed 7 --clients 2 --history'.split(' '),
+    ...'check --attach --json --faults none --seed 0 --clients 2 --history'.split(' '),
     file,
   );
   await eventually(() => (cluster.status().nodes[0]?.commitIndex ?? 0) > 20).finally(
@@ -127,7 +127,7 @@ test('`check` ends its load at Ctrl-C, judges what it has, and writes the histor
   const { seed, seconds, clients, faults, verdict } = JSON.parse(stdout);
   assert.deepEqual(
     [code, seed, seconds, clients, faults, verdict],
-    [0, 7, 30, 2, {}, 'linearizable'],
+    [0, 0, 30, 2, {}, 'linearizable'],
   );
   const history = linesOf(readFileSync(file, 'utf8')).map((line) => JSON.parse(line));
   assert.ok(history.length > 10 && history.every(({ key }) => key.startsWith('check:')));
@@ -221,6 +221,7 @@ test('`check` exits with 1 if reads return what nobody wrote or a node crashes, 
     const outcome = await check.interrupt();
     mock.restore();
     assert.ok(outcome.stdout.includes(`\nverdict: ${verdict}`), outcome.stdout + outcome.stderr);
+    assert.match(outcome.stdout, /^seed 7: /m);
     assert.deepEqual([outcome.code, cluster.isClosed], [code, true]);
   }
 });

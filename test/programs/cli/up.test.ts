@@ -98,3 +98,14 @@ test('`bench`, `stress` and `check` start a cluster that flushes, on free ports 
     });
   }
 });
+
+test('`up` does not replace an option of 0 by its default', async (t) => {
+  const { cluster } = fakeCluster(clusterView(nodeView('n1')));
+  const { mock } = t.mock.method(LocalCluster, 'start', async (_: ClusterOptions) => cluster);
+  const flags = '--transport tcp --port 0 --raft-port 0 --http-port 0 --speed 0 --wait-timeout 0';
+  const { output, interrupt } = programInProcess(t).start('up', ...flags.split(' '));
+  await eventually(() => output.stderr).finally(interrupt);
+  assert.match(output.stderr, /after 0 s /);
+  const { port, raftPort, httpPort, speed } = mock.calls[0]?.arguments[0] ?? {};
+  assert.deepEqual([port, raftPort, httpPort, speed], [0, 0, 0, 0]);
+});

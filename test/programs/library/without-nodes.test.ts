@@ -3,12 +3,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Intent, NodeView } from '../../../src/core/control/index.js';
-import { Board, type LocalCluster } from '../../../src/engines/cluster/index.js';
+import { Board, ControlClient, type LocalCluster } from '../../../src/engines/cluster/index.js';
 import { ownThread } from '../../../src/engines/cluster/joined-threads.js';
 import { type FaultEnd, ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.js';
 import { Cluster } from '../../../src/programs/library/cluster.js';
+import * as deprecated from '../../../src/programs/library/deprecated.js';
 import { eventStream } from '../../../src/programs/library/event-stream.js';
 import { FaultWarnings } from '../../../src/programs/library/fault-warnings.js';
+import { exampleEvent } from '../../core/control/example-events.js';
 import { clusterView, nodeView } from '../../core/control/fixtures.js';
 import {
   cutLink,
@@ -18,8 +20,10 @@ import {
   n2,
   n3,
   reporting,
+  setVariable,
   stub,
 } from '../../engines/cluster/fakes.js';
+import { temporaryFolder } from '../../helpers/resources.js';
 
 function libraryOn(view = clusterView(), access = {}) {
   const fake = fakeCluster(view, { restoreDefaultUser: async () => true });
@@ -186,4 +190,67 @@ test('every wait method accepts a plain number as its timeout in milliseconds', 
   for (const wait of ['leader', 'waitForLeader', 'waitForQuorum', 'waitForReady'] as const) {
     await assert.rejects(cluster[wait](10), timedOut);
   }
+});
+
+test("the deprecated ControlServer keeps a cluster's record only if it is told to", async (t) => {
+  setVariable(t, 'LETO_CLUSTER_HOME', temporaryFolder(t, 'h'));
+  for (const [name, keepsRecord] of [
+    ['kept', true],
+    ['gone', false],
+  ] as const) {
+    const server = await deprecated.ControlServer.take(name, () => {});
+    await server.serve(libraryOn().cluster).finally(() => server.release(keepsRecord));
+    assert.equal((await deprecated.readHomeRecord(name)) !== null, keepsRecord, name);
+  }
+  assert.deepEqual(await deprecated.knownNames(), ['kept']);
+  await deprecated.forgetCluster('kept');
+  assert.deepEqual(await deprecated.knownNames(), []);
+});
+
+test('the deprecated ControlClient passes on each call with its arguments, and returns the answer', async (t) => {
+  const inner = stub<ControlClient>({});
+  t.mock.method(ControlClient, 'connect', async () => inner);
+  const client = await deprecated.ControlClient.connect('old');
+  const listener = () => {};
+  for (const [name, args, answer] of [
+    ['status', [], 'the status'],
+    ['waitForReady', [70], 'the status'],
+    ['events', [listener], 'the events'],
+    ['ask', [{ type: 'log', node: 'n2' }], 'the log'],
+    ['lines', ['n2', listener], 'the lines'],
+    ['dispatch', [{ type: 'heal' }], undefined],
+    ['untilClosed', [], undefined],
+    ['down', [], undefined],
+    ['close', [], undefined],
+  ] as const) {
+    const method = t.mock.fn(async () => answer);
+    Object.assign(inner, { [name]: method });
+    assert.equal(await Reflect.apply(client[name], client, args), answer, name);
+    assert.deepEqual(
+      method.mock.calls.map((call) => call.arguments),
+      [args],
+      name,
+    );
+  }
+});
+
+test('the deprecated methods of a cluster act, wait, and listen until they are told to stop', async (t) => {
+  const { cluster, board, orders } = libraryOn();
+  await cluster.dispatch({ type: 'pause', target: 'n2' });
+  assert.deepEqual(
+    orders.map(({ type }) => type),
+    ['pause'],
+  );
+  const { mock } = t.mock.method(cluster, 'waitFor', async () => {});
+  await cluster.waitUntil(Boolean, 70, 'luck');
+  assert.deepEqual(mock.calls[0]?.arguments, [Boolean, { timeoutMs: 70, what: 'luck' }]);
+  const heard: string[] = [];
+  const stops = [
+    cluster.onEvent(({ event }) => heard.push(event)),
+    cluster.onChange(() => heard.push('change')),
+  ];
+  board.record(n1, exampleEvent('crashed'));
+  for (const stop of stops) stop();
+  board.record(n1, exampleEvent('killed'));
+  assert.deepEqual(heard.sort(), ['change', 'crashed']);
 });

@@ -494,3 +494,20 @@ test('a lesson explains why there is no leader, or who does not follow it', () =
   for (const [sentence, state, text] of cases)
     assert.equal(parseCondition(sentence, () => {})(sceneOf(state)).text, text);
 });
+
+test('a condition about a command that was written twice judges and cites the later entry', () => {
+  const twice = (state: string) =>
+    sceneOf(clusterView(), { entries: [entry(4, 1, 'SET a 1'), entry(9, 2, 'SET a 1', state)] });
+  for (const [words, holdsOnceAppended] of [
+    ['is committed', false],
+    ['is applied on n2', false],
+    ['is applied on all nodes', false],
+    ['is in the log of n2', true],
+    ['is in the log of 3 nodes', true],
+  ] as const) {
+    const condition = parseCondition(`\`SET a 1\` ${words}`, () => {});
+    const [appended, applied] = [condition(twice('appended')), condition(twice('applied'))];
+    assert.deepEqual([appended.holds, applied.holds], [holdsOnceAppended, true], words);
+    assert.match(applied.text, /at index 9 in term 2/);
+  }
+});

@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { nodeId } from '../../../src/core/control/index.js';
 import type { DeskState, LessonCard } from '../../../src/screens/lesson/index.js';
+import { type Direction, momentOf, stepStartOf } from '../../../src/screens/picture/index.js';
 import { nodeWith, viewOf } from '../picture/made-up.js';
 import { withLivePage } from './live-page.js';
 import { all, styleOf } from './reading.js';
@@ -200,3 +202,24 @@ test("a viewer's page joins under the name that it has stored, and can vote but 
     },
     { mayAct: false },
   ));
+
+test('each label of a step appears exactly once, whether the picture shows nodes, logs or both', () => {
+  const view = viewOf([nodeWith(1, '22|', { role: 'leader' }), nodeWith(2, '22|')]);
+  const [n1, n2] = [nodeId('n1'), nodeId('n2')];
+  const pointers: Direction['pointers'] = [
+    { type: 'nodes', nodes: [n1], label: 'n1 leads' },
+    { type: 'nodes', nodes: [n1, n2], label: 'both nodes' },
+    { type: 'entries', from: 1, to: 1, nodes: [n2], label: 'an entry of n2' },
+    { type: 'entries', from: 2, to: 2, nodes: [n1, n2], label: 'a shared entry' },
+  ];
+  const step = { pointers, moment: momentOf(view), start: stepStartOf(view) };
+  const labels = pointers.map(({ label }) => label).sort();
+  return withLivePage(view, async (user, server) => {
+    for (const [subject, ...layers] of [['stage'], ['stage', 'logs'], ['logs']] as const) {
+      await server.say(
+        stateWith({ direction: { ...step, subject, layers } }, { isDirected: true }),
+      );
+      assert.deepEqual(user.texts('.slide-label').sort(), labels);
+    }
+  });
+});

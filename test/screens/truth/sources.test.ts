@@ -212,3 +212,31 @@ test('the page spells out a character that would reverse the direction of a text
     await pass(1);
     assert.match(place.textContent, /^a[ -~]*202e[ -~]*b\nc$/i);
   }));
+
+test('a link comes with advice exactly if it is local, too long for mail, or could not be copied', async () => {
+  const [hosted, local] = ['https://school.example/', 'http://localhost/'];
+  for (const [address, length, mayCopy, advice] of [
+    [hosted, 2000, true, []],
+    [hosted, 2001, true, ['Link copied', 'It has 2,001 characters,']],
+    [hosted, 100, false, ['Copy this link']],
+    [local, 100, true, ['Link copied', 'It works only on this device.']],
+  ] as const) {
+    await withTab('reduced', async (tab) => {
+      const user = new User(tab);
+      const write = async () => assert.ok(mayCopy, 'the browser refuses');
+      tab.define({
+        location: { href: address },
+        navigator: { clipboard: { write } },
+        ClipboardItem: class {},
+      });
+      const fragment = async () => '#'.padEnd(length - address.length, 'x');
+      await tab.render('panels/copy-link', 'CopyLink', { fragment, onProblem: assert.fail });
+      await user.wait();
+      await user.click('Copy link');
+      assert.deepEqual(user.texts('dialog[open] h2, dialog[open] b'), advice);
+      assert.equal(user.texts('button')[0], advice.length === 0 ? 'Copied' : 'Copy link');
+      await user.wait(2000);
+      assert.equal(user.texts('button')[0], 'Copy link');
+    });
+  }
+});

@@ -1,13 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { LetoError } from '../../../src/core/base/errors.js';
 import type { Question } from '../../../src/core/control/index.js';
+import { Controls } from '../../../src/screens/tui/input/controls.js';
 import { columnsMin, rowsMin } from '../../../src/screens/tui/layout/layout.js';
 import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import {
   change,
   crash,
   deadLeader,
+  FakeCluster,
   healthy,
   makeEvent,
   makeReport,
@@ -275,6 +278,29 @@ test('a typed command is sent to the selected node and its reply shown', async (
   assert.match(shown.screen(), /╭ Client/);
   assert.deepEqual(shown.cluster.commands, [['n2', ['set', 'a', 'b c']]]);
   shown.close();
+});
+
+test('late replies join their own commands among the last 100, and undo nothing that was typed meanwhile', async (t) => {
+  const cluster = new FakeCluster(healthy());
+  const answers: (() => void)[] = [];
+  cluster.reply = ({ text }) =>
+    new Promise((resolve) => answers.push(() => resolve({ lines: [text], isFailure: false })));
+  const options = { cluster, sendCommand: cluster.sendCommand, quitMode: 'stop' } as const;
+  const controls = new Controls(options, { redraw() {}, suspend() {}, quit() {} });
+  t.after(() => controls.stop());
+  const commands = Array.from({ length: 102 }, (_, at) => `n1> get ${at}`);
+  for (const command of commands) {
+    controls.paste(`:${command}`);
+    controls.press(['Enter']);
+  }
+  controls.press(['j', ':', 'g']);
+  const before = controls.current();
+  for (const answer of answers.toReversed()) answer();
+  await nextTurn();
+  const transcript = commands
+    .slice(2)
+    .map((command) => ({ command, reply: [command], isFailure: false }));
+  assert.deepEqual(controls.current(), { ...before, transcript });
 });
 
 test('pressing x does not kill the selected node while a full-screen panel hides that node', async () => {
