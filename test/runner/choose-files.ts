@@ -30,9 +30,14 @@ const longFolders = [
   'server',
   'tui',
   'sim',
+  'truth',
   'e2e',
   'web',
   'docs',
+  'harness',
+  'lesson',
+  'picture',
+  'runner',
 ];
 
 export class UnknownName extends Error {}

@@ -137,10 +137,11 @@ export function killAll(): void {
 
 function startTests(files: readonly string[], rules: FileRules): ChildProcess {
   const compiled = files.map((file) => resolve('dist/test', file.replace(/ts$/, 'js')));
+  const isQuick = files.every((file) => tierOf(file) === 'quick');
   const flags = [
     `--test-reporter=${reporter}`,
     ...(files.every(isCpuBound) ? fastHeapFlags : []),
-    ...(files.every((file) => tierOf(file) === 'quick') ? shortRunFlags : []),
+    ...(isQuick ? shortRunFlags : []),
     ...(rules.nodeFlags ?? []),
   ];
   const env = { ...process.env, ...rules.env };
@@ -150,6 +151,8 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
       ...env,
       // NODE_OPTIONS also applies to the processes that the tests start.
       NODE_OPTIONS: `${env.NODE_OPTIONS ?? ''} --disable-warning=ExperimentalWarning`.trim(),
+      // Every Node process would parse these certificates as it starts, and quick tests reach no other host.
+      ...(isQuick && { NODE_EXTRA_CA_CERTS: undefined }),
       NODE_TEST_CONTEXT: undefined,
       TEST_EXIT_MS_MAX: rules.exitMsMax?.toString(),
       TEST_OWNER_PID: String(process.pid),
