@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { crc32c } from '../../../src/core/base/crc.js';
 import { listen } from '../../../src/node/platform/index.js';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
+import { LetoNodes, LetoProcess } from '../../helpers/leto.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { cannotMount, mount } from '../../helpers/small-disk.js';
 
@@ -129,19 +129,14 @@ test('a node with a full disk exits with a one-line error, and the other two kee
   const ended = third.ended().finally(() => {
     isFull = true;
   });
-  // Send the write to every node, because on a busy machine the leader may have changed.
-  const isWritten = async (value: string) => {
-    const asked = [1, 2, 3].map((number) => nodes.ask(number, 'set', 'a', value).catch(() => null));
-    return (await Promise.all(asked)).includes('OK');
-  };
   const value = 'x'.repeat(100_000);
-  for (let at = 0; at < 500 && !isFull; at += 1) await isWritten(value);
+  for (let at = 0; at < 500 && !isFull; at += 1) await nodes.command(1, 'set', 'a', value);
   assert.equal(await ended, 1);
   assert.match(
     third.log,
     /^leto: the disk failed a write to .*[Nn]o space left on device.*free some space/m,
   );
-  await until(() => isWritten('on'));
+  await nodes.command(1, 'set', 'a', 'on');
   await nodes.waitForReply(2, 'on', 'get', 'a');
 });
 
