@@ -124,12 +124,9 @@ test('the fuzzer has a grammar for every command', () => {
 for (const { number } of allRuleSets)
   test(`a state machine restored from a snapshot behaves like the original under random commands (state machine version ${number})`, () => {
     const accepted = new Set<string>();
-    // The versions share most of their code, so the older ones run fewer cases, and each has its own seeds.
-    const age = allRuleSets.length - number;
-    const roundsMax = age === 0 ? 10 * casesEach : casesEach / 4;
-    let seed = firstSeed + 1000 * age;
+    let seed = firstSeed;
     // Some commands rarely succeed, so continue until each has succeeded once, up to a limit.
-    for (let round = 0; round < roundsMax; round += 1) {
+    for (let round = 0; round < 10 * casesEach; round += 1) {
       if (round >= casesEach && accepted.size === names.length) break;
       for (const [store, keysInOneMapMax] of Object.entries(stores)) {
         try {
@@ -140,7 +137,6 @@ for (const { number } of allRuleSets)
         seed += 1;
       }
     }
-    if (age > 0) return;
     assert.deepEqual(
       names.filter((name) => !accepted.has(name)),
       [],

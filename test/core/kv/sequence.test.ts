@@ -84,7 +84,7 @@ test('a Sequence and each copy made by fork() behave like independent arrays', (
       }
       for (const pair of copies) pair.check();
     }),
-    { numRuns: 200 },
+    { numRuns: 500 },
   );
 });
 

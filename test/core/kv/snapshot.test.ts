@@ -45,7 +45,7 @@ test('a snapshot is unaffected by writes applied while it is being taken', () =>
       assert.deepEqual(stateOf(restore(slices)), expected);
       assert.deepEqual(stateOf(machine), stateOf(twin));
     }),
-    { numRuns: 400 },
+    { numRuns: 1000 },
   );
 });
 

@@ -80,7 +80,7 @@ for (const rules of allRuleSets.map(withLowLimits)) {
 
   test(`random scripts behave the same on a reused Lua engine as on a fresh one (state machine version ${rules.number})`, () => {
     const prng = new Prng(Number(process.env.SEED ?? 1) + 1000 * rules.number);
-    compareWithNewEngines(rules, Array.from({ length: 15 }, () => drawCase(prng, 300)).flat());
+    compareWithNewEngines(rules, Array.from({ length: 50 }, () => drawCase(prng, 300)).flat());
   });
 }
 

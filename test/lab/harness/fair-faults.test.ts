@@ -143,7 +143,7 @@ test('a warning about a step with a cut message says how to turn cuts off', () =
 test('a node that declares wholeMessages gets no cut, in a replay or in the search, and so no false verdict', () => {
   assert.equal(reportOn(withWholeMessages(ConfirmsLastIndex), needsCut), 'passed');
   for (const Base of [ConfirmsLastIndex, CarriesOwnEntries]) {
-    for (let seed = 1; seed <= 20; seed += 1)
+    for (let seed = 1; seed <= 40; seed += 1)
       assertBlameless(withWholeMessages(Base), 'persistence', seed);
   }
 });

@@ -290,7 +290,7 @@ test('a data folder whose deletion was interrupted opens without a damage error'
 
 test('a process that is killed while it writes loses no confirmed write', async (t) => {
   const options = dataOptions(nodeFolder(t));
-  for (let round = 1; round <= 3; round += 1) {
+  for (let round = 1; round <= 8; round += 1) {
     const writer = startWriter(t, options);
     let confirmed = 0;
     writer.on('message', (index: number) => {

@@ -74,7 +74,7 @@ for (const verbs of [
   ['transfer n2', 'remove n2'],
 ]) {
   test(`after "${verbs.join('" and "')}", the story and the timeline agree with the nodes in every frame`, () => {
-    for (const seed of [1, 3, 4, 5, 6]) {
+    for (let seed = 1; seed <= 8; seed++) {
       const page = new Dashboard(5, seed);
       page.isWriting = seed % 2 === 0;
       if (seed % 3 === 0) page.act('align');
@@ -98,7 +98,7 @@ test('the story of a failover gains each line when the picture shows it', () => 
 });
 
 test('under load, the count of writes matches the drawn log, and stays close behind the cluster', () => {
-  for (let seed = 1; seed <= 3; seed++) {
+  for (let seed = 1; seed <= 5; seed++) {
     const page = new Dashboard(3, seed);
     page.isWriting = true;
     page.watch(8000, () => {
