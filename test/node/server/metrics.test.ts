@@ -85,7 +85,9 @@ test('each scrape shows the current role, and durations in seconds', async (t) =
     pass(100);
   }
   for (const requests of [[other], [other, sampled], [sampled]]) {
-    metrics.requestsAnswered(requests.map((request) => ({ request, outcome: okReply })));
+    metrics.requestsAnswered(
+      requests.map((request) => ({ request, outcome: okReply, index: null })),
+    );
     pass(50);
   }
   metrics.observeSync(4);
