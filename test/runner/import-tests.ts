@@ -10,14 +10,17 @@ await import(lifeline.href);
 process.env.TEST_OWNER_PID = String(process.pid);
 process.env.NODE_OPTIONS += ` --require ${JSON.stringify(fileURLToPath(lifeline))}`;
 
-// The real timer, taken before a test mocks it.
-const { setTimeout } = globalThis;
+// The real timers, taken before a test mocks them.
+const { setImmediate, setTimeout } = globalThis;
 const exitMsMax = Number(process.env.TEST_EXIT_MS_MAX);
 let currentFile = 0;
 const openHandles = trackHandles(() => currentFile);
 
 for (const [at, file] of process.argv.slice(2).entries()) {
   if (at > 0) await test(nextFileTitle, () => {});
+  // The reporter needs a turn of the event loop, which synchronous tests never give it. Without one, the runner would
+  // blame an earlier file for this file's time, or for its crash.
+  await new Promise((resolve) => setImmediate(resolve));
   currentFile = at;
   process.send?.({ type: 'importing', at } satisfies Message);
   try {

@@ -150,6 +150,17 @@ test('a test file that hangs is killed and reported as failed', async (t) => {
   assert.match(output, /it hangs after 0.3 s.*\n0 passed, 1 failed/s);
 });
 
+test('a crash is blamed on its own file, even if the tests before it never waited for anything', async (t) => {
+  const crashes = "test('b', () => process.kill(process.pid, 'SIGKILL'));";
+  const output = await runWithLimits(
+    t,
+    { 'raft/a': passes.repeat(50), 'raft/b': crashes, 'raft/c': passes },
+    {},
+  );
+  assert.deepEqual(output.match(/(?<=^\d\/3 )\w+/gm), ['ok', 'FAIL', 'ok'], output);
+  assert.match(output, /\n51 passed, 1 failed/);
+});
+
 test('a process that outlives its last test fails, and the report names what holds it and the file that left it', async (t) => {
   const files = {
     'e2e/timer': "test('a', function forgetful() { setTimeout(() => {}, 600_000); });",
