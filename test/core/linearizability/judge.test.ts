@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { judge, type Operation } from '../../../src/core/linearizability/index.js';
+import { search } from '../../../src/core/linearizability/search.js';
 import { testAgainstBruteForce } from './brute-force-tests.js';
 import { append, cas, del, expiring, failed, get, incr, on, set, unknown } from './operations.js';
 
@@ -126,6 +127,27 @@ const good: readonly (readonly [name: string, history: readonly Operation[]])[] 
     'an unacknowledged write with a TTL that takes effect late and then expires',
     [unknown(expiring(set('a', 1, 2), 10, 20)), get('a', 30, 31), get(null, 32, 33)],
   ],
+  [
+    'a lock that is taken without an acknowledgement and then expires',
+    [unknown(expiring(cas(null, 'a', 'OK', 1, 2), 10, 20)), get('a', 3, 4), get(null, 12, 13)],
+  ],
+  [
+    'a write that is acknowledged at the instant its key may expire',
+    [expiring(set('a', 1, 10), 10, 20), get(null, 15, 16)],
+  ],
+  [
+    'one of two unacknowledged writes that only a compare-and-set sees',
+    [unknown(set('a', 1, 2)), unknown(set('b', 1, 2)), cas('b', 'c', 'OK', 3, 4)],
+  ],
+  [
+    'one of two unacknowledged writes that shows only by expiring',
+    [
+      set('a', 1, 2),
+      unknown(set('b', 3, 4)),
+      unknown(expiring(set('c', 3, 4), 10, 20)),
+      get(null, 21, 22),
+    ],
+  ],
 ];
 
 const bad: readonly (readonly [
@@ -138,6 +160,27 @@ const bad: readonly (readonly [
   ['a read of a value that was never written', [set('a', 1, 2), get('z', 3, 4)], [get('z', 3, 4)]],
   ['a read of a write that begins later', [get('a', 1, 2), set('a', 3, 4)]],
   ['a read of a write that failed', [failed(set('a', 1, 2)), get('a', 3, 4)], [get('a', 3, 4)]],
+  [
+    'a read of a write that fails later',
+    [failed(set('a', 1, 9)), get('a', 3, 4)],
+    [get('a', 3, 4)],
+  ],
+  [
+    'a read of a value that only ends with a written one',
+    [set('b', 1, 2), get('ab', 3, 4)],
+    [get('ab', 3, 4)],
+  ],
+  [
+    'an unacknowledged APPEND that is read and then disappears',
+    [set('a', 1, 2), unknown(append('b', '', 3, 4)), get('ab', 5, 6), get('a', 7, 8)],
+    [set('a', 1, 2), unknown(append('b', '', 3, 4)), get('ab', 5, 6), get('a', 7, 8)],
+  ],
+  ['a wrong read that takes no time', [get('z', 3, 3)], [get('z', 3, 3)]],
+  [
+    'three wrong reads, of which the first to end is reported',
+    [get('x', 1, 9), get('y', 2, 4), get('z', 3, 7)],
+    [get('y', 2, 4)],
+  ],
   [
     'a read of the old value after a read of the new one',
     [set('a', 1, 2), set('b', 3, 20), get('b', 5, 6), get('a', 7, 8)],
@@ -225,7 +268,12 @@ for (const [name, history, shown] of bad) {
     const verdict = judge(history, bounds);
     assert.ok(verdict.type === 'NOT linearizable');
     assert.equal(verdict.key, 'k');
-    assert.deepEqual(judge(history.toReversed(), bounds).type, 'NOT linearizable');
+    const reversed = judge(history.toReversed(), bounds);
+    assert.ok(reversed.type === 'NOT linearizable');
+    assert.deepEqual(
+      reversed.operations,
+      reversed.operations.toSorted((a, b) => a.startNs - b.startNs),
+    );
     if (shown) assert.deepEqual(verdict.operations, shown);
     else assert.deepEqual(judge(verdict.operations, bounds).type, 'NOT linearizable');
   });
@@ -297,6 +345,19 @@ test('the linearizability checker reaches a verdict on a history with 200 unackn
   assert.deepEqual(judge(history, bounds), { type: 'linearizable' });
   const stale = get('v0', 9000, 9001);
   assert.equal(judge([...history, stale], bounds).type, 'NOT linearizable');
+});
+
+test('of two equal writes that may have happened, the search keeps the one that ends later for a later read', () => {
+  const answered = [get('a', 3, 4), set('b', 5, 6), get('a', 7, 8)];
+  const optional = [set('a', 1, 20), set('a', 2, 4)];
+  assert.equal(search(answered, bounds, optional).verdict, 'linearizable');
+  assert.equal(search(answered, bounds, optional.slice(0, 1)).verdict, 'NOT linearizable');
+});
+
+test('concurrent operations that change nothing add one search state each', () => {
+  const idle = [get(null, 1, 9), del('0', 1, 9), cas('a', 'b', null, 1, 9)];
+  const history = [...idle, ...idle, ...idle, get('z', 10, 11)];
+  assert.deepEqual(search(history, bounds), { verdict: 'NOT linearizable', configurations: 9 });
 });
 
 testAgainstBruteForce(1 / 3);

@@ -343,6 +343,35 @@ const verdicts: Record<string, readonly [Scenario, ...harms: string[]]> = {
     ],
     `linearizability, lost write: ${unexplained}: SET x 1 at n1 was acknowledged and GET x at n3 returned nothing.`,
   ],
+  'a repeated write that takes effect twice': [
+    [
+      ...written,
+      setAt('n1', '2'),
+      sendAppend('n1', 'n2'),
+      { type: 'retry', node: 'n1', key: 'x', value: '1' },
+      sendAppend('n1', 'n2'),
+      slipping(getAt('n3'), { sends: { ok: true, value: '1' } }),
+    ],
+    `linearizability, lost write: ${unexplained}: SET x 1 at n1 was acknowledged, SET x 2 at n1 was acknowledged and GET x at n3 returned 1.`,
+  ],
+  'a wrong answer to the repeat of a read that was answered correctly': [
+    [
+      ...written,
+      getAt('n1'),
+      sendAppend('n1', 'n2'),
+      slipping({ type: 'retry', node: 'n3', key: 'x' }, { sends: { ok: true } }),
+    ],
+    `linearizability, lost write: ${unexplained}: SET x 1 at n1 was acknowledged and GET x at n3 returned nothing.`,
+  ],
+  'each violation once, however long it lasts': [
+    [
+      ...written,
+      slipping(timeoutAt('n3'), { reports: { role: 'leader' } }),
+      reportedBy('n3', { role: 'leader' }),
+    ],
+    'election-safety: n1 and n3 both became leader of term 1.',
+    `leader-completeness, lost write: n3 leads term 1 without ${firstWrite}.`,
+  ],
   'a crash, after which nothing counts': [
     [
       ...elected,
@@ -363,6 +392,20 @@ for (const [what, [scenario, ...expected]] of Object.entries(verdicts)) {
     assert.deepEqual(runScenario(withoutSlips(scenario)).harms, []);
   });
 }
+
+test('the grader reports a violation that is there from the start as step 0', () => {
+  class BornLeader extends PaperRaft {
+    override onStart() {
+      this.role = 'leader';
+    }
+  }
+  const { harms, trace } = runSteps([], BornLeader);
+  assert.deepEqual(
+    harms.map(({ step, text }) => [step, text]),
+    [[0, 'n1 and n2 both became leader of term 0.']],
+  );
+  assert.deepEqual(trace, { nodes: 3, seed: 1, steps: [] });
+});
 
 test('a change in any one part of the state of a node makes the grader check safety again', () => {
   const idle = runScenario([...elected, heartbeatAt('n1')]).records.at(-1)?.turns[0];

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import {
   type CalmStep,
   failureLines,
+  type LabCommand,
   type LabStep,
   labCommandText,
   likelyCause,
@@ -133,6 +134,42 @@ test('only running nodes must apply a write, and a stall names those that have n
   }
   const { harms } = runSteps([...written, kill('n3'), calm('write')], OnlyLeaderApplies);
   assert.equal(harms[0]?.text, 'In 5 s without faults, n2 did not apply the log up to index 2.');
+});
+
+test('a leader that ignores a repeated request is told which request it was', () => {
+  class IgnoresRepeats extends PaperRaft {
+    override onClientRequest(command: LabCommand): void {
+      if (!this.log.some((entry) => entry.command?.client === command.client))
+        super.onClientRequest(command);
+    }
+  }
+  const { harms } = runSteps([...written, calm('retry')], IgnoresRepeats);
+  assert.equal(
+    harms[0]?.text,
+    'In 5 s without faults, the leader n1 did not answer the repeated SET x 1 with ok.',
+  );
+});
+
+test('a period without faults ends at the first violation', () => {
+  class SkipsLog extends PaperRaft {
+    override onClientRequest({ client }: LabCommand): void {
+      this.send(client, { type: 'ClientReply', ok: true });
+    }
+  }
+  const { harms } = runSteps([...elected, calm('read')], SkipsLog);
+  assert.deepEqual(
+    harms.map(({ guarantee }) => guarantee),
+    ['durability'],
+  );
+});
+
+test('a leader that is gone for good is reported as such, not as an unanswered write', () => {
+  class Resigns extends PaperRaft {
+    override onClientRequest(): void {
+      this.role = 'follower';
+    }
+  }
+  assert.match(runSteps([...elected, calm('write')], Resigns).harms[0]?.text ?? '', unsteady);
 });
 
 test('half of the nodes need not make progress, but one more must', () => {

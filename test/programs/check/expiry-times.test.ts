@@ -28,7 +28,7 @@ function expiryOf(
     .filter((ms) => ms < pauseFromMs || ms >= pauseToMs)
     .map((ms) => set(`v${ms}`, ms * msNs, (ms + 1) * msNs));
   const lock: Operation = { ...set('lock', 1000 * msNs, 1001 * msNs), ttlMs };
-  const expiry = withExpiries([...others, lock], speeds, changes).at(-1)?.expiry;
+  const expiry = withExpiries([...others.toReversed(), lock], speeds, changes).at(-1)?.expiry;
   return { fromMs: (expiry?.fromNs ?? 0) / msNs, toMs: (expiry?.toNs ?? 0) / msNs };
 }
 
@@ -84,4 +84,16 @@ test('a pause of 250 ms between writes, or a stop of the clock outside the TTL, 
     expiryOf(2000, always, [0, 0], [{ fromNs: 3001 * msNs, toNs: 3101 * msNs }]).toMs,
     4101,
   );
+});
+
+test('a stop of the clock between two writes takes the whole time between them out of the TTL', () => {
+  const brief = [
+    { fromNs: 3003 * msNs, speed: 0 },
+    { fromNs: 3005 * msNs, speed: 1 },
+  ];
+  assert.equal(expiryOf(2000, [...always, ...brief]).toMs, 4011);
+});
+
+test('a write without a TTL gets no time window', () => {
+  assert.deepEqual(withExpiries([set('a', 1, 2)], always), [set('a', 1, 2)]);
 });

@@ -195,3 +195,15 @@ test('a node is read field by field, again after it has hung up, and for at most
   reader.close();
   assert.equal(close.mock.callCount(), 1);
 });
+
+test('a missing key is read as null, and an interrupted read is not tried again', async (t) => {
+  const interrupt = new AbortController();
+  await using node = await FakeNode.listen(([name]) => {
+    if (name === 'MGET') return arrayReply([nullReply, bulkReply('')]);
+    interrupt.abort();
+    return errorReply('BUSY now');
+  });
+  const reader = endWithTest(t, new NodeReader('n1', node.address, interrupt.signal));
+  assert.deepEqual(await reader.values(['a', 'b']), [null, '']);
+  await assert.rejects(reader.size(), { name: 'AbortError' });
+});
