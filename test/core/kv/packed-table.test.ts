@@ -31,7 +31,6 @@ for (const [name, hashOf] of Object.entries(hashes)) {
           if (freezes) [frozen, expected] = [packed.freeze(), new Map(model)];
         }
       }),
-      { numRuns: 20 },
     );
   });
 }

@@ -48,25 +48,22 @@ test('a snapshot with trailing bytes is rejected', () => {
 });
 
 test('restoring a snapshot never ignores flipped bits: it either fails or produces a different state', () => {
-  const flip = fc.tuple(fc.nat(), fc.integer({ min: 1, max: 255 }));
   fc.assert(
-    fc.property(whole, fc.array(flip, { minLength: 20, maxLength: 20 }), (data, flips) => {
-      const intact = stateOf(restore([data]));
-      for (const [place, bits] of flips) {
-        const at = place % data.length;
-        const flipped = String.fromCharCode(data.charCodeAt(at) ^ bits);
-        try {
-          const machine = restore([data.slice(0, at) + flipped + data.slice(at + 1)]);
-          assert.notDeepEqual(stateOf(machine), intact);
-        } catch (error) {
-          // LETO_DATA_FOREIGN is accepted too, because a corrupt version number makes the snapshot look as if a newer
-          // release wrote it.
-          const isRefusal =
-            error instanceof LetoError && /^LETO_DATA_(DAMAGED|FOREIGN)$/.test(error.code);
-          assert.ok(isRefusal, `${error}`);
-        }
+    fc.property(whole, fc.nat(), fc.integer({ min: 1, max: 255 }), (data, place, bits) => {
+      const at = place % data.length;
+      const flipped = String.fromCharCode(data.charCodeAt(at) ^ bits);
+      try {
+        const machine = restore([data.slice(0, at) + flipped + data.slice(at + 1)]);
+        assert.notDeepEqual(stateOf(machine), stateOf(restore([data])));
+      } catch (error) {
+        // LETO_DATA_FOREIGN is accepted too, because a corrupt version number makes the snapshot look as if a newer
+        // release wrote it.
+        const isRefusal =
+          error instanceof LetoError && /^LETO_DATA_(DAMAGED|FOREIGN)$/.test(error.code);
+        assert.ok(isRefusal, `${error}`);
       }
     }),
+    { numRuns: 2000 },
   );
 });
 

@@ -62,7 +62,9 @@ test('a leader is elected even if two of the four running nodes have disks with 
     for (const target of ['n5', 'n1']) world.act({ type: 'kill', target });
     world.advance(400 + 100 * seed);
     world.act({ type: 'restart', target: 'n5' });
-    assert.ok(electsWithin(world, 30_000), `seed ${seed}`);
+    // Run for the whole time, because a slow node could depose an early leader.
+    world.advance(30_000);
+    assert.notEqual(statusOf(world).leader, null, `seed ${seed}`);
   }
 });
 

@@ -15,14 +15,9 @@ import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
 import { fc } from '../../helpers/fast-check.js';
 import { bytes, decodeAll, decodePieces, encodeAll } from './decoding.js';
 
-/** Draws 1,000 values once and picks from them, because drawing them byte by byte in each run is most of the work. */
-function pooled<T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T> {
-  return fc.constantFrom(...fc.sample(arbitrary, 1000));
-}
-
-const byteStrings = pooled(
-  fc.uint8Array({ maxLength: 60 }).map((array) => Buffer.from(array).toString('latin1')),
-);
+const byteStrings = fc
+  .uint8Array({ maxLength: 60 })
+  .map((array) => Buffer.from(array).toString('latin1'));
 
 const requests = fc
   .array(fc.array(byteStrings, { minLength: 1, maxLength: 6 }), { maxLength: 12 })
@@ -108,7 +103,7 @@ test('arbitrary bytes can be sent as double-quoted, hex-escaped inline arguments
   fc.assert(property);
 });
 
-const printableTexts = pooled(fc.string({ maxLength: 40, unit: 'grapheme-ascii' }));
+const printableTexts = fc.string({ maxLength: 40, unit: 'grapheme-ascii' });
 const int64 = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n });
 
 const replies = fc.letrec<{ reply: Reply }>((tie) => ({

@@ -73,7 +73,7 @@ test('random pipelines get the replies that their commands would get if they wer
   await fc.assert(property, { numRuns: 100 });
 });
 
-for (const count of [1023, 1024, 1025, 5000]) {
+for (const count of [1023, 1024, 1025, 5000, 100_000]) {
   test(`${count} pipelined commands are answered in order`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     const numbers = Array.from({ length: count }, (_, at) => String(at));
@@ -96,7 +96,8 @@ test('100,000 pipelined writes and reads are answered in order', async (t) => {
 
 test('alternating writes and reads are answered in order', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  const count = 200;
+  // These pairs exceed the 1,024 replies that may be pending on a connection.
+  const count = 600;
   client.write((encodeRequest(['incr', 'n']) + encodeRequest(['get', 'n'])).repeat(count));
   const numbers = Array.from({ length: count }, (_, at) => at + 1);
   const expected = numbers.map((n) => `:${n}\r\n$${String(n).length}\r\n${n}\r\n`).join('');

@@ -92,7 +92,8 @@ test('a pipeline of writes, reads and PINGs on a follower is answered in order',
   const client = await cluster.nodes[1].connect(t);
   const beats = beat(cluster);
   t.after(() => clearInterval(beats));
-  const count = 50;
+  // A follower sends at most 256 writes of one client at a time.
+  const count = 300;
   client.write(
     (encodeRequest(['incr', 'n']) + encodeRequest(['get', 'n']) + encodeRequest(['ping'])).repeat(
       count,

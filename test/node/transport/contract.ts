@@ -40,7 +40,7 @@ const facts: readonly [fact: string, check: (pair: Pair) => Promise<void>][] = [
     `an entry of ${bytes} bytes arrives, and so does the next message`,
     (pair) => checkEntrySize(pair, bytes),
   ]),
-  ['entries of 4, 3 and 64 MiB sent in one batch all arrive', checkLargeBatch],
+  ['entries of 4, 3 and 64 MiB sent in one batch with small messages all arrive', checkLargeBatch],
   ['messages to an unknown peer are silently dropped', checkUnknownPeer],
   ['a peer that closes is reported lost once, and messages to it are dropped', checkLostPeer],
   ['a closed transport reports no lost peer, and neither sends nor receives', checkClosedTransport],
@@ -96,9 +96,15 @@ async function checkLargeBatch({ a, b, fromA, fromB }: Pair): Promise<void> {
   fromA.send([vote(1)]);
   await b.receivedTerm(1);
   b.messages.length = 0;
-  const sent = [append(4 * mebibyte, 1), append(3 * mebibyte, 2), append(64 * mebibyte, 3)];
+  const sent = [
+    append(4 * mebibyte, 1),
+    append(3 * mebibyte, 2),
+    vote(2),
+    append(64 * mebibyte, 3),
+    vote(3),
+  ];
   fromA.send(sent);
-  assert.deepEqual(await b.received(3), sent);
+  assert.deepEqual(await b.received(sent.length), sent);
   // Wait for a reply, as a leader does. On Windows, the batch can arrive before the sender learns that its queue has
   // emptied, and a full queue drops messages.
   fromB.send([vote(3, receiver, sender)]);

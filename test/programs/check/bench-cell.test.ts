@@ -6,16 +6,17 @@ import { deflateSync } from 'node:zlib';
 import { errorReply, type Reply } from '../../../src/core/base/index.js';
 import { percentile } from '../../../src/core/base/percentile.js';
 import { type BenchCell, benchCells, runCell } from '../../../src/programs/check/bench-cell.js';
+import { fakeClock } from './fake-clock.js';
 import { FakeMember } from './fake-member.js';
 import { FakeNode } from './fake-node.js';
 
 const { signal } = new AbortController();
 const cell: BenchCell = { op: 'set', clients: 3, pipeline: 4, valueBytes: 64 };
 
-/** Runs the shortest benchmark, of at least one pipeline, against a fake server, whose replies come from `react`. */
-async function measure(change: Partial<BenchCell>, react: (args: string[]) => Reply) {
+/** Runs a benchmark of at least one pipeline against a fake server, whose replies come from `react`. */
+async function measure(change: Partial<BenchCell>, react: (args: string[]) => Reply, seconds = 0) {
   await using node = await FakeNode.listen(react);
-  const figures = await runCell(async () => node.address, { ...cell, ...change }, 0, signal);
+  const figures = await runCell(async () => node.address, { ...cell, ...change }, seconds, signal);
   return { figures, commands: node.commands };
 }
 
@@ -37,10 +38,16 @@ test('a benchmark run sends whole pipelines and reports throughput and latency p
   assert.ok((figures.p99Ms ?? 0) >= (figures.p50Ms ?? 0));
 });
 
-test('each benchmark SET uses a unique, incompressible value', async () => {
+test('each benchmark SET uses a unique, incompressible value', async (t) => {
+  const clock = fakeClock(t);
   const member = new FakeMember('n1');
   const change = { valueBytes: 1024, pipeline: 100 };
-  const { commands } = await measure(change, (args) => member.answer(args));
+  const answerSlowly = (args: string[]) => {
+    clock.nowMs += 1;
+    return member.answer(args);
+  };
+  const { commands } = await measure(change, answerSlowly, 0.4);
+  assert.ok(commands.length > cell.clients * change.pipeline, 'no client sent a second pipeline');
   const values = commands.map(([, , value]) => value);
   assert.equal(new Set(values).size, commands.length);
   const bytes = Buffer.from(values.join(''), 'latin1');

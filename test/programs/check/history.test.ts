@@ -38,3 +38,26 @@ test("the linearizability checker's history file records a write's TTL and the t
   const { ttl_ms, expires_ns } = JSON.parse(toHistoryLine(expiring(set('a', 1, 2), 3, 4)));
   assert.deepEqual({ ttl_ms, expires_ns }, { ttl_ms: 1, expires_ns: [3, 4] });
 });
+
+const line = toHistoryLine(set('a', 1, 2));
+const damaged = [
+  '{',
+  'null',
+  '1',
+  line.replace('"set"', '"sett"'),
+  line.replace('"a"', 'null'),
+  line.replace('"k"', '7'),
+  line.replace('true', '"yes"'),
+  line.replace('"OK"', '0'),
+  line.replace('"end_ns":2', '"end":2'),
+  line.replace('"end_ns":2', '"end_ns":2,"expires_ns":[3]'),
+];
+
+for (const text of damaged) {
+  test(`an invalid operation in a history file is rejected with its line number: ${text}`, () => {
+    assert.throws(() => readHistory(`${line}\n\n${text}\n`), {
+      code: 'LETO_BAD_OPTION',
+      message: /^line 3 of the history is not an operation/,
+    });
+  });
+}

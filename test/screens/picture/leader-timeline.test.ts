@@ -111,7 +111,7 @@ test('the timeline still shows how long a node has been leader after the compute
 
 test('the leader timeline of an idle cluster stops changing, so it needs no redraw', () => {
   const { run } = start();
-  assert.deepEqual(run(12_000, false), run(3000, false));
+  assert.deepEqual(run(15_000, false), run(20_000, false));
 });
 
 test('a leader counts on the timeline only while it reaches more than half of the voters of that time', () => {

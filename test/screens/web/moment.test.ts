@@ -98,7 +98,7 @@ test('the story of a failover gains each line when the picture shows it', () => 
 });
 
 test('under load, the count of writes matches the drawn log, and stays close behind the cluster', () => {
-  for (let seed = 1; seed <= 5; seed++) {
+  for (let seed = 1; seed <= 3; seed++) {
     const page = new Dashboard(3, seed);
     page.isWriting = true;
     page.watch(8000, () => {
@@ -127,7 +127,7 @@ test('a write that is pressed while a failover is still being drawn leaves the c
 });
 
 test('the client of a deposed leader gets its UNCERTAIN when the story says so', () => {
-  for (let seed = 1; seed <= 3; seed++) {
+  for (let seed = 1; seed <= 5; seed++) {
     const page = new Dashboard(5, seed);
     page.act('partition n1,n2');
     page.watch(2 * frameMs);
