@@ -61,6 +61,10 @@ const good: readonly (readonly [name: string, history: readonly Operation[]])[] 
     'DEL of an existing key, then of a missing key',
     [set('a', 1, 2), del('1', 3, 4), del('0', 5, 6)],
   ],
+  [
+    'a read just before an INCR that returns 0',
+    [set('-1', 1, 2), incr('0', 3, 9), get('-1', 4, 5)],
+  ],
   ['INCR of an absent key, then of a number', [incr('1', 1, 2), incr('2', 3, 4)]],
   [
     'INCR of the smallest 64-bit integer',
@@ -174,6 +178,11 @@ const bad: readonly (readonly [
     'an unacknowledged APPEND that is read and then disappears',
     [set('a', 1, 2), unknown(append('b', '', 3, 4)), get('ab', 5, 6), get('a', 7, 8)],
     [set('a', 1, 2), unknown(append('b', '', 3, 4)), get('ab', 5, 6), get('a', 7, 8)],
+  ],
+  [
+    'a wrong reply that only resembles a written value',
+    [set('5', 1, 2), incr('50', 3, 4)],
+    [incr('50', 3, 4)],
   ],
   ['a wrong read that takes no time', [get('z', 3, 3)], [get('z', 3, 3)]],
   [
