@@ -10,8 +10,9 @@ import {
   logLabels,
   noWrites,
   tallyText,
+  type WriteTally,
 } from '../../../src/screens/picture/index.js';
-import { nodeWith, viewOf } from './made-up.js';
+import { eventsOf, nodeWith, viewOf } from './made-up.js';
 
 /**
  * Starts `count` writers on a simulated cluster. `tallies` records the counts of the first writer.
@@ -128,16 +129,26 @@ test('the log view labels an automatically generated write with its number, such
 function startOnFake(t: TestContext, rest: Partial<ClusterView>) {
   t.mock.timers.enable({ apis: ['setInterval', 'Date'] });
   const keysBySerial = new Map<string, string>();
-  const leader = { term: 2, keysBySerial, writes: 0, reply: async () => 'OK' };
-  let tally = noWrites;
+  const leader = {
+    term: 2,
+    log: '2|',
+    keysBySerial,
+    writes: 0,
+    reads: 0,
+    reply: async () => 'OK',
+    /** The reply to a read is decided at once, but arrives only when this resolves. */
+    readDelay: async () => {},
+  };
+  const tallies: WriteTally[] = [];
   const writer = new BackgroundWriter({
-    view: () => viewOf([nodeWith(1, '2|', { role: 'leader', term: leader.term })], rest),
+    view: () => viewOf([nodeWith(1, leader.log, { role: 'leader', term: leader.term })], rest),
     send: async (_, [command, key = '', ...serials]) => {
-      if (command === 'SMISMEMBER')
-        return {
-          lines: serials.map((one) => `(integer) ${+keysBySerial.has(one)}`),
-          isFailure: false,
-        };
+      if (command === 'SMISMEMBER') {
+        leader.reads += 1;
+        const lines = serials.map((one) => `(integer) ${+keysBySerial.has(one)}`);
+        await leader.readDelay();
+        return { lines, isFailure: false };
+      }
       leader.writes += 1;
       const line = await leader.reply();
       if (line === 'OK') keysBySerial.set(String(serials), key);
@@ -150,9 +161,7 @@ function startOnFake(t: TestContext, rest: Partial<ClusterView>) {
         pairs: pairs.slice(0, question.max).map(([value, key]) => ({ key, value })),
       } as never;
     },
-    onChange: (next) => {
-      tally = next;
-    },
+    onChange: (tally) => tallies.push(tally),
   });
   writer.setRunning(true);
   const run = async (rounds: number) => {
@@ -160,9 +169,26 @@ function startOnFake(t: TestContext, rest: Partial<ClusterView>) {
       t.mock.timers.tick(200);
       await setImmediate();
     }
-    return tally;
+    return tallies.at(-1) ?? noWrites;
   };
-  return { leader, writer, run };
+  /** Makes `count` writes, and then rests for a round so that the last one is read back. */
+  const write = async (count: number) => {
+    writer.setRunning(true);
+    await run(count);
+    writer.setRunning(false);
+    return run(1);
+  };
+  /** Holds back the reply to the next read, until the returned function is called. */
+  const holdRead = () => {
+    let release = () => {};
+    leader.readDelay = () =>
+      new Promise((resolve) => {
+        release = resolve;
+        leader.readDelay = async () => {};
+      });
+    return () => release();
+  };
+  return { leader, writer, tallies, run, write, holdRead };
 }
 
 for (const [place, rest, keys] of [
@@ -224,3 +250,84 @@ for (const [speed, rounds] of [
     assert.equal(leader.writes, 2 + 5);
   });
 }
+
+test('a new leader is not blamed for missing writes until it has applied the entries of earlier terms', async (t) => {
+  const { leader, run, write } = startOnFake(t, {});
+  await write(3);
+  leader.keysBySerial.delete('3');
+  Object.assign(leader, { term: 3, log: '2|23' });
+  assert.equal(tallyText(await run(2)), '3 writes acknowledged, 3 not read yet');
+  leader.log = '223|3';
+  assert.equal(tallyText(await run(1)), '3 writes acknowledged, 1 LOST');
+});
+
+test('only one read waits for a leader, and its late reply does not hide what the next leader has lost', async (t) => {
+  const { leader, writer, run, holdRead } = startOnFake(t, {});
+  const release = holdRead();
+  assert.equal(tallyText(await run(3)), '', 'a write is not counted during its first read');
+  writer.setRunning(false);
+  assert.equal(tallyText(await run(6)), '3 writes acknowledged, 3 not read yet');
+  assert.equal(leader.reads, 1);
+  leader.keysBySerial.clear();
+  leader.term += 1;
+  await run(1);
+  release();
+  assert.deepEqual(await run(1), { ...noWrites, acknowledged: 3, lost: 3 });
+});
+
+test("a former leader's late refusal does not make the writes to the next leader look failing", async (t) => {
+  const { leader, tallies, run } = startOnFake(t, {});
+  let answer = (_line: string) => {};
+  leader.reply = () =>
+    new Promise((resolve) => {
+      answer = resolve;
+    });
+  await run(1);
+  Object.assign(leader, { term: 3, reply: async () => 'OK' });
+  await run(1);
+  answer('(error) UNCERTAIN');
+  await setImmediate();
+  assert.deepEqual([tallies.at(-1)?.uncertain, tallies.at(-1)?.isFailing], [1, false]);
+});
+
+test('writes that a client deletes after a failover are not lost when the leader changes again', async (t) => {
+  const { leader, tallies, run, write } = startOnFake(t, {});
+  await write(3);
+  leader.term += 1;
+  await run(1);
+  leader.keysBySerial.clear();
+  await write(1);
+  leader.term += 1;
+  assert.equal(tallyText(await write(2)), '2 writes acknowledged, all read back');
+  assert.ok(tallies.every(({ lost }) => lost === 0));
+});
+
+test('the tally starts again when a lesson replaces the cluster, but not when old events are forgotten', async (t) => {
+  const eventsAt = (...times: number[]) => eventsOf(times.map((ms) => [ms, 'n1', 'snapshotTaken']));
+  const cluster = { events: eventsAt(1, 2) };
+  const { leader, write } = startOnFake(t, cluster);
+  await write(2);
+  cluster.events = eventsAt(2, 3);
+  assert.equal(tallyText(await write(1)), '3 writes acknowledged, all read back');
+  for (const events of [eventsAt(4), []]) {
+    cluster.events = events;
+    leader.keysBySerial.clear();
+    leader.term += 1;
+    assert.equal(tallyText(await write(2)), '2 writes acknowledged, all read back');
+  }
+});
+
+test('the background writer reports nothing while it rests, on resuming, or after it has been stopped', async (t) => {
+  const { leader, writer, tallies, run, write, holdRead } = startOnFake(t, {});
+  await write(2);
+  const [reported, reads] = [[...tallies], leader.reads];
+  await run(10);
+  assert.equal(leader.reads, reads);
+  const release = holdRead();
+  writer.setRunning(true);
+  await run(1);
+  writer.stop();
+  release();
+  await run(2);
+  assert.deepEqual([tallies, leader.writes], [reported, 3]);
+});
