@@ -4,6 +4,7 @@ import { LetoError } from '../../../src/core/base/index.js';
 import {
   type ClusterView,
   leaderOf,
+  noArmedFaults,
   nodeId,
   parseVerbLine,
   toClusterEvent,
@@ -11,7 +12,8 @@ import {
 import { createWorld, type World } from '../../../src/engines/world/index.js';
 import { delayText, episodesOf, partitionOf } from '../../../src/screens/picture/index.js';
 import { fc } from '../../helpers/fast-check.js';
-import { healthy } from '../tui/fixtures.js';
+import { change, healthy } from '../tui/fixtures.js';
+import { cutLink, linkOf } from '../tui/panel-fixtures.js';
 import { eventsOf, type Happening, nodeWith, viewOf } from './made-up.js';
 
 /**
@@ -207,11 +209,9 @@ test("the UI's event summaries make no false claims about a simulated cluster un
 });
 
 /** Returns the story of made-up events after n1 has won term 2. It says nothing about the present. */
-function storyOf(happenings: Happening[], isOwn = true, nodes = 3): string {
+function storyOf(happenings: Happening[], isOwn = true, view = healthy()): string {
   const events = eventsOf([[0, 'n1', 'becameLeader'], [1, 'n1', 'entryCommitted'], ...happenings]);
-  const episodes = episodesOf({ ...healthy(nodes), events, supports: ['guarantees'] }, isOwn).slice(
-    1,
-  );
+  const episodes = episodesOf({ ...view, events, supports: ['guarantees'] }, isOwn).slice(1);
   return episodes
     .map(({ lines }) =>
       lines.map(({ afterMs, text }) => `${delayText(afterMs)} ${text}`.trim()).join(' '),
@@ -278,7 +278,7 @@ test("events belong to one action within a quarter of a second, and to a cause w
   for (const [happenings, story] of cases) assert.equal(storyOf(happenings, false), story);
   const kills = [2, 3, 4, 5, 6, 7].map((number): Happening => [5000, `n${number}`, 'killed']);
   assert.deepEqual(
-    [kills.slice(1), kills].map((some) => storyOf(some, true, 9)),
+    [kills.slice(1), kills].map((some) => storyOf(some, true, healthy(9))),
     ['You killed n3, n4, n5, n6 and n7.', 'You killed 6 nodes.'],
   );
 });
@@ -334,4 +334,254 @@ test('half of the voters are no majority in a summary, and a learner does not co
     'You killed n4. Writes go on: 3 of 4 voters are a majority.',
     'You killed n4. Writes have stopped: 2 of 4 voters are no majority.',
   ]);
+});
+
+const leaderKilled: Happening = [5000, 'n1', 'killed'];
+const leaderKilledText = 'You killed n1, the leader of term 2.';
+const forced = { reason: { type: 'timerForced' } };
+const wonText = (id: string, term: number) => `${id} won term ${term} with the votes of n1 and n2.`;
+
+function victory(ms: number, id: string, term: number): Happening[] {
+  return [
+    [ms, id, 'becameLeader', { term }],
+    [ms, id, 'entryCommitted', { term }],
+  ];
+}
+
+function candidacy(ms: number, id: string, term: number, timeoutMs = 400): Happening {
+  return [ms, id, 'becameCandidate', { term, reason: { type: 'electionTimeout', timeoutMs } }];
+}
+
+test('a summary gives the length of an outage only if it knows when the leader lost its majority', () => {
+  const cutFrom = (ms: number, from: string): Happening => [
+    ms,
+    null,
+    'linkChanged',
+    { from, to: 'n1', oneWay: true },
+  ];
+  const cases: [string, Happening[], string][] = [
+    ['a pause', [[5000, 'n1', 'paused']], ', after 2.0 s'],
+    ['a transfer', [[5000, 'n1', 'transferStarted']], ', after 2.0 s'],
+    ['one action that cuts two links', [cutFrom(5000, 'n2'), cutFrom(5200, 'n3')], ', after 2.0 s'],
+    ['two actions', [cutFrom(5000, 'n2'), cutFrom(5500, 'n3')], ', after 1.5 s'],
+    [
+      'two dead followers',
+      [
+        [5000, 'n2', 'killed'],
+        [5200, 'n3', 'killed'],
+        [5800, 'n1', 'steppedDown'],
+        [6000, 'n2', 'restarted'],
+      ],
+      ', after 1.8 s',
+    ],
+    [
+      'an earlier outage that ended',
+      [[3000, 'n1', 'paused'], [3100, 'n1', 'resumed'], leaderKilled],
+      ', after 2.0 s',
+    ],
+    [
+      'a leader that never committed',
+      [[4000, 'n1', 'becameLeader', { term: 3 }], leaderKilled],
+      '',
+    ],
+    ['a rival that was campaigning', [candidacy(4000, 'n3', 3), leaderKilled], ''],
+    ['a candidate of an old term', [candidacy(4000, 'n3', 2), leaderKilled], ', after 2.0 s'],
+  ];
+  for (const [name, faults, length] of cases) {
+    const story = storyOf([...faults, ...victory(7000, 'n2', 4)]);
+    assert.equal(story.slice(story.lastIndexOf('Writes')), `Writes succeed again${length}.`, name);
+  }
+});
+
+test("the summary of an election names a split vote or the winner's candidacy, and ignores events of other terms", () => {
+  const defeat = (id: string, term: number): Happening => [5200, id, 'electionFailed', { term }];
+  const won: Happening = [5900, 'n2', 'becameLeader', { term: 4 }];
+  const wonLine = `+900 ms ${wonText('n2', 4)}`;
+  const campaignLine = '+300 ms n2 heard no leader, and became a candidate in term 4.';
+  const campaign = candidacy(5300, 'n2', 4);
+  const cases: [Happening[], string[]][] = [
+    [[campaign, candidacy(5400, 'n3', 4)], [campaignLine]],
+    [[candidacy(5300, 'n2', 4, 0)], ['+300 ms n2 became a candidate in term 4.']],
+    [
+      [candidacy(5100, 'n3', 4), campaign, won],
+      [campaignLine, wonLine],
+    ],
+    [[candidacy(5100, 'n2', 3), won], [wonLine]],
+    [
+      [defeat('n2', 3), defeat('n3', 3), campaign, won],
+      ['+200 ms n2 and n3 split the vote of term 3.', wonLine],
+    ],
+    [[defeat('n2', 3), defeat('n3', 4)], []],
+    [[defeat('n3', 4), defeat('n4', 4), won], [wonLine]],
+    [[won, [5901, 'n1', 'entryCommitted', { term: 2 }]], [wonLine]],
+  ];
+  for (const [happenings, lines] of cases) {
+    assert.equal(
+      storyOf([leaderKilled, ...happenings], true, healthy(5)),
+      [leaderKilledText, ...lines].join(' '),
+    );
+  }
+});
+
+test('a summary says that the cluster accepts writes after its start, and that they succeed again after anything else', () => {
+  const summaryOf = (...first: Happening[]) =>
+    texts({ ...healthy(), events: eventsOf([...first, ...victory(900, 'n1', 2)]) });
+  const won = wonText('n1', 2);
+  assert.deepEqual(
+    summaryOf([0, 'n1', 'started'], [300, 'n2', 'started'], [600, 'n3', 'started']),
+    [`You started 3 nodes. ${won} The cluster accepts writes.`],
+  );
+  assert.deepEqual(summaryOf(), [`${won} Writes succeed again.`]);
+});
+
+test('a summary calls a node the leader from its election until it steps down or dies', () => {
+  const cases: [Happening, string][] = [
+    [[100, 'n2', 'killed'], leaderKilledText],
+    [[100, 'n2', 'steppedDown'], leaderKilledText],
+    [[100, 'n2', 'entryCommitted', { term: 1 }], leaderKilledText],
+    [[100, 'n1', 'paused'], leaderKilledText],
+    [[100, 'n1', 'steppedDown'], 'You killed n1.'],
+    [[100, 'n1', 'crashed'], 'You killed n1.'],
+    [[100, 'n2', 'becameLeader', { term: 3 }], 'You killed n1.'],
+    [[100, 'n2', 'entryCommitted', { term: 3 }], 'You killed n1.'],
+  ];
+  for (const [earlier, text] of cases)
+    assert.equal(storyOf([earlier, leaderKilled]).split(' / ').at(-1), text, String(earlier));
+  assert.equal(
+    storyOf([leaderKilled, [6000, null, 'stopped']]),
+    `${leaderKilledText} / You stopped the cluster.`,
+  );
+});
+
+test('a summary neither merges different causes, nor blames the user for what a node did by itself', () => {
+  const hung = { reason: { type: 'diskHung' } };
+  const warning = (ms: number, message: string): Happening => [
+    ms,
+    null,
+    'warned',
+    { reason: { type: 'warning', message } },
+  ];
+  const cases: [Happening[], RegExp][] = [
+    [
+      [
+        [5000, 'n1', 'transferStarted', hung],
+        [5100, 'n1', 'steppedDown', hung],
+      ],
+      /^n1 [^/]* \+100 ms n1 stepped down, because its disk hangs\.$/,
+    ],
+    [
+      [
+        [5000, 'n1', 'transferStarted'],
+        [5001, 'n2', 'transferStarted', { target: 'n3' }],
+      ],
+      /^You asked n1 to .* n2\. \/ You asked n2 to .* n3\.$/,
+    ],
+    [
+      [
+        [5000, 'n2', 'crashed'],
+        [5000, 'n3', 'crashed'],
+      ],
+      /^n2 crashed.* \/ n3 crashed/,
+    ],
+    [
+      [warning(5000, 'first'), warning(9000, 'first'), warning(9000, 'second')],
+      /^[^/]*first\. \/ [^/]*second\.$/,
+    ],
+    [
+      [
+        [5000, 'n1', 'clientAnswered'],
+        [5001, 'n1', 'clientAnswered'],
+      ],
+      /^n1 answered UNCERTAIN to several writes\.$/,
+    ],
+    [
+      [leaderKilled, [5100, 'n2', 'becamePreCandidate', forced], [5101, 'n3', 'preVoteRefused']],
+      / \/ You forced n2 to time out\.$/,
+    ],
+  ];
+  for (const [happenings, pattern] of cases) assert.match(storyOf(happenings), pattern);
+});
+
+test('the summary of a kill in the lab says what the node had not persisted', () => {
+  const events = eventsOf([[1, 'n2', 'killed']]).map((event) => ({
+    ...event,
+    text: 'n2 was killed, and lost its vote',
+  }));
+  assert.deepEqual(texts({ ...healthy(), events, supports: [] }), [
+    'You killed n2; n2 lost its vote.',
+  ]);
+});
+
+test('an observation belongs to a fault for 15 seconds, which pass only while time runs', () => {
+  const seen = (ms: number, node: string | null = 'n1'): Happening => [ms, node, 'observed'];
+  const cases: [Happening[], number, string][] = [
+    [[seen(20_000)], 1, '+15.0 s'],
+    [[seen(20_001)], 1, '/'],
+    [[seen(5001, null)], 1, '/'],
+    [[seen(4999)], 1, '+0 ms'],
+    [[seen(25_000)], 0, '+20.0 s'],
+    [[seen(25_000), [26_000, null, 'speedChanged', { speed: 0 }]], 0, '/'],
+  ];
+  for (const [happenings, speed, joint] of cases) {
+    const story = storyOf([[5000, 'n2', 'killed'], ...happenings], true, { ...healthy(), speed });
+    assert.equal(story, `You killed n2. ${joint} n1 is the master.`);
+  }
+});
+
+test('a summary promises that writes go on only if the leader and a majority are free of faults', () => {
+  const killed: Happening = [2, 'n5', 'killed'];
+  const voters = ['n1', 'n2', 'n3', 'n4', 'n5'];
+  const view = viewOf(
+    [
+      nodeWith(1, '2|', { role: 'leader', voters }),
+      ...[2, 3, 4].map((number) => nodeWith(number, '2|')),
+      nodeWith(5, '2|', {}, { state: 'dead' }),
+    ],
+    { events: eventsOf([killed]) },
+  );
+  const withDisk = (id: string, type: 'full' | 'lying') => ({
+    faults: { ...noArmedFaults, disks: [{ node: nodeId(id), type }] },
+  });
+  const reporting = (report: object) => change(view, 'n2', nodeWith(2, '2|', report));
+  const starting = { state: 'starting', report: null } as const;
+  const cases: [string, Partial<ClusterView>, number | null][] = [
+    ['no other fault', {}, 4],
+    ['a lying disk', withDisk('n2', 'lying'), 4],
+    ["a follower's full disk", withDisk('n2', 'full'), 3],
+    ["the leader's full disk", withDisk('n1', 'full'), null],
+    ['a poor link to the leader', { links: [linkOf('n2', 'n1', { drop: 0.5 })] }, 3],
+    ['a cut between followers', { links: [cutLink('n2', 'n3')] }, 4],
+    ['a majority without the leader', { links: [cutLink('n1', 'n2'), cutLink('n1', 'n3')] }, null],
+    ['a follower that knows no leader', reporting({ leader: null }), 3],
+    ['a higher term', reporting({ term: 3 }), null],
+    ['two starting nodes', change(change(view, 'n2', starting), 'n3', starting), null],
+    ['stopped time', { speed: 0 }, null],
+    ['a transfer', { events: eventsOf([[1, 'n1', 'transferStarted'], killed]) }, null],
+    ['no guarantees', { supports: ['messages'] }, null],
+  ];
+  for (const [name, differences, count] of cases) {
+    const promise = count ? ` Writes go on: ${count} of 5 nodes are a majority.` : '';
+    assert.equal(latest({ ...view, ...differences }), `You killed n5.${promise}`, name);
+  }
+});
+
+test("a restarted node has caught up once it holds the first commit after its return, in the leader's term", () => {
+  const events = eventsOf([
+    [1, 'n1', 'entryCommitted', { index: 2 }],
+    [2, 'n2', 'restarted'],
+    [3, 'n2', 'becameFollower', { leader: 'n1' }],
+    [4, 'n1', 'entryCommitted', { index: 3 }],
+  ]);
+  for (const [log, term, end] of [
+    ['1|22', 2, ', and has caught up'],
+    ['1|2', 2, ''],
+    ['1|11', 2, ''],
+    ['1|22', 3, ''],
+  ] as const) {
+    const nodes = [nodeWith(1, '1222|', { role: 'leader', term }), nodeWith(2, log)];
+    assert.equal(
+      latest(viewOf(nodes, { events })),
+      `You restarted n2. n2 follows n1 in term 2${end}.`,
+    );
+  }
 });
