@@ -8,6 +8,7 @@ import {
   commandsIn,
   EntryCommands,
   logGrid,
+  logLabels,
   shortForm,
   slideCommand,
 } from '../../../src/screens/picture/index.js';
@@ -86,4 +87,68 @@ test("a cell abbreviates a command to twelve characters, and a slide keeps a ser
     ['+n4 learner', '+n4', '+n4 learner'],
   ] as const)
     assert.deepEqual([shortForm(command), slideCommand(command)], [short, onSlide]);
+});
+
+test('a dead node is asked for the history of an entry, unless it runs the Raft of a student', async (t) => {
+  const { after, show, commandOf } = start(t);
+  assert.deepEqual(await show(nodeWith(1, '|1', {}, { state: 'dead', lastCommands: [] })), [
+    'log n1 1 1',
+    'learned',
+  ]);
+  await after(80);
+  assert.deepEqual(await show(nodeWith(2, '|1', {}, { state: 'dead' })), ['why n2 1', 'learned']);
+  assert.equal(commandOf(1, 1), 'n2');
+});
+
+test('fetching stops when the logs are hidden in the middle of it, and goes on when they are shown again', async (t) => {
+  const { show } = start(t);
+  const nodes = [nodeWith(1, '|1'), nodeWith(2, '|12')];
+  assert.deepEqual((await Promise.all([show(...nodes), show()])).flat(), ['log n1 1 1']);
+  assert.deepEqual(await show(...nodes), ['log n2 2 2', 'learned']);
+});
+
+test('an entry of unknown term is not fetched, and the oldest of 2000 commands makes room for a new one', async (t) => {
+  const known = new Map(Array.from({ length: 2000 }, (_, at) => [`${at + 10} 1`, 'old']));
+  const { show, commandOf } = start(t, known);
+  assert.deepEqual(await show(nodeWith(1, '|1', { logTerms: [] })), []);
+  await show(nodeWith(1, '|1'));
+  assert.deepEqual(
+    [1, 10, 11].map((index) => commandOf(index, 1)),
+    ['n1', null, 'old'],
+  );
+});
+
+/** Returns the labels of the first log, if every entry has the same command. */
+function labelsOf(logs: string[], command: string, charsSpare: number): string | undefined {
+  const view = viewOf(logs.map((log, at) => nodeWith(at + 1, log)));
+  const grid = logGrid(view, { narrow: 8, wide: 8 }, null);
+  return logLabels(grid, () => command, charsSpare).texts[0]?.join('|');
+}
+
+test('a label is the longest form of its command that fits, and keeps a session within 24 characters', () => {
+  for (const [command, charsSpare, label] of [
+    ['session ann #7: SET a 1', 3, ''],
+    ['session ann #7: SET a 1', 4, 'a=1'],
+    ['session ann #7: SET a 1', 7, 'a=1'],
+    ['session ann #7: SET a 1', 8, 'SET a 1'],
+    ['session ann #7: SET a 1', 16, 'ann #7: SET a 1'],
+    ['session ann #7: SET a 1234567890', 99, 'ann #7: SET a 1234567890'],
+    ['session anne #7: SET a 1234567890', 99, 'SET a 1234567890'],
+  ] as const)
+    assert.equal(labelsOf(['|1'], command, charsSpare), `${label}|`);
+});
+
+test('labels go to the divergence and the newest entries, never to a folded range, and to half of short diverged logs or none', () => {
+  const short = ['|1111111', '|12'];
+  const long = ['|111111111111', '|122222222222'];
+  const cases: [string[], number, string][] = [
+    [['|1111111'], 4, '|||||a|a|'],
+    [['111111111111|'], 99, '|a|a|a|a|a|a|'],
+    [short, 7, '|||||||'],
+    [short, 8, '|||a|a|a|a|'],
+    [short, 10, '|a||a|a|a|a|'],
+    [long, 4, '|a|||||a|'],
+  ];
+  for (const [logs, charsSpare, labels] of cases)
+    assert.equal(labelsOf(logs, 'a', charsSpare), labels);
 });

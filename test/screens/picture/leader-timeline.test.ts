@@ -10,7 +10,7 @@ import {
 } from '../../../src/screens/picture/index.js';
 import { WriteRates } from '../../../src/screens/picture/write-rates.js';
 import { healthy } from '../tui/fixtures.js';
-import { eventsOf } from './made-up.js';
+import { eventsOf, nodeWith, viewOf } from './made-up.js';
 
 const columns = 70;
 const draw = (view: ClusterView, nowMs: number, sampler = new TimelineSampler()) =>
@@ -158,4 +158,89 @@ test('the rate of writes is their mean over two seconds under one leader, and un
     [null, 2, 0, null],
   );
   assert.equal(rates.during(4700, 4800, 4600), 0);
+});
+
+const ledIn = (term: number, rest: Partial<ClusterView> = {}, log = '1|') =>
+  viewOf([nodeWith(1, log, { role: 'leader', term })], rest);
+
+test("the rate counts a Raft's commits without its own entries, and elsewhere the writer's acknowledged writes", () => {
+  const cases: [Partial<ClusterView>, number][] = [
+    [{}, 3],
+    [{ events: eventsOf([[0, 'n1', 'configurationChanged', { index: 4 }]]) }, 2],
+    // A student's Raft may begin its term with a write.
+    [{ supports: ['raft'] }, 4],
+    [{ supports: [] }, 7],
+  ];
+  for (const [rest, rate] of cases) {
+    const sampler = new TimelineSampler();
+    draw(ledIn(2, rest), 1000, sampler);
+    const tally = { ...noWrites, acknowledged: 7 };
+    assert.equal(
+      sampler.leaderTimeline(ledIn(2, rest, '12222|'), 2000, columns, tally).perSecond,
+      rate,
+    );
+  }
+});
+
+test('the rate of writes is never negative when their count starts again', () => {
+  const rates = new WriteRates();
+  rates.record(1000, 50, []);
+  rates.record(2000, 0, []);
+  assert.equal(rates.during(2000, 2000, 0), 0);
+});
+
+test('a leader that wins again has a new run, which follows a gap of one column only under Raft', () => {
+  for (const [rest, expected] of [
+    [
+      {},
+      [
+        [1, 6],
+        [undefined, 1],
+        [2, 1],
+      ],
+    ],
+    [
+      { supports: [] },
+      [
+        [1, 7],
+        [2, 1],
+      ],
+    ],
+  ] as const) {
+    const sampler = new TimelineSampler();
+    draw(ledIn(1, rest), 1050, sampler);
+    const { runs } = draw(ledIn(2, rest), 2050, sampler);
+    assert.deepEqual(
+      runs.map((run) => [run.leader?.term, run.columns]),
+      expected,
+    );
+  }
+});
+
+test('the timeline forgets later leaders when a replay rewinds, and all for another cluster, but none for jitter', () => {
+  const sampler = new TimelineSampler();
+  const termsAt = (nowMs: number, term: number, startMs = 0) => {
+    const view = ledIn(term, { supports: [], events: eventsOf([[startMs, 'n1', 'started']]) });
+    return sampler
+      .history(view, nowMs, noWrites)
+      .changes.map(({ t, leader }) => `${leader?.term} at ${t}`);
+  };
+  termsAt(1000, 1);
+  termsAt(2000, 2);
+  assert.deepEqual(termsAt(1750, 3), ['1 at 1000', '2 at 2000', '3 at 2000']);
+  assert.deepEqual(termsAt(1749, 1), ['1 at 1000']);
+  assert.deepEqual(termsAt(3000, 1, 2900), ['1 at 3000']);
+});
+
+test('the history of leaders and rates does not grow without end', () => {
+  const [sampler, rates] = [new TimelineSampler(), new WriteRates()];
+  const view = viewOf([]);
+  const views = [view, ledIn(1, { events: view.events })];
+  for (let ms = 0; ms < 600; ms++) sampler.history(views[ms % 2] ?? view, ms, noWrites);
+  assert.equal(sampler.history(view, 600, noWrites).changes.length, 500);
+  for (let second = 0; second < 4100; second++) rates.record(1000 * second, second, []);
+  assert.deepEqual(
+    [99_000, 100_000].map((ms) => rates.during(ms, ms, 0)),
+    [null, 1],
+  );
 });

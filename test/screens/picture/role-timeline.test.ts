@@ -252,3 +252,25 @@ test('neither the time, the term nor the commit index of a history goes back aft
     [3, 9].map((value) => ({ fromMs: 50, toMs: 51, value })),
   );
 });
+
+test('a role that lasted no time has no interval, and a timeline without time or room can still be drawn', () => {
+  const history = historyOf([
+    [1000, 'n1', 'started'],
+    [1000, 'n1', 'becameLeader'],
+  ]);
+  assert.deepEqual(
+    history.lanes[0]?.intervals.map(({ value }) => value.phase),
+    ['leader'],
+  );
+  const { drawing } = roleTimeline(history, {
+    fromMs: 1000,
+    toMs: 1000,
+    width: 0,
+    timeText: String,
+  });
+  assert.ok(drawing.width > 0);
+  assert.doesNotMatch(
+    drawing.parts.flatMap(({ attributes }) => Object.values(attributes)).join(),
+    /NaN|Infinity/,
+  );
+});

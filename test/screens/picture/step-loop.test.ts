@@ -11,6 +11,7 @@ import {
   StepLoop,
   stepStartOf,
 } from '../../../src/screens/picture/index.js';
+import { nodeWith, viewOf } from './made-up.js';
 
 type World = ReturnType<typeof createWorld>;
 
@@ -87,4 +88,67 @@ test('a lesson slide does not animate while its question is waiting for an answe
   loop.at(view, asking, 0);
   for (let ms = 0; ms < 1e4; ms += 100)
     assert.equal(loop.at(view, { ...asking, loops: true }, ms).endMs, Infinity);
+});
+
+const viewIn = (term: number) => viewOf([nodeWith(1, '|', { term })], { speed: 0 });
+
+/**
+ * Plays a step that begins in `startTerm` and shows each of `terms` for `gapMs`. Returns one round of its replay, as
+ * each term and how long it stays.
+ */
+function replayOf(
+  loop: StepLoop,
+  startTerm: number,
+  terms: number[],
+  gapMs = 200,
+  speed = 0,
+): string[] {
+  const start = stepStartOf(viewIn(startTerm));
+  const playing: Direction = {
+    subject: 'stage',
+    layers: [],
+    pointers: [],
+    moment: null,
+    start,
+    loops: true,
+  };
+  for (const [at, term] of terms.entries()) loop.at(viewIn(term), playing, at * gapMs);
+  const result = { ...viewIn(terms.at(-1) ?? startTerm), speed };
+  const played = { ...playing, moment: momentOf(result) };
+  const round: string[] = [];
+  let nowMs = loop.at(result, played, terms.length * gapMs).endMs;
+  while (round.length < 1000) {
+    const { view, isReplay, endMs } = loop.at(result, played, nowMs);
+    if (!isReplay) break;
+    round.push(`${view.nodes[0]?.report?.term} for ${endMs - nowMs}`);
+    nowMs = endMs;
+  }
+  return round;
+}
+
+test('a replay shows each different view for 0.1 to 1.5 seconds, has at most 300 of them, and waits for time to stop', () => {
+  assert.deepEqual(replayOf(new StepLoop(), 1, [1, 2, 2, 3]), [
+    '1 for 900',
+    '2 for 400',
+    '3 for 100',
+  ]);
+  assert.equal(replayOf(new StepLoop(), 1, [1, 2, 3], 99)[1], '2 for 100');
+  assert.equal(replayOf(new StepLoop(), 1, [1, 2, 3], 1501)[1], '2 for 1500');
+  assert.equal(replayOf(new StepLoop(), 0, [...Array(301).keys()]).length, 300);
+  assert.deepEqual(replayOf(new StepLoop(), 1, [1, 2], 200, 1), []);
+});
+
+test('a replay has no views of an earlier step, of an earlier run of its own step, or of another cluster', () => {
+  const loop = new StepLoop();
+  const termsOf = (startTerm: number, terms: number[]) =>
+    replayOf(loop, startTerm, terms).map((text) => Number.parseInt(text, 10));
+  assert.deepEqual(termsOf(1, [1, 2, 3]), [1, 2, 3]);
+  assert.deepEqual(termsOf(3, [4, 5]), [3, 4, 5]);
+  assert.deepEqual(termsOf(3, [6]), [3, 6]);
+  assert.deepEqual(termsOf(1, [2, 3]), [2, 3]);
+});
+
+test('a step that only cuts links is labelled as a replay, although no node has changed', () => {
+  const { frames } = play([(world) => world.act({ type: 'isolate', target: 'leader' })]);
+  assert.ok(frames.some(({ isReplay, view }) => isReplay && view.links.length === 0));
 });
