@@ -196,3 +196,36 @@ test('CLIENT PAUSE holds HTTP requests too, and waits for an HTTP write that is 
   clientPause.end();
   assert.deepEqual([(await late).status, (await read).status], [200, 404]);
 });
+
+test('a paused HTTP write does not run if its client has left, or its user has lost access meanwhile', async (t) => {
+  const node = await startLeader(t);
+  const [http, admin] = [await HttpNode.start(t, node), await node.connect(t)];
+  const { mock } = t.mock.method(node.service.clientPause, 'run');
+  for (const line of [
+    'set a old',
+    'acl setuser ann on >old ~* +@all',
+    'acl setuser bob on >old ~* +@all',
+    'client pause 90000 write',
+  ])
+    await admin.check([line, '+OK']);
+  const gone = await http.connect();
+  gone.write('DELETE /db/a HTTP/1.1\r\nHost: localhost\r\n\r\n');
+  await node.until(() => mock.callCount() === 1);
+  gone.socket.destroy();
+  await mock.calls[0]?.result;
+
+  const replies = ['ann:old', 'bob:old'].flatMap((login) =>
+    ['PUT /db/a', 'DELETE /db/a', 'POST /set?key=a&value=new'].map((line) =>
+      http.ask(line, '', { authorization: `Basic ${btoa(login)}` }),
+    ),
+  );
+  await node.until(() => mock.callCount() === 1 + replies.length);
+  await admin.check(
+    ['acl setuser ann resetkeys', '+OK'],
+    ['acl deluser bob', 1],
+    ['client unpause', '+OK'],
+  );
+  const statuses = (await Promise.all(replies)).map(({ status }) => status);
+  assert.deepEqual(statuses, [403, 403, 403, 401, 401, 401]);
+  await admin.check(['get a', 'old']);
+});

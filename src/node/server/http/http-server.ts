@@ -193,20 +193,21 @@ export class HttpServer extends ClientPort<Server> {
     if ('status' in login) return login;
     const refusal = await refuseOnceConfirmed(access, login, route);
     if (refusal) return refusal;
-    // The rules may change while a read waits for this node to catch up, or while a body arrives.
+    // The rules may change while a read waits for this node to catch up, while a body arrives, or during CLIENT PAUSE.
     const refuseNow = () => refuseDenied(access, login, route);
     if (route.type === 'get') {
       const answer = await this.#runRoute(route, incoming);
       return refuseNow() ?? answer;
     }
-    if (route.type !== 'set' || route.value !== null) return this.#runRoute(route, incoming);
+    if (route.type !== 'set' || route.value !== null)
+      return this.#runRoute(route, incoming, refuseNow);
     if (!this.#raft.leadership) return this.#notLeader(url);
     if (headers.expect !== undefined) response.writeContinue();
     try {
       return await withBody(
         this.#node.clientMemory,
         incoming,
-        async (value) => refuseNow() ?? this.#runRoute({ ...route, value }, incoming),
+        async (value) => refuseNow() ?? this.#runRoute({ ...route, value }, incoming, refuseNow),
       );
     } catch (error) {
       if (incoming.socket.destroyed) return null;
@@ -225,16 +226,20 @@ export class HttpServer extends ClientPort<Server> {
     });
   }
 
-  async #runRoute(route: HttpRoute, incoming: IncomingMessage): Promise<HttpAnswer | null> {
+  async #runRoute(
+    route: HttpRoute,
+    incoming: IncomingMessage,
+    refuseNow?: () => HttpAnswer | null,
+  ): Promise<HttpAnswer | null> {
     switch (route.type) {
       case 'get': {
         const readMode = route.isRelaxed ? 'local' : this.#node.settings.reads;
-        return this.#runCommand('get', [route.key], incoming, readMode);
+        return this.#runCommand('get', [route.key], incoming, refuseNow, readMode);
       }
       case 'set':
-        return this.#runCommand('set', [route.key, route.value ?? ''], incoming);
+        return this.#runCommand('set', [route.key, route.value ?? ''], incoming, refuseNow);
       case 'delete':
-        return this.#runCommand('del', [route.key], incoming);
+        return this.#runCommand('del', [route.key], incoming, refuseNow);
       case 'status':
         return statusAnswer(this.#options.status());
       case 'healthz':
@@ -255,6 +260,7 @@ export class HttpServer extends ClientPort<Server> {
     name: string,
     args: readonly ByteString[],
     incoming: IncomingMessage,
+    refuseNow?: () => HttpAnswer | null,
     readMode: ReadMode = this.#node.settings.reads,
   ): Promise<HttpAnswer | null> {
     const client = {
@@ -265,9 +271,9 @@ export class HttpServer extends ClientPort<Server> {
     const spec = assertPresent(findCommand(name), `there is no command ${name}`);
     const command = { spec, args };
     const { clientPause } = this.#node;
-    const submit = () => this.#submit(command, client);
+    const submit = async () => refuseNow?.() ?? this.#submit(command, client);
     const outcome = await clientPause.run(command, incoming.socket, submit);
-    if (!outcome) return null;
+    if (!outcome || 'status' in outcome) return outcome;
     return outcome.type === 'notLeader'
       ? this.#notLeader(incoming.url ?? '')
       : toHttpAnswer(outcome);
