@@ -66,7 +66,7 @@ export function readTable(path: string): Paragraph[] {
     for (const line of paragraph.split('\n')) {
       const [first = ''] = line.split(' ', 1);
       const rest = line.slice(first.length + 1);
-      if (first.startsWith('$')) names.set(first, rest.slice('= '.length));
+      if (/^\$\w+ = /.test(line)) names.set(first, rest.slice('= '.length));
       else if (first === 'check') checks.push(...linesOf(rest));
       else if (first === 'given')
         setups = setups.flatMap((before) => linesOf(rest).map((next) => [...before, next]));
