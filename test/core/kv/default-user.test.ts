@@ -7,9 +7,11 @@ import {
   CommandSplitter,
   encodeCommand,
   encodePart,
+  encodeTime,
   findCommand,
   StateMachine,
   UsersPreview,
+  userChangeTimeMs,
   usesConfiguredPassword,
 } from '../../../src/core/kv/index.js';
 import { restore, slicesOf } from './machine-state.js';
@@ -100,7 +102,7 @@ test('a preview of a log has the users that applying it gives, wherever the prev
       entry('user_set secret nopass bob off'),
       retried,
     ],
-    ...[...parts.slice(0, 1), entry('set a c'), ...parts.slice(1)],
+    ...[...parts.slice(0, 1), entry('set a c'), encodeTime(0), ...parts.slice(1)],
   ];
   const whole = new StateMachine();
   for (const data of log) whole.apply(data);
@@ -114,4 +116,17 @@ test('a preview of a log has the users that applying it gives, wherever the prev
     assert.ok(names.includes('ann'));
     assert.equal(machine.digest(), digest);
   }
+});
+
+test('a preview skips the entries that this release cannot apply, and only a whole ACL change has a time', () => {
+  const change = entry('user_delete ann', { logTimeMs: 7 });
+  const others = [
+    entry('set a b'),
+    encodeTime(7),
+    encodePart(new CommandSplitter([change], 5).take(7)),
+    change.slice(0, 2),
+  ];
+  assert.deepEqual([change, ...others].map(userChangeTimeMs), [7, null, null, null, null]);
+  for (const data of [...others, setDefault('off', 99)])
+    assert.deepEqual(new UsersPreview(new StateMachine()).take(data), []);
 });

@@ -107,3 +107,13 @@ test('the cache of compiled scripts is limited by count and size, and evicts the
   use('too large', 'x'.repeat(compiledTextBytesMax + 1));
   assert.deepEqual([texts.size, texts.bytes], [0, 0]);
 });
+
+test('FUNCTION LIST has the same order, whichever library was loaded first', () => {
+  const [one, other] = ['abc', 'cab'].map((names) => {
+    const client = new MachineClient();
+    for (const name of names) client.run(['function', 'load', libraryOf(name, 1)]);
+    return show(client.run(['function', 'list']));
+  });
+  assert.match(`${one}`, /"a1".*"b1".*"c1"/);
+  assert.equal(other, one);
+});

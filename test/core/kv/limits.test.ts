@@ -75,6 +75,35 @@ const limits: Readonly<Record<string, Limit>> = {
     commands: (size) => [setOf(size - 1), inTransaction([['smembers', 's']])],
     error: /nothing of it has run/,
   },
+  'the work of a transaction, with 4 elements for each reply,': {
+    max: 50,
+    rules: { visitsMax: 50 },
+    commands: (size) => [
+      setOf(size - 6),
+      inTransaction([
+        ['scard', 's'],
+        ['smembers', 's'],
+      ]),
+    ],
+    error: /more than 50 elements/,
+  },
+  'what a transaction has stored before a COPY': {
+    max: 200,
+    rules: { grownBytesMax: 200 },
+    commands: (size) => [
+      ['set', 'k', ''],
+      inTransaction([
+        ['append', 'k', text(size)],
+        ['copy', 'k', 'to'],
+      ]),
+    ],
+    error: /stored more than 200 bytes/,
+  },
+  'the length of a number for INCRBYFLOAT': {
+    max: 5119,
+    commands: (size) => [['incrbyfloat', 'k', '1.'.padEnd(size, '0')]],
+    error: /not a valid float/,
+  },
   'what a script publishes, with 64 bytes for each message,': {
     max: 200,
     rules: { publishedBytesMax: 200 },
@@ -171,11 +200,38 @@ test('a transaction is expected to take long if it has over ten scripts, or one 
   for (const more of [script(''), ['for_user', 'ann', ...script('')], ['script', 'LOAD', ''], swap])
     assert.equal(isLong(more, ...ten), true, more[0]);
   assert.equal(isLong(['function', 'load', '']), true);
+  assert.equal(isLong(['for_user', 'ann', 'function', 'load', '']), true);
 });
 
 test('the error for an unknown command quotes 128 characters of its name and of its arguments', () => {
   assert.equal(
     show(unknownCommand(text(129), ['a\0b', text(125), 'c'])),
     `(error) ERR unknown command '${text(128)}', with args beginning with: 'a' '${text(124)}' `,
+  );
+});
+
+test('KEYS accepts a database of 100,000 keys, and SETRANGE an end at 64 MiB, but no more', (t) => {
+  const client = new MachineClient();
+  let size = 100_000;
+  t.mock.getter(client.machine.store, 'size', () => size);
+  assert.equal(show(client.run(['keys', '*'])), '[]');
+  size += 1;
+  assert.match(show(client.run(['keys', '*'])), /at most 100000 keys; use SCAN/);
+  const check = (offset: number) => findCommand('setrange')?.check?.(['k', `${offset}`, 'x']);
+  assert.deepEqual([check(2 ** 26 - 1), check(2 ** 26)?.type], [null, 'error']);
+});
+
+test('past its limit, a transaction runs no script, and small writes only up to the limit once more', () => {
+  const client = new MachineClient(allRuleSets.map((usual) => ({ ...usual, visitsMax: 100 })));
+  const copy = ['sunionstore', 'to', 's'];
+  const late = [script('return 1'), ...Array<Words>(12).fill(copy), ['set', 'k', 'v']];
+  const reply = client.run(inTransaction([setOf(20), ['smembers', 's'], ...late]));
+  assert.ok(reply.type === 'array');
+  assert.match(
+    reply.items
+      .slice(2)
+      .map(({ type }) => type)
+      .join(' '),
+    /^error (integer ){1,5}(error )+simple$/,
   );
 });

@@ -139,3 +139,9 @@ export function restore(slices: readonly string[]): StateMachine {
   for (const slice of slices) restorer.take(slice);
   return restorer.finish();
 }
+
+/** Returns distinct keys with equal hashes. Only the first and the last 64 bytes of a key are hashed. */
+export function sameHashKeys(count: number): string[] {
+  const end = 'x'.repeat(64);
+  return Array.from({ length: count }, (_, at) => `${end}${1000 + at}${end}`);
+}

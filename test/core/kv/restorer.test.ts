@@ -3,11 +3,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LetoError } from '../../../src/core/base/errors.js';
+import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
+import { shardCount } from '../../../src/core/kv/hashing/shards.js';
 import { StateMachine } from '../../../src/core/kv/index.js';
 import { fc } from '../../helpers/fast-check.js';
 import { usedHeapBytes } from './heap.js';
 import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
-import { run } from './transcript.js';
+import { run, show } from './transcript.js';
 
 /** Generates the snapshot of a random state, as one string. */
 const whole = fc.array(step, { maxLength: 30 }).map((steps) => {
@@ -83,7 +85,7 @@ test('random bytes are rejected as a snapshot', () => {
 
 /** Encodes values as length-prefixed fields, as in a snapshot. */
 function fields(...texts: readonly (string | number)[]): string {
-  return texts.map((text) => String.fromCharCode(`${text}`.length) + text).join('');
+  return texts.map((text) => encodeBytes(`${text}`)).join('');
 }
 
 test('a snapshot with malformed or inconsistent fields is rejected', () => {
@@ -110,6 +112,63 @@ test('a snapshot with malformed or inconsistent fields is rejected', () => {
   ];
   assert.equal(restore([fields(1, 5, 1, 'me', 1, 5, '+OK', 1, 'key', 9, 'value')]).store.size, 1);
   for (const data of wrong) assert.throws(() => restore([data]), damaged, JSON.stringify(data));
+});
+
+const spaced = (text: string) => fields(...text.split(' '));
+
+/** Encodes a snapshot of version 4 with one collection. The fields of each part are separated by spaces. */
+function withCollection(heading: string, ...parts: readonly string[]): string {
+  const counted = parts.map((part) => fields(part.split(' ').length) + spaced(part));
+  return fields(4, 0, 1, 0, 0, 0, 1, 'k', '') + spaced(heading) + counted.join('') + fields(0);
+}
+
+test('a snapshot is rejected if one field of a valid database, library, session or collection is made invalid', () => {
+  const databases = (...numbers: number[]) =>
+    fields(6, 0, 0, 0, 0, 0, 0, 0, 0, numbers.length) +
+    numbers.map((number, at) => fields(number, 0, 1, `key ${at}`, '', '', 'value')).join('');
+  const libraries = (name: string, descriptions: string) =>
+    spaced(`7 0 0 0 0 0 2 a code 0 ${name} code 1 f ${descriptions} 0 0 0 0 0`);
+  const session = (id: string, reply: string) => fields(1, 5, 1, id, 1, 5, reply, 0);
+  const stream = (part: string) =>
+    withCollection('stream 1 stream', 'e 1-0 2 f v', 'g group 1-0 1', 'c group ann 0', part);
+  for (const [valid = '', ...invalid] of [
+    [databases(1, 15), databases(0), databases(16), databases(1, 1)],
+    [libraries('b', '1 text'), libraries('a', '1 text'), libraries('b', '2 text text')],
+    [session('x'.repeat(256), '+OK'), session('x'.repeat(257), '+OK')],
+    ['|2::12:(2', '|2::1', '|2::12:(x', '|x'].map((reply) => session('me', reply)),
+    ['list 1 quicklist', 'list 0 quicklist', 'list 1 other', 'other 1 quicklist'].map((heading) =>
+      withCollection(heading, 'a'),
+    ),
+    [withCollection('list 1 quicklist', 'a'), withCollection('list 1 quicklist')],
+    ['e 1-1 2 f v', 'e 1-0 2 f v', 'e 1-1 3 f v', 'other'].map(stream),
+    ['s 1-0 0-0 1', 's 1-0 0-0', 's 1-0 0-0 1 1', 's 1-0 0-0 x', 's x 0-0 1'].map(stream),
+    ['g other 0-0 0', 'g group 0-0 0'].map(stream),
+    ['c group bob 0', 'c group ann 0', 'c other bob 0'].map(stream),
+    [
+      'p group 1-0 ann 0 1',
+      'p other 1-0 ann 0 1',
+      'p group 1-0 bob 0 1',
+      'p group 1-0 ann 0 1 1-0 ann 0 1',
+    ].map(stream),
+  ]) {
+    restore([valid]);
+    for (const data of invalid) assert.throws(() => restore([data]), damaged, JSON.stringify(data));
+  }
+});
+
+test('the single and the grouped keys of a large database are restored from the snapshot versions 3 and 4', () => {
+  const group = (key: string) => `\u0001\u0001${fields(key, 'grouped')}`;
+  const emptyShards = fields(0, 0).repeat(shardCount - 1);
+  for (const start of [
+    fields(3, 0, 0, 0, 1, 'a', 70, 'single'),
+    fields(4, 0, 0, 1, 0, 0, 1, 'a', 70, '', 'single'),
+  ]) {
+    const machine = restore([start, fields(2, '', group('b')), emptyShards]);
+    assert.equal(show(run(machine, ['mget', 'a', 'b'])), '["single", "grouped"]');
+    assert.equal(machine.store.deadlineMs('a'), 70);
+    for (const invalid of [group('a'), group('b').slice(0, -1)])
+      assert.throws(() => restore([start, fields(1, invalid), emptyShards]), damaged);
+  }
 });
 
 test('status, integer, error, bulk and nil replies that are cached for retries survive a snapshot', () => {

@@ -4,9 +4,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Dictionary } from '../../../src/core/kv/values/dictionary.js';
+import { Dictionary, joinEntries } from '../../../src/core/kv/values/dictionary.js';
 import { Sequence } from '../../../src/core/kv/values/sequence.js';
 import { fc } from '../../helpers/fast-check.js';
+import { sameHashKeys } from './machine-state.js';
 
 /** A change to a sequence. The position `at` is a fraction of its length. */
 const change = fc.record({
@@ -131,4 +132,51 @@ test("a Dictionary's iteration order does not depend on insertion order, and sca
     cursor = next;
   } while (cursor !== 0);
   for (let at = 0; at < 1000; at += 1) assert.ok(seen.has(`${at}`));
+});
+
+test('a Dictionary tells keys with equal hashes apart, also in unions and intersections', () => {
+  const keys = [...sameHashKeys(6), 'a', 'b'];
+  const some = fc.shuffledSubarray(keys);
+  const entriesOf = (dictionary: Dictionary<number>) => [...dictionary.parts()].flat();
+  fc.assert(
+    fc.property(some, some, (added, deleted) => {
+      const [one, other] = [new Dictionary<number>(), new Dictionary<number>()];
+      for (const key of added) one.set(key, 1);
+      for (const key of keys) other.set(key, 2);
+      other.deleteAll(deleted);
+      assert.deepEqual(entriesOf(Dictionary.of(entriesOf(one).reverse())), entriesOf(one));
+
+      const union = joinEntries([entriesOf(one), entriesOf(other)], (a, b) => a + b);
+      const sumOf = (key: string) =>
+        (added.includes(key) ? 1 : 0) + (deleted.includes(key) ? 0 : 2);
+      assert.deepEqual(
+        union.map(({ key, value }) => [key, value]).sort(),
+        keys
+          .filter(sumOf)
+          .map((key) => [key, sumOf(key)])
+          .sort(),
+      );
+      const find = one.finder();
+      for (const entry of union) {
+        const expected = added.includes(entry.key) ? entry.key : undefined;
+        assert.deepEqual([find(entry)?.key, one.get(entry.key)?.key], [expected, expected]);
+      }
+    }),
+    { numRuns: 30 },
+  );
+});
+
+test('a Sequence of three levels keeps its other items when a long range is removed', () => {
+  const whole = ModelPair.of(Array.from({ length: 8300 }, (_, at) => at));
+  for (const [from, to] of [
+    [100, 8100],
+    [0, 4096],
+    [4000, 8200],
+    [1, 8299],
+  ] as const) {
+    const pair = whole.fork();
+    pair.remove(from, to - from);
+    pair.check();
+  }
+  whole.check();
 });

@@ -3,14 +3,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { valueBytesMax } from '../../../src/core/base/limits.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { StateMachine, StateMachineRestorer } from '../../../src/core/kv/index.js';
+import { Sessions } from '../../../src/core/kv/machine/sessions.js';
 import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
 import { keysAt, valueAt } from '../../../src/core/kv/store/packed-records.js';
 import type { Store } from '../../../src/core/kv/store/store.js';
 import type { ShardContent } from '../../../src/core/kv/store/store-snapshot.js';
 import { fc } from '../../helpers/fast-check.js';
 import { usedHeapBytes } from './heap.js';
-import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
+import { apply, restore, sameHashKeys, slicesOf, stateOf, step } from './machine-state.js';
 import { run } from './transcript.js';
 
 const steps = fc.array(step, { maxLength: 40 });
@@ -186,4 +187,35 @@ test('a snapshot contains each key exactly once, even if keys are changed, delet
   // that already is, and one that becomes sharded during the snapshot.
   for (const oneMapMax of [1000, 10, 100])
     for (const change of changes) assert.deepEqual(keysInSnapshot(oneMapMax, change), expected);
+});
+
+test('a snapshot keeps scripts and libraries that have never run, and a full table of sessions', () => {
+  const script = ['script', 'load', 'return 1'];
+  const library = [
+    'function',
+    'load',
+    "#!lua name=a\nredis.register_function('f', function() end)",
+  ];
+  for (const commands of [[script], [library], [script, library]]) {
+    const machine = new StateMachine(undefined, new Sessions(1));
+    for (const [serial, words] of commands.entries())
+      assert.equal(
+        run(machine, words, { logTimeMs: 0, session: { id: 'me', serial } }).type,
+        'bulk',
+      );
+    const restorer = new StateMachineRestorer(1);
+    restorer.take(slicesOf(machine.beginSnapshot(), 1000).join(''));
+    assert.deepEqual(stateOf(restorer.finish()), stateOf(machine));
+  }
+});
+
+test('a snapshot keeps all keys of a shard that takes several batches, and the sharding of an emptied database', () => {
+  const machine = new StateMachine(new Keyspace(10));
+  for (const [at, key] of sameHashKeys(40).entries())
+    machine.store.set(key, `${at}`.padEnd(at % 2 === 0 ? 3000 : 10));
+  machine.keyspace.database(1).spread();
+  const restored = restore(slicesOf(machine.beginSnapshot(), 65_536));
+  assert.deepEqual(stateOf(restored), stateOf(machine));
+  // The cursors of SCAN depend on it, and scripts may see them.
+  assert.equal(restored.keyspace.database(1).isSpread, true);
 });

@@ -217,3 +217,29 @@ test('there may be 1,000 users, each with rules of 64 KiB', () => {
   assert.match(set(1, '~'.repeat(room + 1)), /at most 65536 bytes/);
   assert.equal(set(1, '~'.repeat(room)), 'OK');
 });
+
+test('a line of ACL text that lacks a part of its user is rejected as damaged', () => {
+  const read = (line: string) => usersOfLines(['1', 'secret', line]);
+  const words = '1 user ann on resetchannels -@all'.split(' ');
+  assert.equal(read(words.join(' ')).size, 1);
+  for (const at of words.keys())
+    assert.throws(() => read(words.toSpliced(at, 1).join(' ')), { code: 'LETO_DATA_DAMAGED' });
+  assert.throws(() => read(words.with(1, 'other').join(' ')), { code: 'LETO_DATA_DAMAGED' });
+});
+
+test("a script has its user's permissions, which do not carry over to the next script", () => {
+  const machine = machineWith('ann', ['on', '~a', '&a', '+get', '+publish']);
+  const script = '"return redis.pcall(unpack(ARGV))" 0';
+  for (const [line, reply] of [
+    [`for_user ann eval ${script} publish a x`, /^\(integer\) 0/],
+    [`for_user ann eval ${script} publish b x`, /can't publish to the channel/],
+    [`for_user ann eval ${script} del a`, /can't run this command/],
+    [`for_user_ro ann eval_ro ${script} get b`, /can't access at least one of the keys/],
+    [`eval ${script} get b`, /^\(nil\)/],
+    [`for_user bob eval ${script} get a`, /NOPERM the user .* does not exist/],
+    [`for_user_ro ann eval_ro ${script} publish a x`, /Write commands are not allowed/],
+    [`for_user_ro ann eval ${script} get a`, /a command of a user is/],
+    ['for_user ann eval return', /a command of a user is/],
+  ] as const)
+    assert.match(show(run(machine, lineOf(line).words)), reply, line);
+});
