@@ -200,3 +200,15 @@ test('a client that begins a TLS handshake on a plain port is disconnected witho
   client.write('\x16\x03\x01');
   assert.equal(await client.closed(), '');
 });
+
+test("a graceful stop delivers a reply that is still in the socket's buffer", async (t) => {
+  const [node, client] = await connected(t);
+  await client.ask('ping');
+  const [{ socket } = assert.fail()] = node.service.connections;
+  socket.cork();
+  client.send('incr n');
+  await node.until(() => socket.writableLength > 0);
+  node.server.stopListening();
+  await node.server.finishRequests();
+  assert.equal(await client.closed(), ':1\r\n');
+});

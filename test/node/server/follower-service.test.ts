@@ -39,3 +39,18 @@ test('a follower runs a script that is flagged no-writes, and answers other scri
   const refusal = `-not leader, leader is n1 at 127.0.0.1:${follower.service.addresses.get(n1)?.port}`;
   assert.deepEqual(await client.values(4), [null, refusal, [0], refusal]);
 });
+
+test('a read-only replica shows HELP and refuses a function that may write, and no follower passes on what was forwarded', async (t) => {
+  const [leader, follower] = (await startElected(t, { settings: { follower: 'readonly' } })).nodes;
+  const [writer, client] = [await leader.connect(t), await follower.connect(t)];
+  const library = "#!lua name=a\nredis.register_function('f', function() return 1 end)";
+  writer.write(encodeRequest(['function', 'load', library]));
+  assert.equal(await writer.value(), 'a');
+  await client.check(
+    ['get k', null],
+    ['fcall f 0', /^-READONLY/],
+    ['xgroup HELP', /^\+XGROUP/],
+    ['raft follower error forwarder', '+OK'],
+    ['script exists a', /^-not leader/],
+  );
+});

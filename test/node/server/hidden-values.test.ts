@@ -76,6 +76,7 @@ for (const [command, shown] of [
   ['eval script 0 secret', 'EVAL (hidden)'],
   ['fcall name 2 a b secret', 'FCALL (hidden) a b (hidden)'],
   ['eval script 3 a secret', 'EVAL (hidden)'],
+  ['eval script 2 a b', 'EVAL (hidden) a b'],
   ['zunionstore to 1 from weights 7', 'ZUNIONSTORE to (hidden) from (hidden)'],
   ['mset a secret b secret', 'MSET a (hidden) b (hidden)'],
 ] as const)

@@ -205,3 +205,25 @@ test('an HTTP write during a leadership transfer waits, and is then redirected t
   cluster.deliver(held);
   assert.equal((await reply).headers.location, `http://127.0.0.1:${next.port}/db/a`);
 });
+
+test('a follower with TLS redirects to HTTPS', async (t) => {
+  const cluster = await startElected(t);
+  const [leader, follower] = await httpOf(t, cluster);
+  // The port is open already, so it goes on speaking plain HTTP and needs no certificate.
+  Object.assign(cluster.nodes[1].service.settings, { tls: {} });
+  const { headers } = await follower.ask('DELETE /db/a');
+  assert.equal(headers.location, `https://127.0.0.1:${leader.port}/db/a`);
+});
+
+test('an HTTP write gets 503 if a leader that has stepped down learns of no successor', async (t) => {
+  const cluster = await startElected(t);
+  const [leader] = cluster.nodes;
+  const http = await HttpNode.start(t, leader);
+  await http.ask('PUT /db/a', 'x');
+  cluster.isolate(n1);
+  leader.clock.advance(1000);
+  await leader.until(() => leader.replica.raftState.leaderId === null);
+  let nowMs = performance.now();
+  t.mock.method(performance, 'now', () => (nowMs += 500));
+  assert.equal((await http.ask('DELETE /db/a')).status, 503);
+});

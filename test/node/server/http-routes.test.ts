@@ -57,6 +57,7 @@ const refusals: readonly (readonly [line: string, status: number, allow?: string
   ['POST /db/%zz', 400],
   ['POST /db/%', 400],
   ['GET /set?key=%f&value=b', 400],
+  ['GET /set?key=a&value=b&%=c', 400],
   ['GET /set?key=a&value=%e', 400],
 ];
 

@@ -27,6 +27,7 @@ class Proxied implements ProxiedCommand {
   readonly isRepeatable: boolean;
   readonly session: SessionSerial | null;
   readonly replies: Reply[] = [];
+  refusal = (): Reply | null => null;
   readonly #changes = new Changes();
 
   constructor(line: string, session: SessionSerial | null = null, database = 0) {
@@ -78,7 +79,7 @@ function proxyTo(t: TestContext, at: Address | null, password: string | null = n
     proxy.forward(proxied);
     return proxied;
   };
-  return { context, proxy, forward, announcedUs };
+  return { context, proxy, forward, announcedUs, sessions };
 }
 
 /** Replaces `performance.now` with a clock that the test sets; timers stay real. */
@@ -131,7 +132,8 @@ test("a follower forwards a command to the leader together with the client's ses
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   for (const serial of [7, 8]) {
-    const incr = forward('incr n', { id: 'c', serial });
+    // The owner is left out until all members are known to accept it.
+    const incr = forward('incr n', { id: 'c', serial, owner: 3 });
     await leader.received(serial - 6);
     leader.answer(`:${serial}\r\n`);
     assert.deepEqual(await incr.settled(), { type: 'integer', value: serial });
@@ -409,4 +411,76 @@ test('closing the proxy disconnects from the leader and leaves pending commands 
     all.flatMap((proxied) => proxied.replies),
     [],
   );
+});
+
+test('a write waits for a free session, which a reply or the closing of a proxy gives back', async (t) => {
+  const leader = await FakeLeader.start(t);
+  const { forward, proxy, sessions } = proxyTo(t, leader.address);
+  for (let count = 0; count < 999; count += 1) sessions.take();
+  for (const line of ['incr a', 'incr b']) forward(line);
+  await leader.received(1);
+  leader.answer(':1\r\n');
+  await leader.received(2);
+  assert.match(leader.greetings.join(), /,raft session (\S+) 1,raft session \1 2$/);
+  proxy.close();
+  assert.equal(sessions.take()?.serial, 3);
+});
+
+test('a forwarded write that has lost its permission is refused in its turn, and is UNCERTAIN if it was sent before', async (t) => {
+  const leader = await FakeLeader.start(t);
+  const { forward } = proxyTo(t, leader.address);
+  const denied: Reply = { type: 'error', text: 'NOPERM' };
+  const [allowed, unsent, sent] = [forward('set a 1'), forward('set b 1'), forward('set c 1')];
+  unsent.refusal = () => denied;
+  await leader.received(1);
+  leader.answer('+OK\r\n');
+  await leader.received(2);
+  sent.refusal = () => denied;
+  leader.hangUp();
+  assert.deepEqual(await sent.settled(), uncertain);
+  assert.deepEqual([allowed.replies, unsent.replies], [[ok], [denied]]);
+  assert.deepEqual(leader.commands, ['set a 1', 'set c 1']);
+});
+
+test('a follower that knows no leader any more waits 5 s for the reply of the last one', async (t) => {
+  const watch = stopwatch(t);
+  const leader = await FakeLeader.start(t);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const { context, forward } = proxyTo(t, leader.address);
+  const [early, late, unanswered] = [forward('set a 1'), forward('set b 1'), forward('set c 1')];
+  await leader.received(3);
+  context.leader = null;
+  watch.ms += 4999;
+  t.mock.timers.tick(100);
+  leader.answer('+OK\r\n');
+  assert.deepEqual(await early.settled(), ok);
+  watch.ms += 1;
+  leader.answer('-UNCERTAIN leadership lost\r\n');
+  assert.deepEqual(await late.settled(), { type: 'error', text: 'UNCERTAIN leadership lost' });
+  t.mock.timers.tick(100);
+  assert.deepEqual(unanswered.replies, [uncertain]);
+});
+
+test('a follower notices a new leader whose address differs only in its host', async (t) => {
+  const watch = stopwatch(t);
+  const leader = await FakeLeader.start(t);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const { context, forward } = proxyTo(t, leader.address);
+  const set = forward('set a 1');
+  await leader.received(1);
+  context.leader = { ...leader.address, host: 'localhost' };
+  watch.ms += 5000;
+  t.mock.timers.tick(100);
+  assert.deepEqual(set.replies, [uncertain]);
+});
+
+test('the writes behind one that a full leader has turned away do not count as UNCERTAIN', async (t) => {
+  const leader = await FakeLeader.start(t);
+  const { forward } = proxyTo(t, leader.address);
+  const text = 'ERR max number of clients reached';
+  for (const [at, set] of [forward('set a 1'), forward('set b 1')].entries()) {
+    await leader.received(2 + at);
+    leader.answer(`-${text}\r\n`);
+    assert.deepEqual(await set.settled(), { type: 'error', text });
+  }
 });

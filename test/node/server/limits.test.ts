@@ -189,3 +189,31 @@ test('pipelined HTTP requests run in order, and one more than the limit closes t
   client.write(get('/set?key=a&value=four').repeat(4));
   assert.match(await client.closed(), /three$/);
 });
+
+test('an HTTP upload that breaks off stores nothing, and frees its memory', async (t) => {
+  const node = await startLeader(t);
+  const { clientMemory } = node.service;
+  const http = await HttpNode.start(t, node);
+  const gone = await http.connect();
+  gone.write('PUT /db/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nhalf');
+  await node.until(() => clientMemory.bytes === 4);
+  gone.socket.destroy();
+  await node.until(() => clientMemory.bytes === 0);
+  assert.equal((await http.ask('GET /db/a')).status, 404);
+});
+
+test('a connection runs no commands while its socket is full, and goes on when it drains', async (t) => {
+  const node = await startLeader(t);
+  const client = await node.connect(t);
+  await client.ask('ping');
+  const [{ socket } = assert.fail()] = node.service.connections;
+  const text = 'x'.repeat(socket.writableHighWaterMark);
+  socket.cork();
+  client.send(`echo ${text}`);
+  await node.until(() => socket.writableNeedDrain);
+  client.send('incr n');
+  await node.until(() => socket.bytesRead === client.socket.bytesWritten);
+  await (await node.connect(t)).check(['incr n', 1]);
+  socket.uncork();
+  assert.deepEqual(await client.values(2), [text, 2]);
+});

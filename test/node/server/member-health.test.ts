@@ -6,6 +6,8 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { NodeId } from '../../../src/core/raft/index.js';
+import { SentinelEvents } from '../../../src/node/server/forward/sentinel-events.js';
+import { topologyOf } from '../../../src/node/server/forward/topology.js';
 import { healthCheckIntervalMs } from '../../../src/node/server/index.js';
 import { n1, n2, n3 } from '../../core/raft/node.js';
 import { startElected } from './test-cluster.js';
@@ -218,4 +220,60 @@ test('an idle node checks peer health more often when a silent peer is close to 
     assert.equal(health.silentMs(n3), silentMs);
   }
   assert.ok(!health.isDown(n3));
+});
+
+test('a leader whose connection ends is down despite late messages, and is up once it is heard again', async (t) => {
+  const { nodes } = await startElected(t);
+  const [, follower] = nodes;
+  const events = await listen(t, nodes, follower);
+  follower.service.health.lost(n1);
+  for (const channel of ['+sdown', '-sdown']) {
+    pass(follower, healthCheckIntervalMs.busy, [n1, n3]);
+    assert.deepEqual(await events(), [
+      `${channel} master mymaster n1`,
+      `${channel} sentinel n1 @ mymaster n1`,
+    ]);
+  }
+});
+
+test('a change of leader is announced as a failure only if it is the old leader that is down', async (t) => {
+  const [, follower] = (await startElected(t)).nodes;
+  const before = topologyOf(follower.service);
+  for (const [down, expected] of [
+    [n1, /^\+sdown \+odown \+new-epoch \+switch-master/],
+    [n3, /^\+new-epoch \+switch-master/],
+  ] as const) {
+    const events = new SentinelEvents();
+    events.take(before, 1);
+    const members = before.members.map((member) => ({ ...member, isDown: member.id === down }));
+    const now = {
+      ...before,
+      members,
+      master: members[1] ?? null,
+      replicas: members.toSpliced(1, 1),
+    };
+    assert.match(
+      events
+        .take(now, 2)
+        .map(({ channel }) => channel)
+        .join(' '),
+      expected,
+    );
+  }
+});
+
+test('a member that was down when it left is up when it joins again', async (t) => {
+  const [, follower] = (await startElected(t)).nodes;
+  follower.service.health.lost(n3);
+  for (const voters of [
+    [n1, n2],
+    [n1, n2, n3],
+  ]) {
+    Object.defineProperty(follower.replica.raftState, 'configuration', {
+      value: { voters, learners: [] },
+      configurable: true,
+    });
+    pass(follower, healthCheckIntervalMs.busy, [n1]);
+  }
+  assert.equal(follower.service.health.isDown(n3), false);
 });

@@ -125,3 +125,11 @@ test('a throttled HELLO is answered in the protocol that it chooses', async (t) 
   assert.ok((await client.ask('hello 3 auth default sesame')) instanceof Map);
   assert.ok(Array.isArray(await client.ask('hello 2 auth default sesame')));
 });
+
+test('a throttled address is remembered until 10,000 others have sent a wrong password', (t) => {
+  const { guesses } = throttledAddress(t, '::1');
+  for (let count = 1; count < 10_000; count += 1) guesses.wrongFrom(`address ${count}`);
+  assert.equal(guesses.turnOf('0:0:0:0:0:0:0:2'), 'later');
+  guesses.wrongFrom(other);
+  assert.equal(guesses.turnOf('::1'), 'now');
+});

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
 import type { Message } from '../../../src/core/raft/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
-import { n1, n2 } from '../../core/raft/node.js';
+import { LeaderSearch } from '../../../src/node/server/forward/leader-search.js';
+import { n1, n2, n3 } from '../../core/raft/node.js';
 import { stopTime } from '../runtime/stopped-time.js';
 import { startCluster, startElected, type TestCluster } from './test-cluster.js';
 import type { TestNodeOptions } from './test-node.js';
@@ -168,6 +169,9 @@ test('a follower closes its forwarding connection to the leader when the client 
   const client = await follower.connect(t);
   await client.ask('set a b');
   assert.equal(leader.service.connections.size, 1);
+  // Admin commands have a connection of their own.
+  await client.ask('leave n9');
+  assert.equal(leader.service.connections.size, 2);
   client.socket.destroy();
   await leader.until(() => leader.service.connections.size === 0);
 });
@@ -224,4 +228,57 @@ test('a follower logs in to the leader with the second reading of its password f
   ).nodes;
   Object.assign(follower.service.settings, { password: 'raw', passwordAlias: 'decoded' });
   await (await follower.connect(t)).check(['auth raw', '+OK'], ['incr n', 1], ['incr n', 2]);
+});
+
+test('a leader whose write times out reports UNCERTAIN, and does not forward the write to itself', async (t) => {
+  const cluster = await startElected(t, {
+    settings: { follower: 'proxy' },
+    raft: { checkQuorum: false },
+  });
+  const [leader] = cluster.nodes;
+  const client = await leader.connect(t);
+  cluster.isolate(n1);
+  client.send('set a b');
+  await leader.until(() => leader.replica.raftState.log.lastIndex === 2);
+  leader.clock.advance(5000);
+  assert.match(await client.line(), /^-UNCERTAIN no quorum answered in time/);
+});
+
+test('a removed node tries each voter in turn to find the leader, and gives up after 5 s', async (t) => {
+  const pass = stopTime(t);
+  const [removed, second, third] = (await startCluster(t)).nodes;
+  const search = new LeaderSearch(removed.service);
+  assert.equal(search.address(), null);
+  removed.driver.stop();
+  Object.defineProperty(removed.replica.raftState, 'configuration', {
+    value: { voters: [n2, n3], learners: [] },
+  });
+  const ports = [second, second, third].map(({ port }) => {
+    search.missed({ host: '127.0.0.1', port });
+    return search.address()?.port;
+  });
+  assert.deepEqual(ports, [third.port, third.port, second.port]);
+  pass(4999);
+  assert.notEqual(search.address(), null);
+  pass(1);
+  assert.equal(search.address(), null);
+});
+
+test('a node that stops allows 3 s for a write that it has forwarded or may have to forward', async (t) => {
+  for (const at of [0, 1] as const) {
+    const { nodes } = await proxying(t);
+    const [leader] = nodes;
+    const { server } = nodes[at];
+    const client = await nodes[at].connect(t);
+    for (const node of nodes) node.isDiskWorking = false;
+    client.send('incr n');
+    await leader.until(() => leader.replica.raftState.log.lastIndex === 2);
+    const waits = t.mock.method(server, 'untilClientsLeave').mock;
+    server.stopListening();
+    const finished = server.finishRequests();
+    for (const node of nodes) node.resumeDisk();
+    assert.equal(await client.closed(), ':1\r\n');
+    await finished;
+    assert.deepEqual(waits.calls[0]?.arguments, [3000]);
+  }
 });

@@ -68,6 +68,7 @@ test('a subscribed RESP3 client can run ordinary commands and receives messages 
   await listener.ask('hello 3');
   await listener.ask('subscribe news');
   assert.equal(await listener.ask('set a 1'), '+OK');
+  assert.equal(await listener.ask('ping'), '+PONG');
   await publisher.ask('publish news first');
   assert.equal(await listener.take(4), '>3\r\n');
 });

@@ -3,11 +3,13 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.js';
+import { ConfirmationWait } from '../../../src/node/server/access/confirmation-wait.js';
+import { restoreDefaultUser } from '../../../src/node/server/index.js';
 import { until } from '../../helpers/leto.js';
 import { watchTimers } from '../runtime/stopped-time.js';
 import { HttpNode } from './http-node.js';
 import { startElected } from './test-cluster.js';
-import { startLeader, TestNode } from './test-node.js';
+import { settings, startLeader, TestNode } from './test-node.js';
 
 /** Three nodes that forward writes, and the user ann. */
 async function setUp(t: TestContext) {
@@ -219,8 +221,13 @@ test('a node that joins a cluster with users serves nobody until it has caught u
   const timers = watchTimers(t, 3000);
   const reply = http.ask('GET /db/a?relaxed=true');
   await node.until(() => timers.wasSet(3000));
+  const holds = t.mock.method(node.service.access, 'holds').mock;
+  const client = await node.connect(t);
+  client.send('auth default any');
+  await node.until(() => holds.callCount() > 0);
   await node.lead();
   assert.equal((await reply).status, 404);
+  assert.equal(await client.value(), '+OK');
 });
 
 test('a node that catches up ends a monitor and refuses a waiting script that were admitted under outdated rules', async (t) => {
@@ -236,4 +243,86 @@ test('a node that catches up ends a monitor and refuses a waiting script that we
   await catchUp();
   assert.equal(await ann.value(), '-NOPERM the ACL rules changed while this command was waiting');
   await monitor.closed();
+});
+
+test('a transaction that waits for its node to catch up runs only if its user may still run each command', async (t) => {
+  const { cluster, follower, admin, logIn, catchUp } = await setUp(t);
+  const submitted = t.mock.method(follower.driver, 'request').mock;
+  for (const [before, change, reply] of [
+    ['-keys', '-del', /^0,7$/],
+    ['-keys', '-exists', /^-NOPERM .* the 'exists' command/],
+    ['-keys', '-eval_ro', /^-NOPERM .* the 'eval_ro' command/],
+    ['-keys', 'resetkeys ~a', /^-NOPERM .* one of the keys/],
+    ['+@all', '-del', /^-NOPERM the ACL rules changed while/],
+  ] as const) {
+    await admin.check([`acl setuser ann allkeys +@all ${before}`, '+OK']);
+    await catchUp();
+    const ann = await logIn(follower);
+    cluster.shouldDrop = ({ to, type }) => to === follower.id && type === 'AppendEntries';
+    await admin.check([`acl setuser ann ${change}`, '+OK']);
+    submitted.resetCalls();
+    ann.send('multi', 'exists a', 'eval_ro return(7) 1 b', 'exec');
+    await follower.until(() => submitted.callCount() > 0);
+    await catchUp();
+    assert.match(String((await ann.values(4)).at(-1)), reply);
+  }
+});
+
+test('a restarted node forgets the ACL changes in its log that the new leader overwrites', async (t) => {
+  const { cluster, leader: old, follower, admin } = await setUp(t);
+  const [, next] = cluster.nodes;
+  const { raftState } = old.replica;
+  cluster.isolate(old.id);
+  admin.send('acl setuser ann resetpass >lost');
+  await old.until(() => raftState.durable.lastIndex > raftState.commitIndex);
+  await old.stop();
+  follower.clock.advance(settings.electionTimeoutMsMin);
+  await next.lead();
+
+  const node = await TestNode.start(t, { restarts: old, send: (sent) => cluster.deliver(sent) });
+  Object.assign(cluster.nodes, [node]);
+  const { access } = node.service;
+  assert.equal(access.logIn('ann', 'old'), null);
+  cluster.shouldDrop = () => false;
+  next.clock.advance(settings.heartbeatIntervalMs);
+  await node.until(() => access.isConfirmed);
+  await (await node.connect(t)).check(['auth ann lost', /^-WRONGPASS/], ['auth ann old', '+OK']);
+});
+
+test('a new leader enforces an ACL change of its predecessor before it knows that the change is committed', async (t) => {
+  const { cluster, leader: old, follower, admin, logIn } = await setUp(t);
+  const [, next] = cluster.nodes;
+  const ann = await logIn(next);
+  const { raftState } = next.replica;
+  const changeIndex = raftState.log.lastIndex + 1;
+  cluster.shouldDrop = ({ type }) => type === 'AppendEntriesReply';
+  admin.send('acl setuser ann -echo');
+  await next.until(() => raftState.log.lastIndex === changeIndex);
+  await old.stop();
+  await ann.check(['echo a', 'a']);
+  assert.equal(await restoreDefaultUser(next.service), false);
+  follower.clock.advance(settings.electionTimeoutMsMin);
+  next.clock.advance(settings.electionTimeoutMsMax);
+  await next.until(() => raftState.role === 'leader');
+  await ann.check(['echo a', /^-NOPERM/], ['ping', '+PONG']);
+  assert.equal(await restoreDefaultUser(next.service), false);
+  assert.ok(raftState.commitIndex < changeIndex);
+});
+
+test('clients wait for up to 3 s each time that the users are unconfirmed, not only the first time', (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  let isConfirmed = false;
+  const wait = new ConfirmationWait(() => isConfirmed);
+  for (const waitedMs of [2999, 3000, 2999, 3000]) {
+    const client = { proceed: t.mock.fn() };
+    isConfirmed = false;
+    assert.equal(wait.add(client), true);
+    t.mock.timers.tick(waitedMs);
+    wait.turnEnded();
+    assert.equal(client.proceed.mock.callCount(), waitedMs < 3000 ? 0 : 1);
+    assert.equal(wait.add(client), waitedMs < 3000);
+    isConfirmed = true;
+    wait.turnEnded();
+    assert.equal(client.proceed.mock.callCount(), 1);
+  }
 });

@@ -430,3 +430,19 @@ test('INFO and MEMORY report the bytes of the keys, the log and the clients agai
   limitTo(Math.floor(keyBytes / 0.8));
   await client.check(['memory doctor', /^80 % of the limit: the values[^\n]*$/]);
 });
+
+test('MEMORY reports an empty node and the cost of an expiry, and falls back on the peak size of the process', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  t.mock.method(process.memoryUsage, 'rss', () => {
+    throw new Error('too many open files');
+  });
+  t.mock.method(process, 'resourceUsage', () => ({ maxRSS: 3 }));
+  const stats = async () => fieldsOf(await client.ask('memory stats'));
+  assertFields(await stats(), {
+    'keys.bytes-per-key': 0,
+    'dataset.percentage': '0',
+    'process.resident': 3072,
+  });
+  await client.ask('set key value ex 100');
+  assert.equal(await client.ask('memory usage key'), (await stats())['dataset.bytes']);
+});

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { n1, n2, n3 } from '../../core/raft/node.js';
 import { assertFields, fieldsOf, type Value } from './test-client.js';
 import { startCluster, startElected } from './test-cluster.js';
-import { settings } from './test-node.js';
+import { settings, TestNode } from './test-node.js';
 
 const moved = { settings: { follower: 'moved' } } as const;
 
@@ -40,6 +40,14 @@ test('CLUSTER subcommands present the Raft cluster as one Redis Cluster shard wi
   assert.equal(slot, 15495);
   assert.equal(await client.ask(`cluster countkeysinslot ${slot}`), 2);
   assert.equal(await client.ask('cluster countkeysinslot 16384'), '-ERR Invalid slot');
+  for (const [size, reply] of [
+    [100_000, 2],
+    [100_001, /at most 100000$/],
+  ] as const) {
+    const { mock } = t.mock.getter(leader.replica.machine.store, 'size', () => size);
+    await client.check([`cluster countkeysinslot ${slot}`, reply]);
+    mock.restore();
+  }
   const id = await client.ask('cluster myid');
   assert.equal(((await client.ask(`cluster replicas ${id}`)) as unknown[]).length, 2);
   assert.equal(await client.ask('cluster replicas x'), '-ERR Unknown node x');
@@ -67,6 +75,14 @@ test('CLUSTER SLOTS is empty before the first leader is elected', async (t) => {
   assert.match(String(await client.ask('cluster info')), /^cluster_state:fail\r\n/);
   assert.equal(await client.ask('sentinel get-master-addr-by-name x'), null);
   assert.match(String(await client.ask('sentinel ckquorum x')), /^-NOQUORUM/);
+  await client.check(
+    ['cluster shards', /^slots,,nodes,/],
+    ['sentinel masters', []],
+    ['sentinel replicas x', /master-link-status,err,slave-priority/],
+    ['role', ['slave', '', 0, 'connect', 0]],
+    ['info replication', /role:slave\r\nmaster_link_status:down/],
+    ['cluster failover', /^-ERR Master is down/],
+  );
 });
 
 test('CLUSTER commands are disabled unless followers are set to redirect clients with MOVED', async (t) => {
@@ -257,5 +273,66 @@ test('a follower that has lost the leader and the majority names no master to Se
     ['sentinel masters', []],
     ['sentinel master x', /^-ERR No such master/],
     ['cluster failover force', /^-NOQUORUM/],
+  );
+});
+
+test('a follower reports its link as down as soon as it loses the connection to the leader', async (t) => {
+  const [, follower] = (await startElected(t, moved)).nodes;
+  const client = await follower.connect(t);
+  follower.service.health.lost(n1);
+  await client.check(
+    ['role', /,connect,/],
+    ['info replication', /master_link_status:down/],
+    ['cluster info', /^cluster_state:fail/],
+    ['sentinel replicas x', /(master-link-status,err.*){2}/],
+    ['cluster failover', /^-ERR Master is down/],
+  );
+});
+
+test('a leader that has stepped down or restarted does not name itself as the master', async (t) => {
+  const cluster = await startElected(t, moved);
+  const [leader] = cluster.nodes;
+  const check = async (node: TestNode) =>
+    (await node.connect(t)).check(
+      ['sentinel get-master-addr-by-name x', null],
+      ['role', /^slave,,0,connect,/],
+      ['info raft', /raft_leader_id:\r\nraft_leader_address:\r\n/],
+    );
+  cluster.isolate(n1);
+  leader.clock.advance(1000);
+  await leader.until(() => leader.replica.raftState.leaderId === null);
+  await check(leader);
+  await leader.stop();
+  await check(await TestNode.start(t, { restarts: leader }));
+});
+
+test('a restarted follower gives the slots to the node that it voted for, but does not send Sentinel clients there', async (t) => {
+  const [, leader, follower] = (await startCluster(t)).nodes;
+  await leader.lead();
+  await follower.until(() => follower.replica.raftState.durable.lastIndex === 1);
+  await follower.stop();
+  const node = await TestNode.start(t, {
+    restarts: follower,
+    settings: { ...moved.settings, id: n3 },
+  });
+  for (const [id, address] of leader.service.addresses) node.service.addresses.set(id, address);
+  await (await node.connect(t)).check(
+    ['cluster slots', new RegExp(`^0,16383,127.0.0.1,${leader.port},`)],
+    ['sentinel get-master-addr-by-name x', null],
+  );
+});
+
+test('a failover never chooses a learner', async (t) => {
+  const [leader, , learner] = (await startElected(t, moved)).nodes;
+  for (const { driver, replica } of [leader, learner]) {
+    driver.stop();
+    Object.defineProperty(replica.raftState, 'configuration', {
+      value: { voters: [n1], learners: [n2, n3] },
+    });
+  }
+  await (await learner.connect(t)).check(['cluster failover force', /^-ERR A learner cannot lead/]);
+  await (await leader.connect(t)).check(
+    ['sentinel failover mymaster', /^-NOGOODSLAVE/],
+    [`failover to 127.0.0.1 ${learner.port}`, /is not a replica/],
   );
 });

@@ -329,3 +329,26 @@ test('WATCH tells existing keys that are unchanged from one that was deleted', a
     assert.deepEqual((await client.values(5)).at(-1), reply);
   }
 });
+
+test('a read after WATCH gets the error of a node that has lost its leader', async (t) => {
+  const cluster = await startElected(t);
+  const [leader] = cluster.nodes;
+  const client = await leader.connect(t);
+  await client.check(['watch a', '+OK']);
+  cluster.isolate(leader.id);
+  leader.clock.advance(1000);
+  await leader.until(() => leader.replica.raftState.leaderId === null);
+  await client.check(['get a', '-not leader']);
+});
+
+test('reads notice a value that changes back after up to 16 WATCH commands', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  for (const [count, reply] of [
+    [16, null],
+    [17, []],
+  ] as const) {
+    const lines = [...Array(count).fill('watch a'), 'set a 1', 'get a', 'del a', 'multi', 'exec'];
+    client.send(...lines);
+    assert.deepEqual((await client.values(lines.length)).at(-1), reply);
+  }
+});

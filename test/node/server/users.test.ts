@@ -205,6 +205,8 @@ test('invalid ACL commands are refused, and append nothing to the log', async (t
     ['acl log x', /^-ERR value is not an integer/],
     ['acl load', /^-ERR there is no ACL file/],
   );
+  client.write(`acl setuser ann "(~a${' ~a'.repeat(16_384)})"\r\n`);
+  assert.equal(await client.value(), '-ERR the rules may have at most 16384 words');
   assert.equal(node.replica.raftState.log.lastIndex, 1);
 });
 
@@ -347,4 +349,25 @@ test('a blocked client is disconnected when its user is deleted', async (t) => {
   await node.until(() => node.service.waitingClients.size === 1);
   await admin.ask('acl deluser ann');
   assert.equal(await ann.closed(), '');
+});
+
+test('the rule configpass asks for an upgrade while the other members may not know it', async (t) => {
+  const { admin } = await clusterWithAnn(t);
+  await admin.check(['acl setuser default CONFIGPASS', /^-ERR .* needs rule set 5; upgrade/]);
+});
+
+test('CLIENT LIST and CLIENT KILL take neither a node nor a client whose login failed for a user', async (t) => {
+  const { leader, admin } = await clusterWithAnn(t);
+  await admin.check(['set a 1', '+OK']);
+  const [ann, observer] = [await leader.connect(t), await leader.connect(t)];
+  await ann.check(
+    ['auth ann sesame', '+OK'],
+    ['auth sesame', /^-ERR AUTH <password> called without/],
+    ['multi', /^-NOAUTH/],
+  );
+  await observer.check(
+    ['client list', / cmd=set user=\(superuser\) /],
+    ['client kill user ann', 0],
+  );
+  await ann.check(['auth ann sesame', '+OK'], ['get k', null]);
 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { watchTimers } from '../runtime/stopped-time.js';
 import { startElected } from './test-cluster.js';
-import { startLeader, type TestNode } from './test-node.js';
+import { settings, startLeader, type TestNode } from './test-node.js';
 
 /** Resolves when exactly `count` clients of the node are blocked. */
 function waiting(node: TestNode, count: number): Promise<void> {
@@ -276,4 +276,42 @@ test('a timeout during the retry of a blocked command loses no element, and ends
     for (const call of held.calls) Reflect.apply(node.driver.request, node.driver, call.arguments);
     assert.deepEqual(await client.value(), reply);
   }
+});
+
+test('clients that wait at a follower get the entries that arrive in a snapshot, and those after it', async (t) => {
+  const cluster = await startElected(t, {
+    raft: { trailingBytesMax: 0 },
+    settings: { reads: 'local' },
+  });
+  const [leader, follower] = cluster.nodes;
+  const [writer, early, late] = [
+    await leader.connect(t),
+    await follower.connect(t),
+    await follower.connect(t),
+  ];
+  early.send('xread block 0 streams a 0');
+  late.send('xread block 0 streams b 0');
+  await waiting(follower, 2);
+  cluster.isolate(follower.id);
+  await writer.check(['xadd a 1 f v', '1-0'], ['snapshot', '+OK']);
+  cluster.shouldDrop = () => false;
+  leader.clock.advance(settings.heartbeatIntervalMs);
+  await waiting(follower, 1);
+  assert.equal(follower.replica.raftState.snapshot.index, 2);
+  assert.deepEqual(await early.value(), [['a', [['1-0', ['f', 'v']]]]]);
+  await writer.check(['xadd b 2 f v', '2-0']);
+  leader.clock.advance(settings.heartbeatIntervalMs);
+  assert.deepEqual(await late.value(), [['b', [['2-0', ['f', 'v']]]]]);
+});
+
+test('a BLPOP whose connection is reset before its first try has ended takes no later element', async (t) => {
+  const node = await startLeader(t);
+  const [gone, client] = [await node.connect(t), await node.connect(t)];
+  node.isDiskWorking = false;
+  gone.send('blpop l 0');
+  await node.until(() => node.replica.raftState.log.lastIndex === 2);
+  gone.socket.resetAndDestroy();
+  await node.until(() => node.service.connections.size === 1);
+  node.resumeDisk();
+  await client.check(['rpush l a', 1], ['rpush l b', 2], ['lpop l', 'a']);
 });
