@@ -3,15 +3,23 @@
  */
 
 import assert from 'node:assert/strict';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { type FileHandle, open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { LogIndex, SnapshotChunk, Term } from '../../../src/core/raft/index.js';
-import { type BackupHeader, encodeHeader } from '../../../src/node/storage/backup/backup-format.js';
+import { isWindows } from '../../../src/node/platform/system.js';
+import {
+  type BackupHeader,
+  decodeChunkHead,
+  encodeChunkHead,
+  encodeHeader,
+} from '../../../src/node/storage/backup/backup-format.js';
 import { BackupReader } from '../../../src/node/storage/backup/backup-reader.js';
 import { BackupWriter } from '../../../src/node/storage/backup/backup-writer.js';
 import { restoreFolder } from '../../../src/node/storage/backup/restore-folder.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { failCalls } from '../../helpers/failing-files.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { chunksOf, dataOptions, withData } from './fixtures.js';
 
 const header: BackupHeader = {
@@ -57,6 +65,37 @@ test('a backup is read back as written and leaves no temporary files', async (t)
   assert.deepEqual(readdirSync(folder), ['backup']);
 });
 
+test('a backup continues partial writes, is flushed before it gets its name, and then flushes its folder', async (t) => {
+  const path = join(temporaryFolder(t), 'backup');
+  // Node does not export the class of its file handles.
+  const handle = await endWithTest(t, open(`${path}-other`, 'w'));
+  const handles = Object.getPrototypeOf(handle);
+  const writeAll = handles.write;
+  t.mock.method(
+    handles,
+    'write',
+    function (this: FileHandle, bytes: Buffer, at: number, length: number, position: number) {
+      return writeAll.call(this, bytes, at, Math.min(length, 7), position);
+    },
+  );
+  const hadName: boolean[] = [];
+  for (const flush of ['datasync', 'sync'])
+    t.mock.method(handles, flush, async () => hadName.push(existsSync(path)));
+  await write(path);
+  // Windows cannot flush a folder.
+  assert.deepEqual(hadName, isWindows ? [false] : [false, true]);
+  assert.deepEqual(await read(path), chunks);
+});
+
+test('a chunk of a backup has from one byte to 16 MiB, and a flag that is 0 or 1', () => {
+  const head = (length: number) => encodeChunkHead({ length, checksum: 0, isLast: true });
+  assert.deepEqual(
+    [0, 1, 2 ** 24, 2 ** 24 + 1].map((length) => decodeChunkHead(head(length)) !== null),
+    [false, true, true, false],
+  );
+  assert.equal(decodeChunkHead(head(1).fill(2, 8)), null);
+});
+
 test('a backup overwrites an existing file only when asked, and leaves no temporary file when aborted', async (t) => {
   const folder = temporaryFolder(t);
   const path = join(folder, 'backup');
@@ -97,6 +136,7 @@ test('reading a backup gives distinct error codes for a wrong file type, a damag
     ['REDIS0009\xfa\n', 'LETO_DATA_FOREIGN', /is not a backup/],
     ['{"some":"json"}\n', 'LETO_DATA_FOREIGN', /is not a backup/],
     [encodeHeader(header).replace('"index":7', '"index":8'), 'LETO_DATA_DAMAGED', /first line/],
+    [`\xef\xbb\xbf${encodeHeader(header)}`, 'LETO_DATA_DAMAGED', /added a byte order mark/],
   ];
   for (const [text, code, message] of refusals) {
     writeFileSync(path, text, 'latin1');
@@ -117,6 +157,10 @@ test('restoring a backup initializes the data folder, and a damaged backup leave
   await assert.rejects(restore(), { code: 'LETO_DATA_DAMAGED' });
   assert.deepEqual(readdirSync(options.folder), []);
   writeFileSync(path, whole);
+  const failing = failCalls(t, { call: 'renameSync', code: 'EIO', path: /raft-log\.new-\w+$/ });
+  await assert.rejects(restore(), { code: 'LETO_UNEXPECTED', message: /check the disk/ });
+  failing.end();
+  assert.deepEqual(readdirSync(options.folder), []);
   // Simulate the leftovers of a restore that was killed.
   mkdirSync(join(options.folder, 'raft-log.new-1'));
   await restore();

@@ -6,7 +6,7 @@ import { atEnd } from '../../helpers/resources.js';
 /** Counts the calls to a node:fs function from any module in this thread. */
 export function countCalls(
   t: TestContext,
-  name: 'writeSync' | 'fdatasyncSync' | 'unlinkSync' | 'statfsSync',
+  name: 'readSync' | 'readdirSync' | 'writeSync' | 'fdatasyncSync' | 'unlinkSync' | 'statfsSync',
 ) {
   const { mock: calls }: Mock<(...args: never[]) => unknown> = mock.method(fs, name);
   syncBuiltinESMExports();

@@ -27,12 +27,23 @@ import {
   DataFolder,
   type DataOptions,
   deleteUnusedData,
+  readOwner,
 } from '../../../src/node/storage/data-folder.js';
 import { DiskStore } from '../../../src/node/storage/disk-store.js';
 import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { countCalls } from './count-calls.js';
-import { crashImage, dataOptions, entries, hardState, logWrite, withData } from './fixtures.js';
+import {
+  crashImage,
+  dataOptions,
+  entries,
+  fileListing,
+  hardState,
+  logWrite,
+  point,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
 import { startWriter } from './start-writer.js';
 import { writtenOnce } from './written-once.js';
 
@@ -141,16 +152,38 @@ test('a missing data folder of an existing node is an error and is not recreated
   const options = dataOptions(nodeFolder(t), { isNew: false });
   await checkRefused(options, 'LETO_DATA_DAMAGED', /raft-log is missing/);
   assert.deepEqual(readdirSync(join(options.folder, '..')), []);
+  mkdirSync(options.folder);
+  await checkRefused(options, 'LETO_DATA_DAMAGED', /raft-log is missing/);
+  assert.deepEqual(readdirSync(options.folder), []);
 });
 
 test('a data folder is rejected as damaged if it has a Raft log but no metadata file (node.json)', async (t) => {
   const folder = await copyOfData(t);
+  const message = /node\.json is damaged: it is missing/;
   rmSync(join(folder, 'node.json'));
-  await checkRefused(
-    dataOptions(folder),
-    'LETO_DATA_DAMAGED',
-    /node\.json is damaged: it is missing/,
-  );
+  const before = fileListing(folder);
+  await assert.rejects(readOwner(folder), message);
+  for (const isNew of [true, false])
+    await checkRefused(dataOptions(folder, { isNew }), 'LETO_DATA_DAMAGED', message);
+  await deleteUnusedData(folder);
+  assert.deepEqual(fileListing(folder), before);
+});
+
+test('closing a data folder saves the counts of its writes in node.json, unless it is told not to', async (t) => {
+  const folder = await copyOfData(t);
+  const counts = async () => {
+    const owner = await readOwner(folder);
+    return [owner?.writes, owner?.batches];
+  };
+  const data = await DataFolder.open(dataOptions(folder));
+  for (const write of snapshotWrites(point(1, 1), ['state'])) await data.store.persist(write);
+  await data.close({ keepsIdentity: true });
+  assert.deepEqual(await counts(), [1, 0]);
+  await withData(dataOptions(folder), async ({ store }) => {
+    assert.deepEqual(await counts(), [1, 1]);
+    await store.persist(logWrite(hardState(2), []));
+  });
+  assert.deepEqual(await counts(), [2, 1]);
 });
 
 test('a corrupt node.json is rejected as damaged', async (t) => {

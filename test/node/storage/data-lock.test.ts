@@ -13,6 +13,7 @@ import { mock, type TestContext, test } from 'node:test';
 import { Worker } from 'node:worker_threads';
 import { Level } from 'level';
 import { assertPresent } from '../../../src/core/base/index.js';
+import type { Persist } from '../../../src/core/raft/index.js';
 import { claimFolder } from '../../../src/node/platform/index.js';
 import { isWindows } from '../../../src/node/platform/system.js';
 import { DataFolder } from '../../../src/node/storage/data-folder.js';
@@ -25,7 +26,16 @@ import {
 } from '../../../src/node/storage/index.js';
 import { openDatabase } from '../../../src/node/storage/leveldb/database.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, entries, fileListing, hardState, logWrite, withData } from './fixtures.js';
+import {
+  dataOptions,
+  entries,
+  fileListing,
+  hardState,
+  logWrite,
+  point,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
 import { isLevelLocked } from './level-lock.js';
 import { startWriter } from './start-writer.js';
 
@@ -147,17 +157,36 @@ test('a data folder counts as locked while other code in the same process has it
   assert.equal(await isLevelLocked(folder), true);
 });
 
-test('a node loads log entries that another writer stored while the node was still opening its data folder', async (t) => {
-  const folder = newFolder(t);
-  await withData(dataOptions(folder), async () => {});
+/** Loads a data folder, to which another store makes `writes` after the check of its files and before LevelDB's lock. */
+async function loadAfterRace(folder: string, writes: readonly Persist[]) {
   const native = Level.prototype as unknown as { _open(options: object): Promise<void> };
   const open = mock.method(native, '_open', async function (this: typeof native, options: object) {
     open.mock.restore();
     const other = await DiskStore.open(join(folder, 'raft-log'));
-    await other.persist(logWrite(hardState(1), entries(1, 2, 1)));
+    for (const write of writes) await other.persist(write);
     await other.close();
     return this._open(options);
   });
-  const state = await withData(dataOptions(folder), ({ store }) => store.load());
+  return withData(dataOptions(folder), ({ store }) => store.load());
+}
+
+test('a node loads log entries that another writer stored while the node was still opening its data folder', async (t) => {
+  const folder = newFolder(t);
+  await withData(dataOptions(folder), async () => {});
+  const state = await loadAfterRace(folder, [logWrite(hardState(1), entries(1, 2, 1))]);
   assert.deepEqual(state.entries, entries(1, 2, 1));
+  const compacted = await loadAfterRace(
+    folder,
+    snapshotWrites(point(1, 1), ['state'], point(1, 1)),
+  );
+  assert.deepEqual([compacted.snapshot, compacted.entries], [point(1, 1), entries(2, 1, 1)]);
+});
+
+test('whileUnused locks the folders that exist for the time of its task, and no longer', async (t) => {
+  const folder = newFolder(t);
+  await withData(dataOptions(folder), async () => {});
+  const task = t.mock.fn(() => checkRefused(folder));
+  await whileUnused([`${folder}-missing`, folder], task);
+  assert.equal(task.mock.callCount(), 1);
+  await verifyFolder(folder);
 });

@@ -2,6 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
@@ -9,6 +11,7 @@ import { LetoError } from '../../../src/core/base/errors.js';
 import type { DiskFault } from '../../../src/core/control/index.js';
 import type { DurableState, LogIndex } from '../../../src/core/raft/index.js';
 import { DiskHandle } from '../../../src/engines/cluster/threads/disk-handle.js';
+import { BlockingFile } from '../../../src/node/storage/files/blocking-file.js';
 import { type DiskChange, FaultyDisk } from '../../../src/node/storage/files/faulty-disk.js';
 import {
   type DataOptions,
@@ -18,6 +21,8 @@ import {
 } from '../../../src/node/storage/index.js';
 import type { Database } from '../../../src/node/storage/leveldb/database.js';
 import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
+import { skipPauses } from '../../engines/cluster/fakes.js';
+import { failCalls } from '../../helpers/failing-files.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { persisted } from './disk.js';
 import {
@@ -190,6 +195,56 @@ test('a disk that fakes fsync confirms writes and reads them back, but loses the
   const third = disk.begin();
   assert.deepEqual(await third.client.load(), before);
   third.client.close();
+});
+
+test('reads see the cached writes to their own file or key, and a later real write does not overtake these', async (t) => {
+  const folder = temporaryFolder(t);
+  const create = (name: string) => {
+    writeFileSync(join(folder, name), '..........');
+    return endWithTest(t, new BlockingFile(join(folder, name), 'r+'));
+  };
+  const [file, other] = [create('file'), create('other')];
+  const append = (file: BlockingFile, position: number, text: string) =>
+    ({ type: 'append', file, position, bytes: Buffer.from(text) }) as const;
+  const { disk } = fakeDatabase();
+  disk.setFault({ type: 'lying' });
+  await disk.write([put(1), put(1, 3), put(2)]);
+  await disk.write([{ type: 'batch', operations: [{ type: 'del', key: Uint8Array.of(2) }] }]);
+  await disk.write([append(file, 3, 'abcd'), append(file, 6, 'ef'), append(other, 0, 'other')]);
+  assert.deepEqual(
+    [1, 2].map((key) => disk.get(Uint8Array.of(key))?.length),
+    [3, undefined],
+  );
+  for (let from = 0; from < 10; from += 1)
+    for (let to = from; to <= 10; to += 1)
+      assert.equal(
+        String(Buffer.from(disk.read(file, from, to - from))),
+        '...abcef..'.slice(from, to),
+      );
+  disk.setFault({ type: 'ok' });
+  await disk.write([append(file, 4, 'X')]);
+  assert.equal(readFileSync(file.path, 'utf8'), '...aXcef..');
+});
+
+test('a node is told that its write waits for a file descriptor, and that a chunk does not exist', async (t) => {
+  const { client } = new Disk(t, dataOptions(temporaryFolder(t))).begin();
+  atEnd(t, () => client.close());
+  assert.equal(await client.readSnapshotChunk(7 as LogIndex, 0), null);
+  const { mock } = t.mock.method(client, 'onShortage');
+  skipPauses(t);
+  failCalls(t, { call: 'openSync', code: 'EMFILE', path: /\.segment$/, times: 1 });
+  await persisted(client, logWrite(hardState(1), []));
+  assert.equal(mock.callCount(), 1);
+});
+
+test('a disk that has failed serves no restarted node until its failure is cleared', async (t) => {
+  const disk = new Disk(t, dataOptions(temporaryFolder(t)));
+  disk.setFault({ type: 'failing' });
+  const { client } = disk.begin(() => {});
+  client.persist(logWrite(hardState(1), []), () => assert.fail('it was confirmed'));
+  await disk.reported('failed');
+  disk.setFault({ type: 'ok' });
+  await assert.rejects(disk.begin(() => {}).client.load(), { code: 'LETO_DISK_FAILED' });
 });
 
 test('clearing the fake-fsync fault after a kill does not bring back the unsynced writes', async (t) => {

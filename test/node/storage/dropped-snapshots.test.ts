@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import fs, { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { Entry, LogIndex } from '../../../src/core/raft/index.js';
@@ -14,6 +14,7 @@ import type { DiskStore } from '../../../src/node/storage/disk-store.js';
 import { encodePersist } from '../../../src/node/storage/log/encoded-persist.js';
 import { hasRoomFor } from '../../../src/node/storage/snapshots/headroom.js';
 import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
+import { replaceBuiltIn } from '../../engines/cluster/fakes.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import { countCalls } from './count-calls.js';
@@ -126,4 +127,15 @@ test("a leader's snapshot is never dropped: if it cannot be written, the disk ha
   await assert.rejects(store.persist(snapshotAt(5)[0] ?? assert.fail()), {
     code: 'LETO_DISK_FAILED',
   });
+});
+
+test("a node's own snapshot is dropped if the thread pool does not answer, but a leader's is not", async (t) => {
+  const { store } = await open(t);
+  for (const number of [0, 1, 2]) await writeChunk(store, number);
+  replaceBuiltIn(t, fs, 'access', () => t.mock.timers.tick(100));
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  assert.equal(await writeChunk(store, 3).finally(() => t.mock.timers.reset()), 'busy');
+  assert.equal(await secondChunkOf(store, 2), 'of 2');
+  for (const write of snapshotAt(7)) await store.persist(write);
+  assert.equal(await secondChunkOf(store, 7), 'of 7');
 });

@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Level } from 'level';
 import { isWindows } from '../../../src/node/platform/system.js';
+import { deleteUnusedData } from '../../../src/node/storage/data-folder.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import {
   dataOptions,
@@ -23,7 +24,14 @@ function watchFlushes(t: TestContext) {
   const dirty = new Set<string>();
   const flushed: string[] = [];
   const after = (
-    name: 'openSync' | 'writeSync' | 'writeFileSync' | 'renameSync' | 'fsyncSync' | 'fdatasyncSync',
+    name:
+      | 'unlinkSync'
+      | 'openSync'
+      | 'writeSync'
+      | 'writeFileSync'
+      | 'renameSync'
+      | 'fsyncSync'
+      | 'fdatasyncSync',
     note: (args: string[], result: unknown) => unknown,
   ) => {
     const real = fs[name];
@@ -32,6 +40,7 @@ function watchFlushes(t: TestContext) {
       note(args, result);
       return result;
     });
+    syncBuiltinESMExports();
   };
   // Windows cannot flush a folder.
   const created = (path = '') => isWindows || dirty.add(dirname(path));
@@ -51,12 +60,11 @@ function watchFlushes(t: TestContext) {
       dirty.delete(path);
       flushed.push(basename(path));
     });
-  syncBuiltinESMExports();
   atEnd(t, () => {
     t.mock.restoreAll();
     syncBuiltinESMExports();
   });
-  return { flushed, unflushed: () => [...dirty].map((path) => basename(path)) };
+  return { after, flushed, unflushed: () => [...dirty].map((path) => basename(path)) };
 }
 
 test('a store flushes each file, folder and batch before it confirms a write, and its last segments when it starts', async (t) => {
@@ -92,4 +100,13 @@ test('a store flushes each file, folder and batch before it confirms a write, an
     flushed.filter((name) => name.endsWith('.segment')),
     ['00000001.segment', '00000002.segment'],
   );
+});
+
+test('a deletion flushes the folder after it has put the database aside, and again after it has deleted node.json', async (t) => {
+  const folder = join(temporaryFolder(t), 'n1');
+  await withData(dataOptions(folder), async () => {});
+  const { after, flushed } = watchFlushes(t);
+  after('unlinkSync', ([path]) => path === join(folder, 'node.json') && flushed.push('deleted'));
+  await deleteUnusedData(folder);
+  assert.deepEqual(flushed, isWindows ? ['deleted'] : ['n1', 'deleted', 'n1']);
 });

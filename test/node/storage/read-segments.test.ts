@@ -88,6 +88,38 @@ test('a wrong bit in an earlier record is damage, whether the next record is in 
   await assert.rejects(read(), /in 00000001\.segment is damaged, and record 5 follows/);
 });
 
+test('a header after the end of the log is damage only if a later record could begin at its place', async (t) => {
+  const { read, placeOf } = writeSegments(t, [[1, 2]]);
+  const { path, segment, from } = placeOf(2);
+  // Record 2 is erased. Records begin at multiples of 8, and have at least 24 bytes.
+  for (const [offset, number, isDamage] of [
+    [48, 2, false],
+    [48, 3, true],
+    [48, 4, true],
+    [48, 5, false],
+    [52, 3, false],
+  ] as const) {
+    segment.fill(0, from);
+    // The search has to go on after this stray mark.
+    segment.writeUInt32LE(mark, from + 9);
+    segment.writeUInt32LE(mark, from + offset);
+    segment.writeUInt32LE(number, from + offset + 8);
+    writeFileSync(path, segment);
+    if (isDamage) await assert.rejects(read(), new RegExp(`and record ${number} follows`));
+    else assert.equal((await read()).runs.lastIndex, 1);
+  }
+});
+
+test('a record that runs past the end of its segment is a torn write if it is the first, which may enlarge the file', async (t) => {
+  const { read, folder } = writeSegments(t, [[1], []]);
+  const { end } = await read();
+  const runs = encodeRuns(new ByteWriter(), entries(2, 1, 1, 'x'.repeat(mebibyte)));
+  const { bytes } = new RecordEncoder(mark).encode(end, { hardState: null, runs });
+  writeFileSync(segmentPath(folder, 2), bytes.subarray(0, mebibyte));
+  const log = await read({ records: 1, lastSegment: 1 });
+  assert.deepEqual([log.runs.lastIndex, log.position], [1, 0]);
+});
+
 test('a segment that is cut short or missing is damage, unless an older release may have left it short', async (t) => {
   const { folder, read, placeOf } = writeSegments(t, [[1], [2, 3, 4, 5]]);
   const { path, from } = placeOf(5);

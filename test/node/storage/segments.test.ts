@@ -144,6 +144,21 @@ test('entries replaced by a snapshot from the leader do not reappear after a res
   assert.deepEqual(log, entries(6, 1, 2));
 });
 
+test("a node's own snapshot after a restart does not bring back the log that a leader's snapshot replaced", async (t) => {
+  const options = dataOptions(temporaryFolder(t));
+  for (const writes of [
+    [logWrite(hardState(1), entries(1, 2, 1)), ...snapshotWrites(point(5, 1), ['sent'])],
+    [logWrite(null, entries(6, 2, 1)), ...snapshotWrites(point(6, 1), ['own'], point(6, 1))],
+  ])
+    await withData(options, async ({ store }) => {
+      for (const write of writes) await store.persist(write);
+    });
+  assert.deepEqual(
+    (await withData(options, ({ store }) => store.load())).entries,
+    entries(7, 1, 1),
+  );
+});
+
 test('the disk store rejects a log write while another is still in progress', async (t) => {
   const { data } = await openNew(t);
   data.store.setFault({ type: 'slow', delayMs: 1 });

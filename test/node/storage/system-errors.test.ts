@@ -7,19 +7,30 @@ import assert from 'node:assert/strict';
 import {
   existsSync,
   mkdirSync,
+  readdirSync,
   readFileSync,
+  readSync,
   truncateSync,
   writeFileSync,
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import timers from 'node:timers/promises';
 import { Level } from 'level';
 import type { LetoError } from '../../../src/core/base/index.js';
-import { levelDbMissing, toDataError } from '../../../src/node/storage/data-errors.js';
+import {
+  levelDbMissing,
+  lockUnknown,
+  toDataError,
+  toReadError,
+} from '../../../src/node/storage/data-errors.js';
+import { BlockingFile } from '../../../src/node/storage/files/blocking-file.js';
+import { waitOutShortage } from '../../../src/node/storage/files/descriptor-shortage.js';
 import { deleteUnusedData, verifyFolder, whileUnused } from '../../../src/node/storage/index.js';
+import { replaceBuiltIn } from '../../engines/cluster/fakes.js';
 import { failCalls } from '../../helpers/failing-files.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { countCalls } from './count-calls.js';
 import {
   dataOptions,
@@ -159,6 +170,11 @@ test('an error of the system comes with the advice that fits its cause', () => {
     [toDataError('/x', levelError('busy', 'EBUSY')), /virus scanner/],
     [toDataError('/x', levelError('failed', 'EIO')), /check the disk/],
     [toDataError('/x', levelError('held', 'LEVEL_LOCKED')), /stop that process/],
+    [lockUnknown('/x', levelError('held', 'LEVEL_LOCKED')), /stop that process/],
+    [lockUnknown('/x', levelError('too many open files', 'EMFILE')), /ulimit -n/],
+    [lockUnknown('/x', levelDbMissing(new Error('bad file'))), /^LevelDB, which stores/],
+    [toReadError('/x', levelError('gone', 'ENOENT')), /this node stays down/],
+    [toReadError('/x', levelError('a folder', 'EISDIR')), /this node stays down/],
     [
       levelDbMissing(new Error('No native build was found')),
       /has no prebuilt binary .* "npm rebuild classic-level"/,
@@ -207,6 +223,14 @@ test('a running store notices that a file is gone or that an older copy has over
         else assert.throws(() => data.checkInPlace(), removed, `${path}`);
         failing.end();
       }
+    // One listing may miss LevelDB's log while it is being replaced.
+    const list = readdirSync;
+    const listings = countCalls(t, 'readdirSync');
+    listings.mockImplementationOnce(() => []);
+    data.checkInPlace();
+    listings.mockImplementation(() => []);
+    assert.throws(() => data.checkInPlace(), /\*\.log was deleted/);
+    listings.mockImplementation(list);
     writeFileSync(markIn(folder), olderMark);
     await assert.rejects(data.store.persist(logWrite(hardState(2), [])), removed);
     assert.deepEqual([data.store.hasFailed, data.store.records], [true, 1]);
@@ -241,4 +265,47 @@ test('a start on a full disk makes room by deleting spare segments, and keeps th
   );
   assert.deepEqual(await entriesIn(folder), written);
   assert.equal(existsSync(segmentIn(folder, 2)), false);
+});
+
+test('a read that the system answers only in part is continued, up to the end of the file', (t) => {
+  const path = join(temporaryFolder(t), 'file');
+  writeFileSync(path, 'abcdefg');
+  const read = readSync;
+  countCalls(t, 'readSync').mockImplementationOnce(
+    (descriptor: number, bytes: Buffer, at: number, _length: number, position: number) =>
+      read(descriptor, bytes, at, 2, position),
+  );
+  const bytes = Buffer.alloc(7, '.');
+  endWithTest(t, new BlockingFile(path, 'r')).read(bytes, 2);
+  assert.equal(String(bytes), 'cdefg..');
+});
+
+test('a write gives up after a minute without a free file descriptor', async (t) => {
+  let waitedMs = 0;
+  replaceBuiltIn(t, timers, 'setTimeout', async (ms: number) => {
+    waitedMs += ms;
+    assert.ok(waitedMs <= 60_000);
+  });
+  const shortage = levelError('too many open files', 'EMFILE');
+  await assert.rejects(
+    waitOutShortage(
+      () => Promise.reject(shortage),
+      () => {},
+    ),
+    shortage,
+  );
+  assert.equal(waitedMs, 60_000);
+});
+
+test('a start that fails after it has opened the database leaves the data unlocked', async (t) => {
+  const folder = await usedFolder(t);
+  for (const [call, path] of [
+    ['unlinkSync', /\.chunks$/],
+    ['renameSync', /node\.json/],
+  ] as const) {
+    const failing = failCalls(t, { call, code: 'EIO', path });
+    await assert.rejects(entriesIn(folder), { code: /^LETO_/, message: /EIO/ });
+    failing.end();
+  }
+  assert.deepEqual(await entriesIn(folder), written);
 });

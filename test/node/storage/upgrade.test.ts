@@ -7,6 +7,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
@@ -14,8 +15,12 @@ import { join } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
 import { Level } from 'level';
 import type { DurableState, Entry, LogIndex } from '../../../src/core/raft/index.js';
+import { readOwner } from '../../../src/node/storage/data-folder.js';
 import { DiskStore } from '../../../src/node/storage/disk-store.js';
 import { metaKey, openDatabase } from '../../../src/node/storage/leveldb/database.js';
+import { readDatabase } from '../../../src/node/storage/leveldb/database-files.js';
+import { Version1Log, verifyVersion1 } from '../../../src/node/storage/leveldb/version-1.js';
+import { nothingExpected } from '../../../src/node/storage/verify/verify-content.js';
 import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { dataOptions, entries, hardState, logWrite, point, withData } from './fixtures.js';
@@ -170,4 +175,50 @@ test('a log of version 0.1.0 with a flipped byte in any record is rejected', asy
   const copy = `${location}-copy`;
   cpSync(location, copy, { recursive: true });
   await (await DiskStore.open(copy)).close();
+});
+
+test('data of version 0.1.0 is refused if it has lost a write or its node.json', async (t) => {
+  const folder = oldFolder(t);
+  const location = join(folder, 'raft-log');
+  const { writes } = (await readOwner(folder)) ?? assert.fail();
+  await assert.rejects(
+    verifyVersion1(location, await readDatabase(location), {
+      ...nothingExpected,
+      writes: writes + 1,
+    }),
+    new RegExp(`holds only ${writes} of its ${writes + 1} writes`),
+  );
+  rmSync(join(folder, 'node.json'));
+  await assert.rejects(readOwner(folder), /node\.json is damaged: it is missing/);
+});
+
+test('a log of version 0.1.0 must fit its snapshot and its keys, and may begin with compacted entries', async (t) => {
+  const location = join(temporaryFolder(t), 'log');
+  await writeVersion1Database(location, [entries(1, 3, 1)]);
+  const { meta, runs } =
+    (await verifyVersion1(location, await readDatabase(location), nothingExpected)) ??
+    assert.fail();
+  const [key, record] = runs[0] ?? assert.fail();
+  const check = (change: Partial<typeof meta>, ownKey = key, ownRecord = record) => {
+    const log = new Version1Log({ ...meta, ...change });
+    log.take(ownKey, ownRecord);
+    log.end();
+  };
+  const compacted = (base: number, index: number, term = 1) => ({
+    base: point(base, 1),
+    snapshot: { ...meta.snapshot, lastIncluded: point(index, term) },
+  });
+  check(compacted(1, 1));
+  check({ ...compacted(2, 3), hardState: hardState(1) });
+  assert.throws(() => check(compacted(3, 3)), /gap after index 3/);
+  assert.throws(() => check(compacted(2, 1)), /does not fit its snapshot at index 1/);
+  assert.throws(() => check(compacted(2, 4)), /does not fit its snapshot at index 4/);
+  assert.throws(() => check(compacted(1, 2, 2)), /term 1 at index 2, but its snapshot has 2/);
+  assert.throws(() => check({ logChecksum: 1 }), /some writes are missing/);
+  assert.throws(() => check({}, key, record.subarray(0, 4)), /cut short/);
+  // A key has a byte for its kind, and eight each for the first and the last index.
+  assert.throws(() => check({}, key.subarray(0, 16)), /an unknown record/);
+  assert.throws(() => check({}, key.with(0, 0)), /an unknown record/);
+  assert.throws(() => check(compacted(1, 1), key.with(8, 2)), /gap at index 1/);
+  assert.throws(() => check({}, key.with(16, 4)), /has the wrong key/);
 });

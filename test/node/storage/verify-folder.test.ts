@@ -5,10 +5,27 @@ import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { encodeConfiguration } from '../../../src/core/raft/configuration.js';
+import { ByteWriter } from '../../../src/node/codec/index.js';
 import { isWindows } from '../../../src/node/platform/system.js';
 import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import {
+  chunkKey,
+  type DatabaseRecord,
+  metaKey,
+  openDatabase,
+} from '../../../src/node/storage/leveldb/database.js';
+import { readDatabase } from '../../../src/node/storage/leveldb/database-files.js';
+import {
+  encodeMeta,
+  type MetaRecord,
+  type SnapshotMeta,
+} from '../../../src/node/storage/leveldb/meta-record.js';
+import { inspectStore } from '../../../src/node/storage/verify/inspect-store.js';
+import { nothingExpected, verifyContent } from '../../../src/node/storage/verify/verify-content.js';
 import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { visitState } from '../../../src/node/storage/verify/visit-state.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import {
   dataOptions,
   entries,
@@ -19,6 +36,7 @@ import {
   replaceFields,
   segmentIn,
   snapshotWrites,
+  withData,
 } from './fixtures.js';
 import { writtenOnce } from './written-once.js';
 
@@ -110,6 +128,85 @@ test('verifyFolder rejects a folder that holds no node data, and leaves no tempo
   process.env[variable] = temporaryFolder(t);
   await assert.rejects(verifyFolder(folder), { code: 'LETO_NODE_STATE', message });
   assert.deepEqual(readdirSync(tmpdir()), []);
+});
+
+test('a database whose records contradict each other or the log is damaged, although their checksums are right', async (t) => {
+  const location = join(await copyOfData(t), 'raft-log');
+  const { meta } = (await inspectStore(location, nothingExpected)).content ?? assert.fail();
+  const key = (number: number) => chunkKey({ slot: meta.snapshot.slot, number });
+  const metaWith = (change: Partial<SnapshotMeta>, rest: Partial<MetaRecord> = {}) => {
+    const snapshot = { ...meta.snapshot, ...change };
+    return [metaKey, encodeMeta(new ByteWriter(), { ...meta, ...rest, snapshot })] as const;
+  };
+  const [a, b] = [
+    [key(0), Buffer.from('a')],
+    [key(1), Buffer.from('b')],
+  ] as const;
+  const verify = (records: readonly DatabaseRecord[]) =>
+    verifyContent(location, { records, logNames: 'its log' }, nothingExpected);
+  // The log ends at index 12 in term 2. Without its first record, it begins at index 10.
+  const start = { ...meta.start, discardedUpTo: 1 };
+  await verify([metaWith({ lastIncluded: point(12, 2) }, { start, base: point(9, 1) }), a, b]);
+  for (const [records, message] of [
+    [[a, b], /its meta record is missing/],
+    [[[metaKey, Buffer.alloc(4)], a, b], /the checksum of its meta record is wrong/],
+    [[metaWith({}, { batches: 0 }), a, b], /holds only 0 of its 1 batches/],
+    [[metaWith({}, { start, base: point(8, 1) }), a, b], /gap after index 8/],
+    [[metaWith({ lastIncluded: point(13, 2) }), a, b], /ends before its snapshot at index 13/],
+    [[metaWith({ lastIncluded: point(12, 3) }), a, b], /term 3, which is later than currentTerm/],
+    [[metaWith({}), b], /its snapshot lacks chunk 0/],
+    [[metaWith({}), a], /with 2 bytes in 2 chunks, but has 1 in 1$/],
+    [[metaWith({ bytes: 3 }), a, b], /with 3 bytes in 2 chunks, but has 2 in 2$/],
+    [[metaWith({ chunkCount: 1 }), a, b], /with 2 bytes in 1 chunks, but has 2 in 2$/],
+    [[metaWith({ checksum: 1 }), a, b], /the checksum of its snapshot is wrong$/],
+  ] as const)
+    await assert.rejects(verify(records), { code: 'LETO_DATA_DAMAGED', message });
+  for (const unknown of [key(2).fill(4, 0, 1), key(2).fill(2, 1, 2), key(2).subarray(0, 5)])
+    await assert.rejects(verify([metaWith({}), a, b, [unknown, a[1]]]), /an unknown record/);
+});
+
+test('verifyFolder reports the latest configuration after the snapshot, and none that was overwritten', async (t) => {
+  const folder = await copyOfData(t);
+  const changes = entries(13, 3, 2).map((entry) => ({
+    ...entry,
+    kind: 'configuration' as const,
+    data: encodeConfiguration(point(entry.index, 2).configuration),
+  }));
+  await withData(dataOptions(folder), async ({ store }) => {
+    await store.persist(logWrite(null, changes));
+    await store.persist(logWrite(hardState(3), entries(15, 1, 3)));
+  });
+  assert.deepEqual((await verifyFolder(folder)).configuration, point(14, 2).configuration);
+});
+
+test('the state before an index can be read from just after the snapshot to just after the log', async (t) => {
+  const folder = await copyOfData(t);
+  const visit = async (beforeIndex: number) => {
+    const seen: unknown[] = [];
+    const takeChunk = (data: string) => seen.push(data);
+    await visitState(
+      folder,
+      { takeChunk, takeEntry: ({ index }) => seen.push(index) },
+      beforeIndex,
+    );
+    return seen.join(' ');
+  };
+  await assert.rejects(visit(4), /covers all entries up to index 4; choose an index from 5 to 13/);
+  assert.equal(await visit(5), 'a b');
+  assert.equal(await visit(13), 'a b 5 6 7 8 9 10 11 12');
+  await assert.rejects(visit(14), /its log ends at index 12;/);
+});
+
+test('the chunks of an unfinished snapshot in the database are no damage, and the next start deletes them', async (t) => {
+  const folder = await copyOfData(t);
+  const location = join(folder, 'raft-log');
+  const keys = async () => (await readDatabase(location)).records.map(([key]) => key);
+  const before = await keys();
+  const database = await endWithTest(t, openDatabase(location, { createIfMissing: false }));
+  await database.put(chunkKey({ slot: 0, number: 0 }), Buffer.from('unfinished'));
+  await database.close();
+  await withData(dataOptions(folder), async () => {});
+  assert.deepEqual(await keys(), before);
 });
 
 function fileOf(folder: string, ending: string): string {
