@@ -8,6 +8,7 @@ import { setVariable } from '../../engines/cluster/fakes.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
+import { selfSigned } from '../../node/transport/self-signed.js';
 
 const scope = fileScope();
 let cluster: Cluster;
@@ -215,6 +216,9 @@ test('cluster methods reject unknown options with LETO_BAD_OPTION', async () => 
     () => cluster.add(misspelt),
     () => cluster.waitForReady(misspelt),
     () => cluster.leader(misspelt),
+    () => cluster.waitFor(() => true, misspelt),
+    () => cluster.waitForQuorum(misspelt),
+    () => cluster.reset(misspelt),
     () => cluster.node('n1').log(misspelt),
   ]) {
     await assert.rejects(call, { code, message: /^there is no option delay; use / });
@@ -264,12 +268,21 @@ for (const [way, options] of Object.entries({
     const last = cluster.loseNextReply({});
     await cluster.close();
     await assert.rejects(last, { code: 'LETO_CLUSTER_GONE' });
+    await assert.rejects(cluster.loseNextReply({}), { code: 'LETO_CLUSTER_GONE' });
     assert.match(
       String(warn.mock.calls[0]?.arguments[0]),
       /at .*library\.test.* lost no reply before/,
     );
   });
 }
+
+test('client() and reset() use the TLS settings of the cluster, whatever host its certificate names', async (t) => {
+  const secure = await endWithTest(t, startCluster({ nodes: 1, tls: selfSigned() }));
+  const client = secure.client({ maxRetriesPerRequest: 0 });
+  await client.set('a', 'b');
+  await secure.reset();
+  assert.equal(await client.get('a'), null);
+});
 
 test('an AbortSignal passed to startCluster closes the cluster on abort, and an already aborted signal makes startCluster reject', async (t) => {
   const controller = new AbortController();

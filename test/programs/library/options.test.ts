@@ -14,6 +14,8 @@ const refused: readonly (readonly [options: unknown, message: string])[] = [
     'electionTimeoutMs is 5; it must be a pair of numbers, such as [300, 600]',
   ],
   [{ signal: {} }, 'signal is Object; it must be an AbortSignal'],
+  [{ signal: null }, 'signal is null; it must be an AbortSignal'],
+  [{ signal: 'SIGINT' }, 'signal is "SIGINT"; it must be an AbortSignal'],
   ['three', 'options is "three"; it must be an object'],
 ];
 
@@ -67,16 +69,25 @@ test('checkLab accepts both ends of the range of each option, and names an optio
     () => check({ command: undefined, comand: [] }),
     /no option comand; the nearest is command/,
   );
-  assert.throws(() => readCheckOptions(['go'] as never), /the options must be an object/);
+  for (const options of [['go'], 'go', null])
+    assert.throws(() => readCheckOptions(options as never), /the options must be an object/);
 });
 
 test('replayLab refuses a trace whose steps name a node that it does not have', () => {
-  const check = (nodes: number) =>
+  const check = (nodes: number, step: object = { type: 'restart', node: 'n3' }) =>
     readReplayOptions({
       command: ['go'],
-      trace: { nodes, seed: 1, steps: [{ type: 'restart', node: 'n3' }] } as never,
+      trace: { nodes, seed: 1, steps: [step] } as never,
     });
   check(3);
+  check(1, { type: 'calm', goal: 'write' });
+  const drop = { type: 'drop', from: 'n1', to: 'n2', message: 'RequestVote', position: 0 };
+  for (const end of ['from', 'to'])
+    assert.throws(() => check(2, { ...drop, [end]: 'n3' }), /names n3/);
+  assert.throws(
+    () => check(2, { ...drop, node: 'n3' }),
+    /0\.node is wrong: there is no such field/,
+  );
   assert.throws(() => check(2), /trace\.steps\.0 names n3, but trace\.nodes is 2/);
   assert.throws(() => check(0), /trace\.nodes is wrong/);
 });

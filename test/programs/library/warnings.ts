@@ -8,3 +8,10 @@ export function collectWarnings(t: TestContext): readonly string[] {
   t.after(() => process.off('warning', add));
   return warnings;
 }
+
+/** Like `collectWarnings`, but each message arrives at once, and is not printed. */
+export function catchWarnings(t: TestContext): string[] {
+  const warnings: string[] = [];
+  t.mock.method(process, 'emitWarning', (text: string) => void warnings.push(text));
+  return warnings;
+}

@@ -1,11 +1,14 @@
 /** The library's own decisions, on a cluster whose engine is a fake. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
+import { LetoError } from '../../../src/core/base/index.js';
 import type { Intent, NodeView } from '../../../src/core/control/index.js';
 import { Board, ControlClient, type LocalCluster } from '../../../src/engines/cluster/index.js';
 import { ownThread } from '../../../src/engines/cluster/joined-threads.js';
 import { type FaultEnd, ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.js';
+import { ClientConnection } from '../../../src/node/client/index.js';
 import { Cluster } from '../../../src/programs/library/cluster.js';
 import * as deprecated from '../../../src/programs/library/deprecated.js';
 import { eventStream } from '../../../src/programs/library/event-stream.js';
@@ -23,7 +26,8 @@ import {
   setVariable,
   stub,
 } from '../../engines/cluster/fakes.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { catchWarnings } from './warnings.js';
 
 function libraryOn(view = clusterView(), access = {}) {
   const fake = fakeCluster(view, { restoreDefaultUser: async () => true });
@@ -108,6 +112,26 @@ test('a wait excludes a leader by any form of its name, and refuses an async pre
   await assert.rejects(cluster.waitFor((async () => false) as never), /returned a promise/);
 });
 
+test('waitForLeader warns only if `not` is given and is not one node', async (t) => {
+  const warnings = catchWarnings(t);
+  const { cluster } = libraryOn();
+  for (const not of [undefined, 'N2', 'n9', { id: 'n2' }])
+    await cluster.waitForLeader({ not } as object);
+  assert.equal(warnings.length, 0);
+  for (const not of ['leader', ['n1'], { nodes: ['n1'] }])
+    await cluster.waitForLeader({ not } as object);
+  assert.equal(warnings.length, 3);
+});
+
+test('the status of a cluster or a node includes what the nodes have not reported yet', (t) => {
+  const { cluster, board } = libraryOn();
+  let term = 7;
+  t.mock.method(board, 'refreshRows', () => board.change(n1, reporting('n1', { term })));
+  assert.equal(cluster.node('n1').status().term, 7);
+  term = 8;
+  assert.equal(cluster.status().nodes[0]?.term, 8);
+});
+
 test('reset() flushes only the leader, kills a node that a script blocks, and warns once of other users', async (t) => {
   const warn = t.mock.method(process, 'emitWarning', () => {});
   const errors = [new Error('LOADING'), new Error('BUSY')];
@@ -136,19 +160,133 @@ test('reset() flushes only the leader, kills a node that a script blocks, and wa
   assert.equal(warn.mock.callCount(), 1);
 });
 
+/** Returns a cluster of a leader and a follower, whose ports reply with what `answer` returns. */
+async function twoNodes(t: TestContext, answer = (_line: string): unknown => 'OK') {
+  const [leader, follower] = [await fakeRedis(t, answer), await fakeRedis(t, answer)];
+  const nodes = [
+    { ...reporting('n1', { voters: [n1, n2] }), respPort: leader.port },
+    nodeView('n2', { respPort: follower.port }),
+  ];
+  return { ...libraryOn({ ...clusterView(), nodes }), leader, follower };
+}
+
+test('reset() starts over if a node crashes or the default user is not restored, and ends with a wait and snapshots', async (t) => {
+  const steps: string[] = [];
+  const { cluster, inner, board } = await twoNodes(t, (line) => {
+    if (line === 'flushall') steps.push(line);
+    return 'OK';
+  });
+  const closes = t.mock.method(ClientConnection.prototype, 'close').mock;
+  const opens = t.mock.method(ClientConnection, 'open').mock;
+  let attempt = 0;
+  t.mock.method(inner, 'endFaults', async () => {
+    attempt += 1;
+    steps.push(`attempt ${attempt}`);
+    board.change(n2, { state: attempt === 1 ? 'dead' : 'running' });
+  });
+  t.mock.method(inner, 'restoreDefaultUser', async () => attempt !== 2);
+  t.mock.method(inner, 'waitForReady', async () => void steps.push('wait'));
+  t.mock.method(inner, 'emptyLog', async (id: string) => void steps.push(`snapshot ${id}`));
+  await cluster.reset();
+  assert.equal(
+    steps.join(', '),
+    'attempt 1, attempt 2, flushall, attempt 3, flushall, wait, snapshot n1, snapshot n2',
+  );
+  assert.equal(closes.callCount(), opens.callCount());
+});
+
+test('reset() passes on the error of a step, and begins no step after its timeout', async (t) => {
+  const { cluster, inner } = await twoNodes(t);
+  const failure = new LetoError('LETO_TIMED_OUT', 'n2 does not answer');
+  const { mock } = t.mock.method(inner, 'restoreDefaultUser', () => Promise.reject(failure));
+  await assert.rejects(cluster.reset(), failure);
+  let finish = () => {};
+  t.mock.method(
+    inner,
+    'endFaults',
+    () =>
+      new Promise<void>((resolve) => {
+        finish = resolve;
+      }),
+  );
+  await assert.rejects(cluster.reset(1), /needs more time; raise timeoutMs/);
+  finish();
+  await setImmediate();
+  assert.equal(mock.callCount(), 1);
+});
+
+test("reset() restores the default user of an older release through the leader's port, if that user may do so", async (t) => {
+  let users: unknown = ['user default on nopass ~* &* +@all'];
+  const { cluster, inner, leader, follower } = await twoNodes(t, (line) =>
+    line === 'acl list' ? users : 'OK',
+  );
+  const refusal = new LetoError('LETO_DATA_FOREIGN', 'restart the cluster');
+  t.mock.method(inner, 'restoreDefaultUser', () => Promise.reject(refusal));
+  await cluster.reset();
+  users = ['user default on nopass ~* &* +@all -get', 'user other on nopass ~* &* +@all'];
+  await cluster.reset();
+  assert.deepEqual(
+    [leader, follower].map(({ asked }) => asked.filter((line) => line.startsWith('acl'))),
+    [['acl list', 'acl list', 'acl setuser default allkeys allchannels allcommands'], []],
+  );
+  for (const code of ['NOPERM', 'NOAUTH', 'WRONGPASS']) {
+    users = new Error(code);
+    await assert.rejects(cluster.reset(), refusal);
+  }
+});
+
+test('only an await that directly follows loseNextReply() without options gives up, after a second', async (t) => {
+  catchWarnings(t);
+  const { inner, leader, board } = await twoNodes(t);
+  board.showPrimaryPort(leader.port);
+  const loss = new ReplyLoss();
+  atEnd(t, () => loss.close());
+  const cluster = new Cluster(inner, inner.clientSettings, loss);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const settled: string[] = [];
+  const wait = async (name: string, lost: Promise<unknown>) => {
+    await lost;
+    settled.push(name);
+  };
+  const late = cluster.loseNextReply();
+  const waits = [
+    wait('early', cluster.loseNextReply()),
+    wait('with options', cluster.loseNextReply({})),
+    wait(
+      'then',
+      cluster.loseNextReply().then(() => {}),
+    ),
+  ];
+  await setImmediate();
+  waits.push(wait('late', late));
+  await setImmediate();
+  for (const [ms, expected] of [
+    [999, []],
+    [1, ['early']],
+  ] as const) {
+    t.mock.timers.tick(ms);
+    await setImmediate();
+    assert.deepEqual(settled, expected);
+  }
+  while (loss.isArmed) loss.takeUnseen()?.();
+  await Promise.all(waits);
+});
+
 test('a lost reply causes a warning if it cannot have tested a write of the program', async (t) => {
-  const texts: string[] = [];
-  t.mock.method(process, 'emitWarning', (text: string) => void texts.push(text));
+  const texts = catchWarnings(t);
   const specs: Record<string, unknown> = {
     get: ['get', 2, ['readonly']],
     set: ['set', 3, ['write']],
     multi: ['multi', 1, []],
+    'client|list': ['client|list', -2, []],
   };
   const { port } = await fakeRedis(t, (line) =>
-    line
-      .split(' ')
-      .slice(2)
-      .map((name) => specs[name] ?? null),
+    line.endsWith('secret')
+      ? new Error('NOPERM')
+      : line
+          .split(' ')
+          .slice(2)
+          .map((name) => specs[name] ?? null),
   );
   const warnings = new FaultWarnings(
     new Board({ ...clusterView(), nodes: [nodeView('n1', { respPort: port })] }),
@@ -162,6 +300,8 @@ test('a lost reply causes a warning if it cannot have tested a write of the prog
     [null, { hit: ['set'], clientPort: 7 }, /hit set from cluster\.client\(\)/],
     [['set'], { hit: ['set'], didNothing: true }, /changed nothing/],
     [['multi', 'sett'], { hit: [] }, /^.*can never hit "sett".*$/],
+    [['client|list'], { hit: [] }, /can never hit "client\|list"/],
+    [['secret'], { hit: [] }, /^$/],
     [['multi'], { hit: [] }, /name 'exec'$/],
   ];
   for (const [commands, end, expected] of cases) {
