@@ -180,3 +180,12 @@ test('a Sequence of three levels keeps its other items when a long range is remo
   }
   whole.check();
 });
+
+test("a Dictionary's finder finds the common keys of two dictionaries that span many leaves", () => {
+  const [even, all] = [new Dictionary<number>(), new Dictionary<number>()];
+  for (let at = 0; at < 600; at += 1) all.set(`${at}`, at);
+  for (let at = 0; at < 600; at += 2) even.set(`${at}`, at);
+  const find = even.finder();
+  for (const entry of [...all.parts()].flat())
+    assert.equal(find(entry)?.value, entry.value % 2 === 0 ? entry.value : undefined);
+});

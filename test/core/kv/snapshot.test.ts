@@ -219,3 +219,15 @@ test('a snapshot keeps all keys of a shard that takes several batches, and the s
   // The cursors of SCAN depend on it, and scripts may see them.
   assert.equal(restored.keyspace.database(1).isSpread, true);
 });
+
+test('the size and the digest of a collection after each kind of change are those of its restored copy', () => {
+  const machine = new StateMachine();
+  const lines = `rpush l a bb ccc dddd, lset l 1 longer, linsert l before a ee, lrem l 1 ccc, ltrim l 1 9, rpop l,
+    hset h a 1 bb 22, hset h a longer, hdel h bb, sadd s 1 22 abc, srem s 22, zadd z 1 a 2 bb, zincrby z 5 a, zrem z bb,
+    xadd x 1 f v, xadd x 2 f longer, xgroup create x g 0, xreadgroup group g ann streams x >, xclaim x g other 0 1,
+    xack x g 2, xdel x 2, xgroup delconsumer x g other, xgroup destroy x g`;
+  for (const line of lines.split(/,\s+/)) {
+    assert.notEqual(run(machine, line.split(' ')).type, 'error', line);
+    assert.deepEqual(stateOf(restore(slicesOf(machine.beginSnapshot(), 1000))), stateOf(machine));
+  }
+});

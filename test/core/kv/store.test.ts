@@ -80,3 +80,9 @@ test('a key of 16 bytes with a value of 64 takes at most 190 bytes of memory', (
   assert.ok(bytes < 190, `${bytes} bytes a key`);
   assert.equal(machine.store.size, count);
 });
+
+test('a scan of a sharded store stops as soon as it has enough keys', () => {
+  const store = new Keyspace(1).database(0);
+  for (const key of 'abc') store.set(key, '');
+  for (const count of [1, 2]) assert.equal(store.scan(0, count).keys.length, count);
+});

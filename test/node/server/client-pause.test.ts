@@ -229,3 +229,18 @@ test('a paused HTTP write does not run if its client has left, or its user has l
   assert.deepEqual(statuses, [403, 403, 403, 401, 401, 401]);
   await admin.check(['get a', 'old']);
 });
+
+test('the timeout of an earlier CLIENT PAUSE does not end a longer one', async (t) => {
+  stopTime(t);
+  const node = await startLeader(t);
+  await (await node.connect(t)).ask('ping');
+  const { clientPause, connections } = node.service;
+  const [{ client } = assert.fail()] = connections;
+  node.driver.stop();
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  for (const durationMs of [100, 300]) clientPause.begin('all', durationMs);
+  t.mock.timers.tick(299);
+  assert.equal(clientPause.holds(client, ['ping']), true);
+  t.mock.timers.tick(1);
+  assert.equal(clientPause.holds(client, ['ping']), false);
+});

@@ -133,3 +133,13 @@ test('a throttled address is remembered until 10,000 others have sent a wrong pa
   guesses.wrongFrom(other);
   assert.equal(guesses.turnOf('::1'), 'now');
 });
+
+test('a new password attempt does not overtake one that is queued, even if the timer is late', (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  let nowMs = 0;
+  const guesses = new PasswordGuesses(() => nowMs);
+  for (let count = 0; count < triesMax; count += 1) guesses.wrongFrom(other);
+  guesses.wait(other, { check: () => {}, isGone: () => false });
+  nowMs += tryIntervalMs;
+  assert.equal(guesses.turnOf(other), 'later');
+});

@@ -282,3 +282,10 @@ test('a node that stops allows 3 s for a write that it has forwarded or may have
     assert.deepEqual(waits.calls[0]?.arguments, [3000]);
   }
 });
+
+test('the leader and a follower each reuse one session for writes that come one at a time', async (t) => {
+  const [leader, follower] = (await proxying(t)).nodes;
+  for (const node of [leader, follower])
+    await (await node.connect(t)).check(['incr n', 1], ['incr n', 2], ['del n', 1]);
+  assert.equal(leader.replica.machine.sessions.size, 2);
+});

@@ -428,6 +428,7 @@ test('commands for operators check their arguments, and those that do not apply 
     ['DUMP a', /^-ERR unknown command 'DUMP'; .* leto-cluster export$/],
     ['lolwut', /Redis ver\. 7\.2\.0\n$/],
     ['lolwut version 5', /Redis ver/],
+    ['lolwut 5 x', /Redis ver/],
     ['lolwut VERSION x', /^-ERR value is not an integer/],
     ['waitaof x 0 0', /^-ERR value is not an integer/],
     ['waitaof 0 -1 0', /must be positive$/],

@@ -73,12 +73,23 @@ for (const [change, refusal] of [
   });
 
 test('a follower forwards writes again without waiting for a heartbeat after a harmless ACL change', async (t) => {
-  const { follower, admin, logIn } = await setUp(t);
+  const { leader, follower, admin, logIn } = await setUp(t);
   const ann = await logIn(follower);
   assert.equal(await ann.ask('incr n'), 1);
   await admin.ask('acl setuser ann -keys');
   ann.send('incr n', 'incr n', 'get n');
   assert.deepEqual(await ann.values(3), [2, 3, '3']);
+  // A read would bring the follower up to date by itself.
+  for (const rule of ['-del', '-scan']) {
+    await admin.ask(`acl setuser ann ${rule}`);
+    await ann.check(['set a 1', '+OK']);
+  }
+  // The follower has closed the connections that it opened under earlier rules.
+  const forwarders = () =>
+    [...leader.service.connections].filter(({ client }) =>
+      /^(set|incr|get)$/.test(client.lastCommand),
+    );
+  await leader.until(() => forwarders().length === 1);
 });
 
 test('a read that waits for its node to catch up is refused if its user has lost the key meanwhile', async (t) => {
@@ -325,4 +336,18 @@ test('clients wait for up to 3 s each time that the users are unconfirmed, not o
     wait.turnEnded();
     assert.equal(client.proceed.mock.callCount(), 1);
   }
+});
+
+test('a client of the leader stays logged in if its login came before a new password was committed', async (t) => {
+  const node = await startLeader(t);
+  const [admin, ann] = [await node.connect(t), await node.connect(t)];
+  await admin.ask('acl setuser ann on >old +@all');
+  node.isDiskWorking = false;
+  admin.send('acl setuser ann resetpass >new');
+  await node.until(() => node.replica.raftState.log.lastIndex === 3);
+  node.clock.advance(5);
+  await ann.check(['auth ann old', '+OK']);
+  node.resumeDisk();
+  assert.equal(await admin.value(), '+OK');
+  await ann.check(['ping', '+PONG']);
 });

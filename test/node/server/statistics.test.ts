@@ -282,6 +282,8 @@ test('INFO, TIME, LASTSAVE, CLIENT LIST and MONITOR report times in the units of
   assert.equal(await other.value(), `+${second}.900000 [0 ${address}] "time"`);
   pass(100);
   assert.equal((await client.info()).uptime_in_days, 2);
+  pass(1999);
+  await client.check(['client list id 2', / idle=2 /]);
 });
 
 test('INFO measures the commands per second since its last measurement, at most every 100 ms', async (t) => {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { watchTimers } from '../runtime/stopped-time.js';
+import { stopTime, watchTimers } from '../runtime/stopped-time.js';
 import { startElected } from './test-cluster.js';
 import { settings, startLeader, type TestNode } from './test-node.js';
 
@@ -206,6 +206,7 @@ test('a blocking command forwarded by a follower moves to the new leader after a
 });
 
 test("a blocking command's timeout does not start over after a leader change", async (t) => {
+  const pass = stopTime(t);
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, next, follower] = nodes;
   const monitor = await next.connect(t);
@@ -223,6 +224,7 @@ test("a blocking command's timeout does not start over after a leader change", a
   await leader.until(
     () => leader.service.waitingClients.size === 6 && leader.service.replicaWaits.size === 2,
   );
+  pass(300_000);
   assert.equal(await operator.ask('raft transfer n2'), '+OK');
   await next.until(
     () => next.service.waitingClients.size === 6 && next.service.replicaWaits.size === 2,
@@ -233,7 +235,7 @@ test("a blocking command's timeout does not start over after a leader change", a
     const form = new RegExp(wait.replace(`${given}`, '([\\d.]+)'), 'g');
     const left = [...shown.matchAll(form)].map(([, timeout]) => Number(timeout));
     assert.equal(left.length, 2, wait);
-    for (const timeout of left) assert.ok(timeout < given, `${wait} became ${timeout}`);
+    for (const timeout of left) assert.equal(timeout, (2 * given) / 3, wait);
   }
 });
 
