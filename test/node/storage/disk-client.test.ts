@@ -126,3 +126,11 @@ test('a disk failure rejects pending and later chunk reads', async (t) => {
   await assert.rejects(client.readSnapshotChunk(1 as LogIndex, 2), error);
   assert.equal(failures.length, 1);
 });
+
+test('a node learns that its disk has failed when the disk thread is gone', async (t) => {
+  const onFailed = t.mock.fn();
+  const { port, disk } = connect(t, onFailed);
+  disk.close();
+  await once(port, 'close');
+  assert.equal(onFailed.mock.callCount(), 1);
+});

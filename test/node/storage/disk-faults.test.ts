@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
@@ -245,6 +245,33 @@ test('a disk that has failed serves no restarted node until its failure is clear
   await disk.reported('failed');
   disk.setFault({ type: 'ok' });
   await assert.rejects(disk.begin(() => {}).client.load(), { code: 'LETO_DISK_FAILED' });
+});
+
+test('a disk checks every second that the data of its running node is still there', async (t) => {
+  const folder = temporaryFolder(t);
+  const timers = t.mock.method(globalThis, 'setTimeout').mock;
+  const disk = new Disk(t, dataOptions(folder));
+  timers.restore();
+  const { arguments: args, result: timer } = timers.calls[0] ?? assert.fail();
+  const check = args[0] as () => void;
+  clearTimeout(timer);
+  const refreshes = t.mock.method(timer as NodeJS.Timeout, 'refresh').mock;
+  const { client } = disk.begin(() => {});
+  check();
+  await client.load();
+  assert.deepEqual([args[1], refreshes.callCount()], [1000, 1]);
+  rmSync(join(folder, 'node.json'));
+  check();
+  await assert.rejects(client.load(), /node\.json was deleted/);
+});
+
+test('closing a data folder writes out what a disk that fakes fsync has cached', async (t) => {
+  const options = dataOptions(temporaryFolder(t));
+  await withData(options, async ({ store }) => {
+    store.setFault({ type: 'lying' });
+    await store.persist(logWrite(hardState(1), entries(1, 2, 1)));
+  });
+  assert.deepEqual((await stateIn(options)).entries, entries(1, 2, 1));
 });
 
 test('clearing the fake-fsync fault after a kill does not bring back the unsynced writes', async (t) => {

@@ -7,6 +7,7 @@ import { type TestContext, test } from 'node:test';
 import { Level } from 'level';
 import { isWindows } from '../../../src/node/platform/system.js';
 import { deleteUnusedData } from '../../../src/node/storage/data-folder.js';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import {
   dataOptions,
@@ -25,6 +26,7 @@ function watchFlushes(t: TestContext) {
   const flushed: string[] = [];
   const after = (
     name:
+      | 'closeSync'
       | 'unlinkSync'
       | 'openSync'
       | 'writeSync'
@@ -48,6 +50,7 @@ function watchFlushes(t: TestContext) {
     paths.set(descriptor, path);
     if (flags === 'w') created(path);
   });
+  after('closeSync', ([descriptor]) => paths.delete(descriptor));
   after('writeFileSync', ([path]) => created(path));
   after('renameSync', ([, to]) => created(to));
   after(
@@ -64,7 +67,12 @@ function watchFlushes(t: TestContext) {
     t.mock.restoreAll();
     syncBuiltinESMExports();
   });
-  return { after, flushed, unflushed: () => [...dirty].map((path) => basename(path)) };
+  return {
+    after,
+    openPaths: () => [...paths.values()],
+    flushed,
+    unflushed: () => [...dirty].map((path) => basename(path)),
+  };
 }
 
 test('a store flushes each file, folder and batch before it confirms a write, and its last segments when it starts', async (t) => {
@@ -109,4 +117,21 @@ test('a deletion flushes the folder after it has put the database aside, and aga
   after('unlinkSync', ([path]) => path === join(folder, 'node.json') && flushed.push('deleted'));
   await deleteUnusedData(folder);
   assert.deepEqual(flushed, isWindows ? ['deleted'] : ['n1', 'deleted', 'n1']);
+});
+
+test('no file stays open after a store is closed or verified', async (t) => {
+  const options = dataOptions(temporaryFolder(t));
+  const { openPaths } = watchFlushes(t);
+  const large = 'x'.repeat(300_000);
+  await withData(options, async ({ store }) => {
+    for (const write of [
+      logWrite(hardState(1), entries(1, 2, 1)),
+      logWrite(null, entries(3, 1, 1, large)),
+      ...snapshotWrites(point(1, 1), [large, 'in a file'], point(1, 1)),
+    ])
+      await store.persist(write);
+  });
+  await withData(options, ({ store }) => store.load());
+  await verifyFolder(options.folder);
+  assert.deepEqual(openPaths(), []);
 });

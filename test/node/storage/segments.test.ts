@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { existsSync, fstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, fstatSync, readdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
 import { Level } from 'level';
@@ -117,6 +117,29 @@ test('an entry larger than a segment enlarges only the segment that holds it', a
   assert.deepEqual([sizes[0], sizes[2]], [0.25, 4]);
   assert.ok((sizes[1] ?? 0) > 5);
   assert.deepEqual((await withData(dataOptions(folder), ({ store }) => store.load())).entries, log);
+});
+
+test('an empty segment takes an entry of any size, and a close waits until the next segment is prepared', async (t) => {
+  const folder = temporaryFolder(t);
+  await withData(dataOptions(folder), ({ store }) =>
+    store.persist(logWrite(hardState(1), entries(1, 1, 1, 'x'.repeat(300 * kibibyte)))),
+  );
+  assert.ok(statSync(segmentIn(folder, 1)).size > 300 * kibibyte);
+  assert.equal(statSync(segmentIn(folder, 2)).size, mebibyte);
+});
+
+test('a segment that has lost only its unused end is still damage, also after a restart', async (t) => {
+  const options = dataOptions(temporaryFolder(t));
+  await withData(options, async ({ store }) => {
+    await store.persist(logWrite(hardState(1), []));
+    await store.persist(logWrite(null, entries(1, 1, 1, 'x'.repeat(300 * kibibyte))));
+  });
+  await withData(options, async () => {});
+  truncateSync(segmentIn(options.folder, 2), mebibyte - 1);
+  await assert.rejects(
+    withData(options, async () => {}),
+    /00000002\.segment is cut short/,
+  );
 });
 
 test('entries overwritten by a new leader do not reappear when the log is read', async (t) => {

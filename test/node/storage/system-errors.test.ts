@@ -197,10 +197,14 @@ test('writes wait while the process has no free file descriptor, and say so once
       () => Promise.reject(levelError('Too many open files')),
       { times: 1 },
     );
+    const closed = t.mock.method(Level.prototype, 'close').mock;
     const reopened = t.mock.method(Level.prototype, 'open').mock;
     for (const write of snapshotWrites(point(1, 1), ['state'], point(1, 1)))
       await store.persist(write);
-    assert.deepEqual([onShortage.mock.callCount(), reopened.callCount()], [2, 1]);
+    assert.deepEqual(
+      [onShortage.mock.callCount(), closed.callCount(), reopened.callCount()],
+      [2, 1, 1],
+    );
     assert.deepEqual((await store.load()).entries, written.slice(1));
   });
 });

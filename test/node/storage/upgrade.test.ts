@@ -177,7 +177,7 @@ test('a log of version 0.1.0 with a flipped byte in any record is rejected', asy
   await (await DiskStore.open(copy)).close();
 });
 
-test('data of version 0.1.0 is refused if it has lost a write or its node.json', async (t) => {
+test('data of version 0.1.0 is refused if it has lost a write, a chunk or its node.json', async (t) => {
   const folder = oldFolder(t);
   const location = join(folder, 'raft-log');
   const { writes } = (await readOwner(folder)) ?? assert.fail();
@@ -187,6 +187,11 @@ test('data of version 0.1.0 is refused if it has lost a write or its node.json',
       writes: writes + 1,
     }),
     new RegExp(`holds only ${writes} of its ${writes + 1} writes`),
+  );
+  const { records, logNames } = await readDatabase(location);
+  await assert.rejects(
+    verifyVersion1(location, { records: records.slice(0, -1), logNames }, nothingExpected),
+    /its snapshot was written with/,
   );
   rmSync(join(folder, 'node.json'));
   await assert.rejects(readOwner(folder), /node\.json is damaged: it is missing/);

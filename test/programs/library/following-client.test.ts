@@ -6,6 +6,7 @@ import { type TestContext, test } from 'node:test';
 import type { RedisOptions } from 'ioredis';
 import { ReplyLoss } from '../../../src/engines/cluster/index.js';
 import { Cluster } from '../../../src/programs/library/cluster.js';
+import { exampleEvent } from '../../core/control/example-events.js';
 import { clusterView } from '../../core/control/fixtures.js';
 import { eventually, fakeCluster, fakeRedis, n1, reporting } from '../../engines/cluster/fakes.js';
 import { endWithTest } from '../../helpers/resources.js';
@@ -116,4 +117,15 @@ test('a subscriber subscribes again before another client publishes', async (t) 
     asked.filter((line) => line.includes('news')),
     ['subscribe news', 'subscribe news', 'publish news first'],
   );
+});
+
+test("a client's connection outlasts other events, and ends when the whole cluster has stopped", async (t) => {
+  const { board, connect } = await fakeLeader(t);
+  const client = connect();
+  await client.ping();
+  board.record(n1, exampleEvent('resumed'));
+  assert.equal(client.stream.destroyed, false);
+  board.close();
+  board.record(null, exampleEvent('stopped'));
+  await once(client, 'end');
 });

@@ -8,7 +8,7 @@ import type { Intent, NodeView } from '../../../src/core/control/index.js';
 import { Board, ControlClient, type LocalCluster } from '../../../src/engines/cluster/index.js';
 import { ownThread } from '../../../src/engines/cluster/joined-threads.js';
 import { type FaultEnd, ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.js';
-import { ClientConnection } from '../../../src/node/client/index.js';
+import { ClientConnection, ConnectionClosed } from '../../../src/node/client/index.js';
 import { Cluster } from '../../../src/programs/library/cluster.js';
 import * as deprecated from '../../../src/programs/library/deprecated.js';
 import { eventStream } from '../../../src/programs/library/event-stream.js';
@@ -193,6 +193,15 @@ test('reset() starts over if a node crashes or the default user is not restored,
     'attempt 1, attempt 2, flushall, attempt 3, flushall, wait, snapshot n1, snapshot n2',
   );
   assert.equal(closes.callCount(), opens.callCount());
+});
+
+test('reset() kills a node that does not answer within two seconds', async (t) => {
+  const { cluster, orders } = await twoNodes(t);
+  const opens = t.mock.method(ClientConnection, 'open').mock;
+  const silence = () => Promise.reject(new ConnectionClosed(null));
+  opens.mockImplementationOnce(silence);
+  await cluster.reset();
+  assert.deepEqual([opens.calls[0]?.arguments[1], orders], [2000, [{ type: 'kill', nodes: [n1] }]]);
 });
 
 test('reset() passes on the error of a step, and begins no step after its timeout', async (t) => {
