@@ -194,3 +194,15 @@ test('a chunk or a log entry that is damaged while the store is open is not hand
     }
   });
 });
+
+test('a restart ignores the chunks that a longer snapshot has left at the end of a reused file', async (t) => {
+  const options = dataOptions(temporaryFolder(t));
+  await withData(options, async ({ store }) => {
+    await store.persist(logWrite(hardState(1), []));
+    for (const [at, filed] of ['abc', 'def', 'gh'].entries())
+      for (const write of snapshotWrites(point(at + 1, 1), ['x'.repeat(300_000), ...filed]))
+        await store.persist(write);
+  });
+  const last = await withData(options, ({ store }) => store.readSnapshotChunk(3 as LogIndex, 2));
+  assert.deepEqual([last?.data, last?.isLast], ['h', true]);
+});

@@ -28,6 +28,7 @@ import {
 import { BlockingFile } from '../../../src/node/storage/files/blocking-file.js';
 import { waitOutShortage } from '../../../src/node/storage/files/descriptor-shortage.js';
 import { deleteUnusedData, verifyFolder, whileUnused } from '../../../src/node/storage/index.js';
+import { preallocateSegment } from '../../../src/node/storage/log/segment-file.js';
 import { replaceBuiltIn } from '../../engines/cluster/fakes.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
@@ -312,4 +313,11 @@ test('a start that fails after it has opened the database leaves the data unlock
     failing.end();
   }
   assert.deepEqual(await entriesIn(folder), written);
+});
+
+test('a segment that cannot be filled is deleted, so that it takes no space', async (t) => {
+  const folder = temporaryFolder(t);
+  failCalls(t, { call: 'fdatasyncSync', code: 'ENOSPC', path: /./ });
+  await assert.rejects(preallocateSegment(folder, 2, 100), { code: 'ENOSPC' });
+  assert.deepEqual(readdirSync(folder), []);
 });

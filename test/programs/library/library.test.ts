@@ -267,7 +267,10 @@ for (const [way, options] of Object.entries({
     });
     const last = cluster.loseNextReply({});
     await cluster.close();
-    await assert.rejects(last, { code: 'LETO_CLUSTER_GONE' });
+    await assert.rejects(last, {
+      code: 'LETO_CLUSTER_GONE',
+      message: /no command took effect before the cluster was closed$/,
+    });
     await assert.rejects(cluster.loseNextReply({}), { code: 'LETO_CLUSTER_GONE' });
     assert.match(
       String(warn.mock.calls[0]?.arguments[0]),

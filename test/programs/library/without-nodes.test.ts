@@ -251,7 +251,10 @@ test('only an await that directly follows loseNextReply() without options gives 
   const loss = new ReplyLoss();
   atEnd(t, () => loss.close());
   const cluster = new Cluster(inner, inner.clientSettings, loss);
-  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const timers = t.mock.method(globalThis, 'setTimeout', (run: () => void, _ms: number) => {
+    run();
+    return { unref() {} };
+  }).mock;
   const settled: string[] = [];
   const wait = async (name: string, lost: Promise<unknown>) => {
     await lost;
@@ -269,14 +272,8 @@ test('only an await that directly follows loseNextReply() without options gives 
   await setImmediate();
   waits.push(wait('late', late));
   await setImmediate();
-  for (const [ms, expected] of [
-    [999, []],
-    [1, ['early']],
-  ] as const) {
-    t.mock.timers.tick(ms);
-    await setImmediate();
-    assert.deepEqual(settled, expected);
-  }
+  timers.restore();
+  assert.deepEqual([settled, timers.calls[0]?.arguments[1]], [['early'], 1000]);
   while (loss.isArmed) loss.takeUnseen()?.();
   await Promise.all(waits);
 });
