@@ -135,6 +135,7 @@ function startOnFake(t: TestContext, rest: Partial<ClusterView>) {
     keysBySerial,
     writes: 0,
     reads: 0,
+    refusesReads: false,
     reply: async () => 'OK',
     /** The reply to a read is decided at once, but arrives only when this resolves. */
     readDelay: async () => {},
@@ -145,6 +146,7 @@ function startOnFake(t: TestContext, rest: Partial<ClusterView>) {
     send: async (_, [command, key = '', ...serials]) => {
       if (command === 'SMISMEMBER') {
         leader.reads += 1;
+        if (leader.refusesReads) return { lines: ['(error) TRYAGAIN'], isFailure: true };
         const lines = serials.map((one) => `(integer) ${+keysBySerial.has(one)}`);
         await leader.readDelay();
         return { lines, isFailure: false };
@@ -259,6 +261,10 @@ test('a new leader is not blamed for missing writes until it has applied the ent
   assert.equal(tallyText(await run(2)), '3 writes acknowledged, 3 not read yet');
   leader.log = '223|3';
   assert.equal(tallyText(await run(1)), '3 writes acknowledged, 1 LOST');
+  // A student's leader may have no entry of its own term.
+  leader.keysBySerial.delete('2');
+  Object.assign(leader, { term: 4, log: '2233|' });
+  assert.equal(tallyText(await run(1)), '3 writes acknowledged, 2 LOST');
 });
 
 test('only one read waits for a leader, and its late reply does not hide what the next leader has lost', async (t) => {
@@ -330,4 +336,29 @@ test('the background writer reports nothing while it rests, on resuming, or afte
   release();
   await run(2);
   assert.deepEqual([tallies, leader.writes], [reported, 3]);
+});
+
+test('writes are unread, not lost, while a new leader answers reads with an error', async (t) => {
+  const { leader, run, write } = startOnFake(t, {});
+  await write(2);
+  Object.assign(leader, { term: 3, refusesReads: true });
+  assert.equal(tallyText(await run(2)), '2 writes acknowledged, 2 not read yet');
+  leader.refusesReads = false;
+  assert.equal(tallyText(await run(1)), '2 writes acknowledged, all read back');
+});
+
+test('a new leader has a second to answer before writes count as failing again', async (t) => {
+  const { leader, run } = startOnFake(t, {});
+  leader.reply = async () => '(error) READONLY';
+  assert.ok((await run(1)).isFailing);
+  Object.assign(leader, { term: 3, reply: () => new Promise(() => {}) });
+  assert.deepEqual([(await run(5)).isFailing, (await run(1)).isFailing], [false, true]);
+});
+
+test('background writes count as failing as soon as there is no leader', async (t) => {
+  const cluster = {};
+  const { run } = startOnFake(t, cluster);
+  assert.equal((await run(2)).isFailing, false);
+  Object.assign(cluster, { nodes: [nodeWith(1, '2|')] });
+  assert.equal((await run(1)).isFailing, true);
 });

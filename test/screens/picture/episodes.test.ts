@@ -363,6 +363,11 @@ test('a summary gives the length of an outage only if it knows when the leader l
     ['a pause', [[5000, 'n1', 'paused']], ', after 2.0 s'],
     ['a transfer', [[5000, 'n1', 'transferStarted']], ', after 2.0 s'],
     ['one action that cuts two links', [cutFrom(5000, 'n2'), cutFrom(5200, 'n3')], ', after 2.0 s'],
+    [
+      'cuts away from the leader',
+      ['n2', 'n3'].map((to): Happening => [5000, null, 'linkChanged', { to, oneWay: true }]),
+      ', after 2.0 s',
+    ],
     ['two actions', [cutFrom(5000, 'n2'), cutFrom(5500, 'n3')], ', after 1.5 s'],
     [
       'two dead followers',
@@ -584,4 +589,78 @@ test("a restarted node has caught up once it holds the first commit after its re
       `You restarted n2. n2 follows n1 in term 2${end}.`,
     );
   }
+});
+
+test('an effect is listed under the action that explains it, which need not be the latest one', () => {
+  const back: Happening = [5000, 'n2', 'restarted'];
+  const cut = (to: string): Happening => [5000, null, 'linkChanged', { to }];
+  const won: Happening = [5100, 'n2', 'becameLeader', { term: 3 }];
+  const wonLine = `+100 ms ${wonText('n2', 3)}`;
+  const installed = 'n2 installed a snapshot from the leader.';
+  const cases: [Happening[], string][] = [
+    [[back, won], `You restarted n2. / ${wonText('n2', 3)}`],
+    [[back, [5100, 'n3', 'preVoteRefused']], 'You restarted n2.'],
+    [
+      [cut('n2'), won, [5200, 'n1', 'becameLeader', { term: 4 }]],
+      `You cut the link n1-n2. ${wonLine} / ${wonText('n1', 4)}`,
+    ],
+    [
+      [cut('n2'), cut('n3'), won, [9000, 'n1', 'steppedDown']],
+      `You cut n1 off from n2 and n3. ${wonLine} +4.0 s n1 stepped down, because it heard no majority.`,
+    ],
+    [
+      [leaderKilled, won, [5200, 'n2', 'snapshotInstalled']],
+      `${leaderKilledText} ${wonLine} +200 ms ${installed}`,
+    ],
+    [
+      [
+        back,
+        [5100, 'n2', 'snapshotTaken'],
+        [5100, 'n3', 'snapshotTaken'],
+        [5200, 'n2', 'snapshotInstalled'],
+      ],
+      `You restarted n2. +200 ms ${installed} / n2 and n3 took snapshots.`,
+    ],
+    [
+      [[5000, 'n2', 'resumed'], won, [5200, 'n2', 'becameFollower', { leader: 'n1' }]],
+      `You resumed n2. ${wonLine}`,
+    ],
+  ];
+  for (const [happenings, story] of cases) assert.equal(storyOf(happenings), story);
+});
+
+test('a summary agrees in number with its nodes and votes, and keeps actions apart before the first election', () => {
+  const alone = {
+    reason: { type: 'majority', granted: ['n1'], refused: [], silent: [], needed: 1 },
+  };
+  const returns = ['n2', 'n3'].flatMap((id): Happening[] => [
+    [2, id, 'restarted'],
+    [2, id, 'becameFollower', { leader: 'n1' }],
+  ]);
+  const cases: [number, Happening[], RegExp][] = [
+    [1, [[1, 'n1', 'becameLeader', alone]], /^n1 won term 2 with its own vote\.$/],
+    [
+      2,
+      [
+        [1, 'n1', 'restarted'],
+        [1, 'n2', 'restarted'],
+      ],
+      /^You restarted n1 and n2\.$/,
+    ],
+    [
+      2,
+      [
+        [1, 'n1', 'restarted'],
+        [900, 'n2', 'restarted'],
+      ],
+      /^You restarted n2\.$/,
+    ],
+    [
+      3,
+      [[1, 'n1', 'entryCommitted'], ...returns],
+      / n2 and n3 follow n1 in term 2, and have caught up\.$/,
+    ],
+  ];
+  for (const [nodes, happenings, pattern] of cases)
+    assert.match(latest({ ...healthy(nodes), events: eventsOf(happenings) }), pattern);
 });

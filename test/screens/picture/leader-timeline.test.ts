@@ -158,6 +158,9 @@ test('the rate of writes is their mean over two seconds under one leader, and un
     [null, 2, 0, null],
   );
   assert.equal(rates.during(4700, 4800, 4600), 0);
+  rates.record(20_000, 500, []);
+  rates.record(20_500, 502, []);
+  assert.equal(rates.during(20_500, 20_500, 0), 2, 'unwatched writes are not part of a later mean');
 });
 
 const ledIn = (term: number, rest: Partial<ClusterView> = {}, log = '1|') =>
@@ -243,4 +246,17 @@ test('the history of leaders and rates does not grow without end', () => {
     [99_000, 100_000].map((ms) => rates.during(ms, ms, 0)),
     [null, 1],
   );
+});
+
+test('a node counts towards a majority on the timeline from its start, or throughout if its start is forgotten', () => {
+  const leadersIf = (type: 'started' | 'snapshotTaken') => {
+    const events = eventsOf([
+      [1, 'n1', 'becameLeader'],
+      [2, 'n2', 'killed'],
+      [3, 'n3', type],
+    ]);
+    return leaderChangesIn({ ...healthy(), events }).map(({ leader }) => leader?.id ?? 'none');
+  };
+  assert.deepEqual(leadersIf('started').slice(0, 2), ['n1', 'none']);
+  assert.deepEqual(leadersIf('snapshotTaken'), ['n1']);
 });

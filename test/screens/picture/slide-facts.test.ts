@@ -249,4 +249,36 @@ test("a node's clock jumps to the end of its promise only if its own latest time
   assert.equal(clockAfter(forced('n2'), [2, 'n2', 'becameCandidate']), 500);
   assert.equal(clockAfter(forced('n2'), [2, 'n2', 'becamePreCandidate']), 100);
   assert.equal(clockAfter(forced('n1')), 100);
+  const viewWith = (span: object | null) =>
+    viewOf([nodeWith(2, '|', { clock: { nowMs: 600, span } })], {
+      events: eventsOf([forced('n2')]),
+    });
+  const { leases } = slideAfter(viewWith({ startMs: 0, endMs: 500 }), viewWith(null), {
+    layers: ['leases'],
+  });
+  assert.equal(leases?.rows[0]?.clockMs, 600, 'it never jumps back');
+});
+
+test("a slide has no labels while its step plays, and a dead node's timer does not count down", () => {
+  const view = viewOf([nodeWith(1, '|'), nodeWith(2, '|', {}, { state: 'dead' })]);
+  const pointers = [{ type: 'client', nodes: [], label: 'here' }] as const;
+  const { labels, isClientPointed, rows } = slideAfter(view, view, {
+    pointers,
+    layers: ['timers'],
+    moment: null,
+  });
+  assert.deepEqual([labels, isClientPointed], [[], true]);
+  assert.deepEqual(
+    rows.map(({ countsDown }) => countsDown),
+    [true, false],
+  );
+});
+
+test('a slide leaves out messages that the lesson has not revealed, and the cut links of a dead node', () => {
+  const view = viewOf([nodeWith(1, '|'), nodeWith(2, '|', {}, { state: 'dead' })], {
+    held: [heldOf(1, noteOf('n1', 'n2', 'RequestVote', ''))],
+    links: [cutLink('n2', 'n1')],
+  });
+  const { messages, rows } = slideAfter(view, view, { moment: null });
+  assert.deepEqual([messages, rows[1]?.faults], [[], '']);
 });

@@ -108,6 +108,16 @@ test('an arrow leads from the event that sent a message to the event that it cau
     'message n1@-1 n3@9 undefined',
     'message n3@-1 n1@10 3',
   ]);
+  for (const between of ['snapshotTaken', 'linkChanged', 'started', 'restarted'] as const) {
+    const later = draw([
+      [1, 'n1', 'becameLeader'],
+      [2, 'n3', between],
+      [3, 'n3', 'becameFollower', { leader: 'n1' }],
+    ]);
+    const [startX] = pathOf(partsOf(later, /^message$/).at(-1));
+    const electionX = partsOf(later, /^event becameLeader/)[0]?.attributes.cx;
+    assert.equal(startX === electionX, between === 'snapshotTaken', between);
+  }
 });
 
 test("a message is named once, beside its first arrow and next to its sender's line", () => {
@@ -174,6 +184,12 @@ test('each new time, and each event of the whole cluster, has a line across all 
 
 test('a limited diagram shows the latest events, or those from a given one with the roles of that time', () => {
   assert.deepEqual(labelsOf(draw(run, 2)), ['steps down', 'killed']);
+  const commits: Happening[] = [
+    [1, 'n1', 'entryCommitted', { index: 8 }],
+    [2, 'n2', 'killed'],
+    [3, 'n1', 'entryCommitted'],
+  ];
+  assert.deepEqual(labelsOf(draw(commits, 1)), ['commits entry 9']);
   const middle = draw(run, 2, 6);
   assert.deepEqual(labelsOf(middle), ['follows n1', 'commits entry 9']);
   assert.deepEqual(
