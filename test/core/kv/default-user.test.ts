@@ -130,3 +130,13 @@ test('a preview skips the entries that this release cannot apply, and only a who
   for (const data of [...others, setDefault('off', 99)])
     assert.deepEqual(new UsersPreview(new StateMachine()).take(data), []);
 });
+
+test('a preview does not complete an abandoned ACL change with the parts of a later command', () => {
+  const partsOf = (line: string) => {
+    const splitter = new CommandSplitter([entry(line.padEnd(80, 'x'))], 50);
+    return Array.from({ length: splitter.count }, () => encodePart(splitter.take(0)));
+  };
+  const preview = new UsersPreview(new StateMachine());
+  for (const data of [...partsOf('user_delete ').slice(0, 1), ...partsOf('del ')])
+    assert.deepEqual(preview.take(data), []);
+});

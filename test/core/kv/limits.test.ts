@@ -165,6 +165,8 @@ test('there may be 1,000 libraries of 16 MiB together, and a replaced library do
     code: text(bytes - name.length),
     functions: [],
   });
+  libraries.set(library('flushed', 10));
+  libraries.clear();
   for (let at = 0; at < 999; at += 1) libraries.set(library(`${at}`, 10));
   assert.equal(libraries.excessWith(library('last', 10)), null);
   libraries.set(library('last', 50));

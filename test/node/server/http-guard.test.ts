@@ -199,3 +199,8 @@ test('on a public address, the Host header must name that address, unless the re
     assert.equal(refusal === null, isAllowed, `${host} at ${localAddress}`);
   }
 });
+
+test('a readiness probe needs no password', async (t) => {
+  const http = await HttpNode.start(t, await startLeader(t, { settings: { password: 'sesame' } }));
+  assert.equal((await http.ask('GET /readyz')).status, 200);
+});

@@ -8,7 +8,7 @@ import { restoreDefaultUser } from '../../../src/node/server/index.js';
 import { until } from '../../helpers/leto.js';
 import { watchTimers } from '../runtime/stopped-time.js';
 import { HttpNode } from './http-node.js';
-import { startElected } from './test-cluster.js';
+import { startCluster, startElected } from './test-cluster.js';
 import { settings, startLeader, TestNode } from './test-node.js';
 
 /** Three nodes that forward writes, and the user ann. */
@@ -158,6 +158,7 @@ test("a follower without a password does not carry its anonymous clients past th
   assert.match(String(await anonymous.ask('set a 1')), /^-NOAUTH/);
   assert.match(String(await anonymous.ask('acl setuser bob on nopass +@all')), /^-NOAUTH/);
   assert.equal(await (await logIn(follower)).ask('set a 1'), '+OK');
+  await anonymous.check(['auth ann old', '+OK'], ['set a 1', '+OK']);
 });
 
 test('EXEC refuses a queued PUBLISH whose permission was revoked', async (t) => {
@@ -350,4 +351,28 @@ test('a client of the leader stays logged in if its login came before a new pass
   node.resumeDisk();
   assert.equal(await admin.value(), '+OK');
   await ann.check(['ping', '+PONG']);
+});
+
+test('the leader does not run a LEAVE that a cut-off follower forwards after its permission was revoked', async (t) => {
+  const { cluster, leader, follower, admin, logIn, catchUp } = await setUp(t);
+  const ann = await logIn(follower);
+  cluster.isolate(follower.id);
+  await admin.ask('acl setuser ann -leave');
+  const { counters } = leader.service;
+  const { connectionsReceived } = counters;
+  ann.send('leave n2 force');
+  await leader.until(() => counters.connectionsReceived > connectionsReceived);
+  await catchUp();
+  assert.match(String(await ann.value()), /^-NOPERM/);
+  assert.equal(leader.replica.raftState.configuration.voters.length, 3);
+});
+
+test('a client that connected to a follower before the first election stays logged in when a password is set', async (t) => {
+  const [leader, follower] = (await startCluster(t)).nodes;
+  const client = await follower.connect(t);
+  await client.ask('ping');
+  await leader.lead();
+  await client.check(['get a', null]);
+  await (await leader.connect(t)).check(['acl setuser default >new', '+OK']);
+  await client.check(['get a', null], ['ping', '+PONG']);
 });
