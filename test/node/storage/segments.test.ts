@@ -121,11 +121,14 @@ test('an entry larger than a segment enlarges only the segment that holds it', a
 
 test('an empty segment takes an entry of any size, and a close waits until the next segment is prepared', async (t) => {
   const folder = temporaryFolder(t);
-  await withData(dataOptions(folder), ({ store }) =>
-    store.persist(logWrite(hardState(1), entries(1, 1, 1, 'x'.repeat(300 * kibibyte)))),
-  );
+  await withData(dataOptions(folder), async ({ store }) => {
+    await store.persist(logWrite(hardState(1), entries(1, 1, 1, 'x'.repeat(300 * kibibyte))));
+    // Closing LevelDB takes long enough to hide a missing wait, so leave that for later.
+    t.mock.method(Level.prototype, 'close', async () => {}, { times: 1 });
+    await store.close();
+    assert.equal(statSync(segmentIn(folder, 2)).size, mebibyte);
+  });
   assert.ok(statSync(segmentIn(folder, 1)).size > 300 * kibibyte);
-  assert.equal(statSync(segmentIn(folder, 2)).size, mebibyte);
 });
 
 test('a segment that has lost only its unused end is still damage, also after a restart', async (t) => {

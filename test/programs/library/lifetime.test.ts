@@ -64,6 +64,7 @@ test('a start that is aborted before or while it waits closes its cluster, and r
     const start = endWithTest(t, startCluster({ signal: controller.signal }));
     if (isWaiting) await setImmediate();
     controller.abort(new Error('enough'));
+    if (isWaiting) assert.equal(inner.isClosed, true);
     await assert.rejects(start, /enough/);
     assert.equal(inner.isClosed, true);
   }
