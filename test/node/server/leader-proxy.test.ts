@@ -484,3 +484,21 @@ test('the writes behind one that a full leader has turned away do not count as U
     assert.deepEqual(await set.settled(), { type: 'error', text });
   }
 });
+
+test('a follower goes on sending a large command when its full socket drains', async (t) => {
+  const leader = await FakeLeader.start(t);
+  const { forward } = proxyTo(t, leader.address);
+  const { mock: writes } = t.mock.method(Socket.prototype, 'write');
+  forward('set a 1');
+  await leader.received(1);
+  const socket = writes.calls.find((call) => `${call.arguments[0]}`.includes('forwarder'))?.this;
+  assert.ok(socket instanceof Socket);
+  socket.cork();
+  const line = `set b ${'x'.repeat(300_000)}`;
+  forward(line);
+  await new Promise((resolve) => setImmediate(resolve));
+  assert.ok(socket.writableNeedDrain);
+  socket.uncork();
+  await leader.received(2);
+  assert.equal(leader.commands[1], line);
+});
