@@ -7,6 +7,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import type { LogIndex } from '../../../src/core/raft/index.js';
 import type { DataFolder } from '../../../src/node/storage/data-folder.js';
 import {
   chunkKey,
