@@ -40,6 +40,12 @@ const longFolders = [
   'runner',
 ];
 
+/**
+ * These files watch the heap grow, so each needs a new process. A heap that earlier tests have enlarged may shrink at
+ * any time, which hides the growth.
+ */
+const freshHeapFiles = ['node/runtime/released-memory.test.ts'];
+
 export class UnknownName extends Error {}
 
 export function tierOf(file: string): Tier {
@@ -98,7 +104,9 @@ export function chooseFiles(all: string[], names: string[], wanted: readonly Tie
 export function groupsOf(files: readonly string[]): string[][] {
   const groups = new Map<string, string[]>();
   for (const file of files) {
-    const key = tierOf(file) === 'quick' && !endsWithProcess(file) ? folderOf(file) : file;
+    const isAlone =
+      tierOf(file) !== 'quick' || endsWithProcess(file) || freshHeapFiles.includes(file);
+    const key = isAlone ? file : folderOf(file);
     groups.set(key, [...(groups.get(key) ?? []), file]);
   }
   return [...groups.values()];
