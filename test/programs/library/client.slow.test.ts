@@ -12,6 +12,7 @@ import { until } from '../../helpers/leto.js';
 import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
+import { catchWarnings } from './warnings.js';
 
 const scope = fileScope();
 let cluster: Cluster;
@@ -239,10 +240,10 @@ test('a READONLY error returned by a script reaches the caller instead of causin
 });
 
 test('waitForLeader({ not }) warns and excludes no node if `not` is anything other than a single node', async (t) => {
-  const { mock } = t.mock.method(process, 'emitWarning', () => {});
+  const warnings = catchWarnings(t);
   const { id } = await cluster.leader();
   for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader(), 'n9'])
     assert.equal((await cluster.waitForLeader({ not: not as string })).id, id);
-  assert.equal(mock.callCount(), 4);
-  assert.match(String(mock.calls[0]?.arguments[0]), /ignored unless it is one node/);
+  assert.equal(warnings.length, 4);
+  assert.match(String(warnings[0]), /ignored unless it is one node/);
 });

@@ -9,6 +9,7 @@ import { clusterPorts } from '../../helpers/ports.js';
 import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { selfSigned } from '../../node/transport/self-signed.js';
+import { catchWarnings } from './warnings.js';
 
 const scope = fileScope();
 let cluster: Cluster;
@@ -239,7 +240,7 @@ for (const [way, options] of Object.entries({
   'through the primary port': { primaryPort: 0 },
 })) {
   test(`a client that connects ${way} repeats a command whose reply is lost, in its database`, async (t) => {
-    const warn = t.mock.method(process, 'emitWarning', () => {});
+    const warnings = catchWarnings(t);
     const cluster = await endWithTest(t, startCluster({ nodes: 1, ...options }));
     const client = cluster.client();
     await client.select(2);
@@ -252,7 +253,7 @@ for (const [way, options] of Object.entries({
     void cluster.loseNextReply({ command: 'incr' });
     const cautious = client.duplicate({ autoResendUnfulfilledCommands: false, db: 2 });
     await assert.rejects(cautious.incr('a'), /Connection is closed/);
-    assert.deepEqual([await client.get('a'), warn.mock.callCount()], ['8', 0]);
+    assert.deepEqual([await client.get('a'), warnings.length], ['8', 0]);
     assert.equal(client.options.port, cluster.status().primaryPort ?? cluster.node('n1').port);
     assert.throws(
       () => cluster.client({ port: cluster.node('n1').port }),
@@ -272,10 +273,7 @@ for (const [way, options] of Object.entries({
       message: /no command took effect before the cluster was closed$/,
     });
     await assert.rejects(cluster.loseNextReply({}), { code: 'LETO_CLUSTER_GONE' });
-    assert.match(
-      String(warn.mock.calls[0]?.arguments[0]),
-      /at .*library\.test.* lost no reply before/,
-    );
+    assert.match(String(warnings[0]), /at .*library\.test.* lost no reply before/);
   });
 }
 

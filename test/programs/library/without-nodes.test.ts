@@ -133,7 +133,7 @@ test('the status of a cluster or a node includes what the nodes have not reporte
 });
 
 test('reset() flushes only the leader, kills a node that a script blocks, and warns once of other users', async (t) => {
-  const warn = t.mock.method(process, 'emitWarning', () => {});
+  const warnings = catchWarnings(t);
   const errors = [new Error('LOADING'), new Error('BUSY')];
   const [leader, follower] = [
     await fakeRedis(t, () => 'OK'),
@@ -146,7 +146,7 @@ test('reset() flushes only the leader, kills a node that a script blocks, and wa
   const { cluster, inner, orders, board } = libraryOn({ ...clusterView(), nodes });
   inner.joinedThreads.add({}, ownThread);
   await cluster.reset();
-  assert.deepEqual([orders, warn.mock.callCount()], [[{ type: 'kill', nodes: [n2] }], 0]);
+  assert.deepEqual([orders, warnings.length], [[{ type: 'kill', nodes: [n2] }], 0]);
   assert.deepEqual(
     [leader.asked.at(-1), follower.asked],
     ['flushall', Array(3).fill('client unpause')],
@@ -157,7 +157,7 @@ test('reset() flushes only the leader, kills a node that a script blocks, and wa
   await assert.rejects(cluster.reset(5), {
     message: 'the cluster cannot be reset within 0.005 s: n2 is starting',
   });
-  assert.equal(warn.mock.callCount(), 1);
+  assert.equal(warnings.length, 1);
 });
 
 /** Returns a cluster of a leader and a follower, whose ports reply with what `answer` returns. */
