@@ -7,23 +7,33 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { reservePorts } from '../../test/helpers/ports.js';
+import { thisBuild } from './builds.js';
 import { endProcess, launch, newFolder, removeFolder } from './processes.js';
 import type { FreshJob } from './run-fresh.js';
 import type { PeerSettings } from './settings.js';
-import { comparison, inRounds } from './tables.js';
+import { comparison, inRounds, namesOf } from './tables.js';
 import { endedChildrenCpuMs } from './usage.js';
 
 const script = fileURLToPath(new URL('run-fresh.js', import.meta.url));
 const jobMsMax = 60_000;
 
-type Job = Pick<FreshJob, 'task' | 'system' | 'flush'>;
+type Work = Pick<FreshJob, 'task' | 'system' | 'flush'>;
+type Job = Work & Pick<FreshJob, 'libraryUrl'> & { readonly name: string };
+
+function jobsOfBuilds({ builds }: PeerSettings, work: Work): Job[] {
+  return builds.map(({ name, libraryUrl }) => ({ ...work, name, libraryUrl }));
+}
+
+function jobOfPeer(name: string, work: Work): Job {
+  return { ...work, name, libraryUrl: thisBuild.libraryUrl };
+}
 
 /**
  * Returns the figures that the job prints, plus the wall time and CPU time of its whole process.
  */
-async function runFresh({ task, system, flush }: Job, { nodes, transport }: PeerSettings) {
+async function runFresh({ name, ...work }: Job, { nodes, transport }: PeerSettings) {
   const folder = newFolder();
-  const job = { task, system, flush, nodes, transport, folder, port: await reservePorts(6) };
+  const job = { ...work, nodes, transport, folder, port: await reservePorts(6) };
   const began = { ms: performance.now(), cpuMs: endedChildrenCpuMs() };
   const child = launch([process.execPath, script, JSON.stringify(job)], 'pipe');
   const timer = setTimeout(() => endProcess(child, 'SIGKILL'), jobMsMax);
@@ -35,64 +45,59 @@ async function runFresh({ task, system, flush }: Job, { nodes, transport }: Peer
   const wholeCpuMs = endedChildrenCpuMs() - began.cpuMs;
   clearTimeout(timer);
   removeFolder(folder);
-  if (code !== 0 || !printed) throw new Error(`the task ${task} failed for the system ${system}`);
+  if (code !== 0 || !printed) throw new Error(`the task ${work.task} failed for ${name}`);
   return { ...JSON.parse(printed), wholeMs, wholeCpuMs } as Record<string, number>;
 }
 
-function runJobs(jobs: readonly Job[], settings: PeerSettings, rounds = 5) {
-  return inRounds(settings.rounds ?? rounds, jobs, (job) => runFresh(job, settings));
+/** Runs the jobs in turns. Returns a function that looks up a figure for some of them, by job and round. */
+async function runJobs(jobs: readonly Job[], settings: PeerSettings) {
+  const figure = await inRounds(settings.rounds ?? 15, jobs, (job) => runFresh(job, settings));
+  return (name: string, of: readonly Job[]) =>
+    of.map((job) => figure(name)[jobs.indexOf(job)] ?? []);
 }
 
 export async function startSection(settings: PeerSettings): Promise<string> {
-  const jobs = (['start', 'floor'] as const).map((task) => ({ task, system: 'timeout' as const }));
+  const ours = jobsOfBuilds(settings, { task: 'start', system: 'timeout' });
+  const floor = jobOfPeer('bare threads', { task: 'floor', system: 'timeout' });
+  const jobs = [...ours, floor];
   const figure = await runJobs(jobs, settings);
-  const [oursLoaded = []] = figure('loadedMs');
-  const [, floor = []] = figure('readyMs');
-  return comparison(
-    'Until ready',
-    ['`startCluster()`', 'bare threads'],
+  return comparison('`startCluster()`', namesOf(jobs), [
+    ['Time, ms', figure('readyMs', jobs)],
+    ['CPU time, ms', figure('cpuMs', jobs)],
+    ['Memory, MiB', figure('memoryMiB', jobs)],
     [
-      ['Time, ms', figure('readyMs')],
-      ['CPU time, ms', figure('cpuMs')],
-      ['Memory, MiB', figure('memoryMiB')],
-      ['Time with the import of the library, ms', [oursLoaded, floor]],
+      'Time with the import of the library, ms',
+      [...figure('loadedMs', ours), ...figure('readyMs', [floor])],
     ],
-  );
+  ]);
 }
 
 export async function testSection(settings: PeerSettings): Promise<string> {
-  const systems = new Map<Job['system'], string>([['fast', 'leto-cluster']]);
-  if (settings.hasEtcd) systems.set('etcd', 'etcd');
-  if (settings.hasRedis) systems.set('sentinel', 'Sentinel');
-  const jobs = [...systems.keys()].map((system) => ({ task: 'test' as const, system }));
-  const all = await runJobs([{ task: 'test', system: 'fast', flush: true }, ...jobs], settings, 15);
-  const figure = (name: string) => all(name).slice(1);
-  const [flushing = [], , ...peers] = all('wholeMs');
-  return comparison(
-    'Start, write, kill, write, read, exit',
-    [...systems.values()],
-    [
-      ['Whole process, ms', figure('wholeMs')],
-      ['Whole process with `flush: true`, ms', [flushing, ...peers]],
-      ['Until the first write, ms', figure('firstWriteMs')],
-      ['From the kill to the next write, ms', figure('failoverMs')],
-      ['CPU time, ms', figure('wholeCpuMs')],
-      ['Peak memory, MiB', figure('peakMiB')],
-    ],
-  );
+  const task = 'test';
+  const peers: Job[] = [];
+  if (settings.hasEtcd) peers.push(jobOfPeer('etcd', { task, system: 'etcd' }));
+  if (settings.hasRedis) peers.push(jobOfPeer('Sentinel', { task, system: 'sentinel' }));
+  const jobs = [...jobsOfBuilds(settings, { task, system: 'fast' }), ...peers];
+  const flushing = jobsOfBuilds(settings, { task, system: 'fast', flush: true });
+  const figure = await runJobs([...flushing, ...jobs], settings);
+  return comparison('Start, write, kill, write, read, exit', namesOf(jobs), [
+    ['Whole process, ms', figure('wholeMs', jobs)],
+    ['Whole process with `flush: true`, ms', figure('wholeMs', [...flushing, ...peers])],
+    ['Until the first write, ms', figure('firstWriteMs', jobs)],
+    ['From the kill to the next write, ms', figure('failoverMs', jobs)],
+    ['CPU time, ms', figure('wholeCpuMs', jobs)],
+    ['Peak memory, MiB', figure('peakMiB', jobs)],
+  ]);
 }
 
 export async function failoverSection(settings: PeerSettings): Promise<string> {
-  const peers = settings.hasEtcd ? (['etcd'] as const) : [];
-  const systems = ['timeout', 'fast', ...peers] as const;
-  const jobs = systems.map((system) => ({ task: 'failover' as const, system, flush: true }));
-  const [timeout = [], fast = [], ...others] = (await runJobs(jobs, settings))('gapMs');
-  return comparison(
-    'Longest gap between writes, ms',
-    ['leto-cluster', ...peers],
-    [
-      ['Default', [timeout, ...others]],
-      ["`failover: 'fast'`", [fast, ...others]],
-    ],
-  );
+  const work = { task: 'failover', flush: true } as const;
+  const peers = settings.hasEtcd ? [jobOfPeer('etcd', { ...work, system: 'etcd' })] : [];
+  const jobs = [...jobsOfBuilds(settings, { ...work, system: 'timeout' }), ...peers];
+  const fast = jobsOfBuilds(settings, { ...work, system: 'fast' });
+  const figure = await runJobs([...fast, ...jobs], settings);
+  return comparison('Longest gap between writes, ms', namesOf(jobs), [
+    ['Default', figure('gapMs', jobs)],
+    ["`failover: 'fast'`", figure('gapMs', [...fast, ...peers])],
+  ]);
 }

@@ -7,7 +7,7 @@ import { endProcess, launch } from './processes.js';
 import type { JobRun } from './run-jobs.js';
 import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } from './servers.js';
 import type { PeerSettings } from './settings.js';
-import { comparison, inRounds } from './tables.js';
+import { comparison, inRounds, namesOf } from './tables.js';
 
 const script = fileURLToPath(new URL('run-jobs.js', import.meta.url));
 const runMsMax = 120_000;
@@ -48,9 +48,10 @@ async function measureGiven(server: RespServer, settings: PeerSettings) {
 }
 
 export async function jobSection(settings: PeerSettings): Promise<string> {
-  const systems = [
-    { name: 'new cluster', measure: async () => measureOwn(await startOurs(settings), settings) },
-  ];
+  const systems = settings.builds.map((build) => ({
+    name: build.name,
+    measure: async () => measureOwn(await startOurs(build, settings), settings),
+  }));
   if (settings.hasRedis) {
     const start = async () => (await startRedis(settings))[0] as OwnServer;
     systems.push({
@@ -61,12 +62,8 @@ export async function jobSection(settings: PeerSettings): Promise<string> {
   for (const server of givenServers(settings))
     systems.push({ name: server.name, measure: () => measureGiven(server, settings) });
   const figure = await inRounds(settings.rounds ?? 3, systems, ({ measure }) => measure());
-  return comparison(
-    'A bulk of jobs, and one worker',
-    systems.map(({ name }) => name),
-    [
-      ['Jobs per second', figure('perSecond')],
-      ['CPU time of the server, ms', figure('cpuMs')],
-    ],
-  );
+  return comparison('A bulk of jobs, and one worker', namesOf(systems), [
+    ['Jobs per second', figure('perSecond')],
+    ['CPU time of the server, ms', figure('cpuMs')],
+  ]);
 }

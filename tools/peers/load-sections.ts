@@ -6,9 +6,10 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { integerIn } from '../../src/node/client/index.js';
+import { type Build, thisBuild } from './builds.js';
 import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } from './servers.js';
 import type { PeerSettings } from './settings.js';
-import { comparison, type FigureRow, formatFigure, inRounds } from './tables.js';
+import { comparison, type FigureRow, formatFigure, inRounds, namesOf } from './tables.js';
 
 /** Finding a server's leader with `leader()` writes one extra key, which must be subtracted from key counts. */
 const probeKeys = 1;
@@ -20,19 +21,17 @@ function smallSets({ keys }: PeerSettings) {
   return { op: 'set', valueBytes: 64, keys: Math.min(10_000, ...keys) } as const;
 }
 
-function namesOf(servers: readonly RespServer[]): string[] {
-  return servers.map(({ name }) => name);
-}
-
 /**
- * Runs `measure` on a new cluster and a new redis-server. After an error, they are killed when this
+ * Runs `measure` on a new cluster of each build and a new redis-server. After an error, they are killed when this
  * process exits.
  */
 async function withServers<Result>(
   settings: PeerSettings,
   measure: (servers: readonly OwnServer[]) => Promise<Result>,
 ): Promise<Result> {
-  const servers = [await startOurs(settings), ...(await startRedis(settings))];
+  const servers: OwnServer[] = [];
+  for (const build of settings.builds) servers.push(await startOurs(build, settings));
+  servers.push(...(await startRedis(settings)));
   const result = await measure(servers);
   for (const server of servers) await server.close();
   return result;
@@ -60,21 +59,21 @@ export async function firstSection(settings: PeerSettings): Promise<string> {
   // Warming up the other servers also warms up the load generator, so that its own startup does not slow the
   // measurement of a cold cluster.
   for (const peer of peers) await warmUp(peer, 'set', settings);
-  let cluster: OwnServer;
-  const cold = async () => {
-    cluster = await startOurs(settings);
-    return cluster.load(load);
+  const cold = (build: Build) => async () => {
+    const cluster = await startOurs(build, settings);
+    return cluster.load(load).finally(() => cluster.close());
   };
   const warm = async () => {
+    const cluster = await startOurs(thisBuild, settings);
     await warmUp(cluster, 'set', settings);
     return cluster.load(load).finally(() => cluster.close());
   };
-  const steps = [cold, warm, ...peers.map((peer) => () => peer.load(load))];
+  const steps = [...settings.builds.map(cold), warm, ...peers.map((peer) => () => peer.load(load))];
   const figure = await inRounds(settings.rounds ?? 3, steps, (step) => step());
   for (const server of redis) await server.close();
   return comparison(
-    `${formatFigure(load.count)} SETs of one client`,
-    ['new cluster', 'warm cluster', ...namesOf(peers)],
+    `The first ${formatFigure(load.count)} SETs of one client`,
+    [...namesOf(settings.builds), 'warm cluster', ...namesOf(peers)],
     [
       ['SETs per second', figure('perSecond')],
       ['p99, ms', figure('p99Ms')],

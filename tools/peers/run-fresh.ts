@@ -1,6 +1,6 @@
 /**
  * Takes one measurement in a new process, and prints its figures as JSON. The process's startup is
- * measured too, so it loads only what its job needs. It imports the built package by name, as a
+ * measured too, so it loads only what its job needs. It imports the built package, as a
  * user would.
  */
 
@@ -12,6 +12,7 @@ export interface FreshJob {
   readonly task: keyof typeof tasks;
   /** `timeout` and `fast` both mean leto-cluster, with that value of its `failover` option. */
   readonly system: 'timeout' | 'fast' | 'sentinel' | 'etcd';
+  readonly libraryUrl: string;
   readonly flush?: boolean;
   readonly nodes: number;
   readonly transport: 'message-port' | 'tcp';
@@ -25,8 +26,8 @@ const job: FreshJob = JSON.parse(process.argv[2] ?? '');
 const writesBeforeKill = 100;
 const writesAfterKill = 20;
 
-function importLibrary(name = 'leto-cluster'): Promise<typeof Library> {
-  return import(name);
+function importLibrary(): Promise<typeof Library> {
+  return import(job.libraryUrl);
 }
 
 function optionsOf({ system, nodes, transport, flush = false }: FreshJob): Library.StartOptions {

@@ -5,10 +5,10 @@
 
 import { spawnSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';
-import { programFile } from '../../test/helpers/program.js';
 import { hasBenchFlag, runBenchVerb } from './bench-verb.js';
 import { failoverSection, startSection, testSection } from './fresh-sections.js';
 import { jobSection } from './job-section.js';
+import { labSection } from './lab-section.js';
 import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.js';
 import { givenServers } from './servers.js';
 import { type PeerSettings, readPeerSettings } from './settings.js';
@@ -17,6 +17,7 @@ const sections = {
   start: ['Start', startSection],
   test: ['A whole test', testSection],
   failover: ['Failover', failoverSection],
+  lab: ['The lab', labSection],
   first: ['The first commands', firstSection],
   throughput: ['Throughput', throughputSection],
   bullmq: ['BullMQ', jobSection],
@@ -34,7 +35,7 @@ function versionOf(program: string, ...args: string[]): string {
   return /\d+\.\d+\.\d+/.exec(outputOf(program, ...args, '--version'))?.[0] ?? 'of unknown version';
 }
 
-function preamble({ hasRedis, hasEtcd, nodes, transport }: PeerSettings): string {
+function preamble({ builds, hasRedis, hasEtcd, nodes, transport }: PeerSettings): string {
   const fileSystem = outputOf('df', '--output=fstype', tmpdir()).split('\n')[1] ?? 'unknown';
   const memoryGiB = Math.round(totalmem() / 2 ** 30);
   const peer = (name: string, isInstalled: boolean, debianPackage: string) =>
@@ -46,7 +47,10 @@ function preamble({ hasRedis, hasEtcd, nodes, transport }: PeerSettings): string
     `- Command: \`${['npm run bench:peers', ...process.argv.slice(2)].join(' ').replace(' -', ' -- -')}\``,
     `- Hardware: ${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${memoryGiB} GiB, file system ${fileSystem}`,
     `- ${type()} ${machine()}, Node.js ${process.versions.node}, load average ${loadavg()[0]?.toFixed(2)} at the start`,
-    `- leto-cluster ${versionOf(process.execPath, programFile)}, ${nodes} nodes, transport \`${transport}\``,
+    ...builds.map(
+      ({ name, programFile }) =>
+        `- ${name} ${versionOf(process.execPath, programFile)}, ${nodes} nodes, transport \`${transport}\``,
+    ),
     peer('redis-server', hasRedis, 'redis-server'),
     peer('etcd', hasEtcd, 'etcd-server'),
   ].join('\n');

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address } from '../../src/core/control/index.js';
 import { ClientConnection, type RespReply } from '../../src/node/client/index.js';
 import { reservePorts } from '../../test/helpers/ports.js';
-import { programFile } from '../../test/helpers/program.js';
+import type { Build } from './builds.js';
 import { type Load, type LoadFigures, sendLoad } from './load.js';
 import { endProcess, launch, newFolder, removeFolder } from './processes.js';
 import type { PeerSettings } from './settings.js';
@@ -134,14 +134,17 @@ function flagsOf(values: Record<string, string | number>): string[] {
   return Object.entries(values).flatMap(([name, value]) => [`--${name}`, String(value)]);
 }
 
-export async function startOurs({ nodes, transport }: PeerSettings): Promise<OwnServer> {
+export async function startOurs(
+  { name, programFile }: Build,
+  { nodes, transport }: PeerSettings,
+): Promise<OwnServer> {
   const port = await reservePorts(2 * nodes);
   const folder = newFolder();
   const raftPort = transport === 'tcp' ? { 'raft-port': port + nodes } : {};
   const flags = flagsOf({ name: `at-${port}`, nodes, transport, port, ...raftPort });
   const command = [process.execPath, programFile, 'up', '--headless', '--data-dir', folder];
   const ports = Array.from({ length: nodes }, (_, at) => port + at);
-  const server = new OwnServer('leto-cluster', ports, folder, [...command, ...flags]);
+  const server = new OwnServer(name, ports, folder, [...command, ...flags]);
   await server.leader();
   return server;
 }

@@ -3,6 +3,7 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import type { Address } from '../../src/core/control/index.js';
 import { missing } from '../../test/helpers/tools.js';
+import { type Build, buildIn, thisBuild } from './builds.js';
 import { keysMax } from './load.js';
 
 export interface PeerSettings {
@@ -12,6 +13,8 @@ export interface PeerSettings {
   readonly seconds: number;
   readonly keys: readonly number[];
   readonly against: readonly { readonly name: string; readonly address: Address }[];
+  /** This clone's build, followed by the baseline if there is one. */
+  readonly builds: readonly Build[];
   readonly nodes: number;
   readonly transport: string;
   readonly hasRedis: boolean;
@@ -39,12 +42,20 @@ function addServer(text: string, servers: PeerSettings['against']): PeerSettings
   ];
 }
 
+function parseBaseline(folder: string): Build {
+  try {
+    return buildIn(folder, 'baseline');
+  } catch {
+    throw new InvalidArgumentError('Give a clone of leto-cluster in which `npm ci` has run.');
+  }
+}
+
 /** Parses the command line. Exits the process after `--help` or an invalid flag. */
 export function readPeerSettings(sections: readonly string[]): PeerSettings {
-  const flags = new Command('npm run bench:peers --')
+  const { baseline, ...flags } = new Command('npm run bench:peers --')
     .description('Measures the tables of docs/performance.md.')
     .addOption(new Option('--only <section...>', 'run only these sections').choices(sections))
-    .option('--rounds <count>', 'rounds per figure (default: 3 or 5)', wholeNumber(1, 100))
+    .option('--rounds <count>', 'rounds per figure (default: 1 to 15)', wholeNumber(1, 100))
     .option('--seconds <count>', 'length of a load; waits scale with it', parseSeconds, 1)
     .option(
       '--keys <counts>',
@@ -58,6 +69,7 @@ export function readPeerSettings(sections: readonly string[]): PeerSettings {
       addServer,
       [],
     )
+    .option('--baseline <folder>', 'a clone of another version, to compare with', parseBaseline)
     .option('-n, --nodes <count>', 'nodes of our cluster', wholeNumber(3, 9), 3)
     .addOption(
       new Option('--transport <kind>', 'transport between our nodes')
@@ -66,6 +78,7 @@ export function readPeerSettings(sections: readonly string[]): PeerSettings {
     )
     .showHelpAfterError()
     .parse()
-    .opts<Omit<PeerSettings, 'hasRedis' | 'hasEtcd'>>();
-  return { ...flags, hasRedis: !missing('redis-server'), hasEtcd: !missing('etcd') };
+    .opts<Omit<PeerSettings, 'builds' | 'hasRedis' | 'hasEtcd'> & { baseline?: Build }>();
+  const builds = baseline ? [thisBuild, baseline] : [thisBuild];
+  return { ...flags, builds, hasRedis: !missing('redis-server'), hasEtcd: !missing('etcd') };
 }

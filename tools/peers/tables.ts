@@ -5,8 +5,8 @@ export type FigureRow = readonly [label: string, values: readonly (readonly numb
 
 /**
  * Measures each system once per round, so that changes in the machine's speed affect all systems
- * equally. Returns a function that takes a figure's name and returns its values, by system and
- * round.
+ * equally. Every other round runs in reverse, because a system's background work may slow the next one.
+ * Returns a function that takes a figure's name and returns its values, by system and round.
  */
 export async function inRounds<System, Figures extends Record<string, number>>(
   rounds: number,
@@ -14,8 +14,10 @@ export async function inRounds<System, Figures extends Record<string, number>>(
   measure: (system: System) => Promise<Figures>,
 ): Promise<(figure: keyof Figures) => number[][]> {
   const results = systems.map((): Figures[] => []);
+  const turns = [...systems.entries()];
   for (let round = 0; round < rounds; round += 1) {
-    for (const [at, system] of systems.entries()) results[at]?.push(await measure(system));
+    for (const [at, system] of turns) results[at]?.push(await measure(system));
+    turns.reverse();
   }
   return (figure) => results.map((all) => all.map((figures) => Number(figures[figure])));
 }
@@ -37,6 +39,10 @@ export function comparison(
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |\n`;
   const rule = `|---|${'---:|'.repeat(names.length + ratios.length)}\n`;
   return line([heading, ...names, ...ratios]) + rule + lines.map(line).join('');
+}
+
+export function namesOf(systems: readonly { readonly name: string }[]): string[] {
+  return systems.map(({ name }) => name);
 }
 
 function medianOf(values: readonly number[]): number {

@@ -2,11 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { thisBuild } from '../../../tools/peers/builds.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { RedisPeer } from '../redis/peers.js';
@@ -50,6 +51,31 @@ test('the bench:peers benchmark prints a figure for leto-cluster and for a compe
     else assert.ok(Math.min(...figures) >= 0 && Math.min(...figures.slice(0, 2)) > 0, row);
   }
   assert.deepEqual(readdirSync(folder), []);
+});
+
+test('the bench:peers benchmark runs the library and the program of the build passed with --baseline', async (t) => {
+  const baseline = temporaryFolder(t);
+  const calls = join(baseline, 'calls');
+  const record = (word: string) =>
+    `import { appendFileSync } from 'node:fs'; appendFileSync(${JSON.stringify(calls)}, ${word} + '\\n');`;
+  const manifest = { name: 'leto-cluster', type: 'module', exports: './index.js' };
+  writeFileSync(join(baseline, 'package.json'), JSON.stringify(manifest));
+  writeFileSync(
+    join(baseline, 'index.js'),
+    `${record('"library"')} export * from '${thisBuild.libraryUrl}';`,
+  );
+  mkdirSync(join(baseline, 'bin'));
+  writeFileSync(join(baseline, 'bin/leto-cluster.js'), record('process.argv[2]'));
+  const flags = [...tinySize, '--baseline', baseline, '--only', 'start', 'lab'];
+  const run = await promisify(execFile)(process.execPath, [script, ...flags], { signal: t.signal });
+  assert.match(run.stdout, /\| leto-cluster \| baseline \| Ratio to baseline \|/);
+  assert.match(run.stdout, /^\| All six stages, in JavaScript( \| [\d,.]+){3} \|$/m);
+  assert.match(readFileSync(calls, 'utf8'), /^--version\nlibrary\n(lab\n)+$/);
+});
+
+test('the bench:peers benchmark refuses a --baseline that is not a build', async (t) => {
+  const run = promisify(execFile)(process.execPath, [script, '--baseline', temporaryFolder(t)]);
+  await assert.rejects(run, /Give a clone of leto-cluster/);
 });
 
 test('the BullMQ benchmark deletes its jobs from an external server, and prints a dash for a server that cannot run them', {
