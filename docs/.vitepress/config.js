@@ -25,7 +25,7 @@ export default {
       { text: 'Tour', link: '/tour' },
       { text: 'Lessons', link: '/teaching/lessons' },
       { text: 'Library', link: '/reference/api/leto-cluster' },
-      { text: 'Verbs', link: '/reference/verbs' },
+      { text: 'Subcommands', link: '/reference/verbs' },
       { text: 'Operating', link: '/operating/nodes' },
       { text: manifest.version, link: '/changelog' },
     ],

@@ -9,7 +9,7 @@ const files: readonly Row[] = [
   [
     ['LETO_CLUSTER_HOME'],
     'The folder where named clusters keep their control socket, the log of `up -d` and a record of where their ' +
-      'data is. The default is `~/.leto-cluster`. A verb finds only the clusters that were started with the same ' +
+      'data is. The default is `~/.leto-cluster`. A subcommand finds only the clusters that were started with the same ' +
       'value. Keep it short, because the path of a socket is [limited](limits.md#cluster).',
   ],
   [

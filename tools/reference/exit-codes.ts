@@ -9,7 +9,7 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
   failed:
     'Failure. Also: `check` found a history that is not linearizable or a node that crashed, `stress` found a ' +
     'difference, `stress` or `bench` was interrupted, or a lesson failed or was left before its end.',
-  usage: 'Wrong usage: an unknown verb or option, or an invalid value.',
+  usage: 'Wrong usage: an unknown subcommand or option, or an invalid value.',
   notFound: 'The cluster or node does not exist.',
   timedOut:
     'Timeout; the operation may still take effect. Also: `up -d` left the cluster running although it was not ' +

@@ -27,7 +27,7 @@ export function keysPage(): string {
 
 The terminal UI and the [page](../guides/browser.md) use the same keys. Press \`?\` in either to list them.
 Keys are case-sensitive. Where a key works only in the terminal, the page usually has a button or a mouse gesture instead.
-In both, \`:\` opens a command line for the [verbs](verbs.md).
+In both, \`:\` opens a command line for the [subcommands](verbs.md).
 
 ## A running cluster
 
@@ -44,7 +44,7 @@ ${topicSections()}
 | A confirmation | \`y\` confirms, and any other key cancels. |
 | A line of text | \`Enter\` submits it, \`Ctrl-U\` clears it and \`Esc\` cancels. After \`:\`, \`Tab\` completes and \`↑\` \`↓\` recall earlier commands. |
 
-After \`:\`, type a verb such as \`kill n1\`, or a Redis command for the selected node. \`n2> set a 1\` sends the command to n2
+After \`:\`, type a subcommand such as \`kill n1\`, or a Redis command for the selected node. \`n2> set a 1\` sends the command to n2
 instead, and \`5 x leader> incr a\` sends a command five times. Separate commands with \`;\` to send them on one connection.
 The page accepts the same lines.
 

@@ -1,4 +1,4 @@
-/** Generates the page that lists the verbs (subcommands) of `leto-cluster`, from their definitions and their help. */
+/** Generates the page that lists the subcommands of `leto-cluster`, from their definitions and their help. */
 
 import type { Command } from 'commander';
 import { assertPresent } from '../../src/core/base/index.js';
@@ -33,26 +33,26 @@ export function verbsPage(): string {
     `## ${title}: ${purpose.charAt(0).toLowerCase()}${purpose.slice(1, -1)}`,
     ...members.map((verb) => verbSection(verb, commandOf(verb))),
   ]);
-  return `# Verbs of \`leto-cluster\`
+  return `# Subcommands of \`leto-cluster\`
 
-\`leto-cluster --help\` lists the verbs, and \`leto-cluster <verb> --help\` shows the options and examples of one.
+\`leto-cluster --help\` lists the subcommands, and \`leto-cluster <subcommand> --help\` shows the options and examples of one.
 
-${table(['group', 'purpose', 'verbs'], overview)}
+${table(['group', 'purpose', 'subcommands'], overview)}
 
 ## Syntax
 
-Unless it is marked *Shell only*, a verb also works on the \`:\` line of the terminal UI, on the command line of the
+Unless it is marked *Shell only*, a subcommand also works on the \`:\` line of the terminal UI, on the command line of the
 browser page, and in the \`do:\` lines of [lessons](../teaching/writing-lessons.md). The syntax is the same everywhere:
 
 - Options can come before, between or after the arguments, as \`--drop 0.3\` or \`--drop=0.3\`. If an option is repeated,
   the last value counts, unless its description says otherwise. Every word after \`--\` is an argument.
 - Times, sizes and shares can have [units](#sizes-and-times), as in \`--delay 2s --drop 30%\`.
 - Put a word with spaces in single or double quotes. Outside a shell, a backslash is an ordinary character.
-- Verbs and options are case-sensitive, and node names are not.
-- On the \`:\` line and in the page, Tab completes verbs, nodes, options and fixed values. A line that does not begin with
-  a verb goes to the selected node as a Redis command: \`snapshot n2\` is the verb, and \`SNAPSHOT\` is the command.
+- Subcommands and options are case-sensitive, and node names are not.
+- On the \`:\` line and in the page, Tab completes subcommands, nodes, options and fixed values. A line that does not begin with
+  a subcommand goes to the selected node as a Redis command: \`snapshot n2\` is the subcommand, and \`SNAPSHOT\` is the command.
 
-In a shell, every verb takes these options, before or after its name. Wrong usage has the [exit code](#exit-codes) 2.
+In a shell, every subcommand takes these options, before or after its name. Wrong usage has the [exit code](#exit-codes) 2.
 
 ${optionTable(program.createHelp().visibleOptions(program).map(optionCells))}
 

@@ -21,7 +21,7 @@ const nameTaken = 'another cluster has that name';
 export async function shareCluster(cluster: LocalCluster, onDown: () => void): Promise<void> {
   const { name } = cluster;
   if (shared.has(name))
-    return warnNotFound('connectCluster and the verbs', name, `${nameTaken} in this process`);
+    return warnNotFound('connectCluster and the subcommands', name, `${nameTaken} in this process`);
   const opened = openSockets(cluster, onDown);
   shared.set(name, { cluster, opened });
   await opened;
@@ -38,7 +38,7 @@ async function openSockets(cluster: LocalCluster, onDown: () => void): Promise<R
   if (machine.status === 'rejected') {
     const why = describeFailure(machine.reason);
     if (run.status === 'fulfilled') warnNotFound('programs outside this run', name, why);
-    else warnNotFound('connectCluster and the verbs', name, `${why}; ${thrownMessage(run.reason)}`);
+    else warnNotFound('connectCluster and the subcommands', name, `${why}; ${thrownMessage(run.reason)}`);
   }
   return results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
 }

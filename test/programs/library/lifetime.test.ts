@@ -96,7 +96,7 @@ test('a cluster whose name is taken starts with a warning, and leaves the name t
   await start('b');
   await (await ControlServer.claim('b', () => {})).release(false);
   assert.deepEqual(warnings, [
-    'connectCluster and the verbs will not find this cluster as a: another cluster has that name in this process',
+    'connectCluster and the subcommands will not find this cluster as a: another cluster has that name in this process',
     'programs outside this run will not find this cluster as a: another cluster has that name',
     'programs outside this run will not find this cluster as b: no space',
   ]);

@@ -31,7 +31,7 @@ export function parseVerbLine(line: string): Intent {
   const isHelp = words[0] === 'help' && words.length > 1;
   const { intent, hasName } = readVerb(isHelp ? [...words.slice(1), '--help'] : words);
   if (!hasName) return intent;
-  throw badOption('--name works only in a shell; here a verb acts on this cluster');
+  throw badOption('--name works only in a shell; here a subcommand acts on this cluster');
 }
 
 /**
@@ -61,7 +61,7 @@ interface ReadVerb {
 
 export function unknownVerbError(word: string): LetoError {
   const names = verbs.map(({ name }) => name);
-  const advice = didYouMean(word, names) || '; leto-cluster --help lists the verbs';
+  const advice = didYouMean(word, names) || '; leto-cluster --help lists the subcommands';
   return badOption(`unknown command '${word}'${advice}`);
 }
 
@@ -88,7 +88,7 @@ class VerbReader {
       else this.#verb = this.#findVerb(word);
     }
     const verb = this.#verb;
-    if (!verb) throw badOption('write a verb, such as kill leader');
+    if (!verb) throw badOption('write a subcommand, such as kill leader');
     this.#readArguments(verb);
     const values = Object.entries(verb.fields).map(([key, field]) => [
       key,
@@ -129,7 +129,7 @@ class VerbReader {
 
   #unknownOptionError(name: string, options: readonly VerbField[]): LetoError {
     const verb = this.#verb;
-    if (!verb) return badOption(`unknown option '${name}'; write the verb first`);
+    if (!verb) return badOption(`unknown option '${name}'; write the subcommand first`);
     if (name === '--help' || name === '-h')
       return badOption(`${usageOfVerb(verb)}: ${verb.summary}`);
     const guess = didYouMean(name, [...options.map((one) => one.name), '--help']);

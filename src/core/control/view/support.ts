@@ -20,7 +20,7 @@ const features = {
   messages: 'watching messages and timers',
   preVote: 'PreVote',
   lessons: 'lessons',
-  shell: 'verbs from a shell',
+  shell: 'subcommands from a shell',
   /** The nodes report details: memory, clients, sessions, sync times, replication modes, all ports, data folder. */
   internals: 'statistics',
   /** The nodes are known to implement Raft correctly, so the UI may rely on Raft's guarantees. */

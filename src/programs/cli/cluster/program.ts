@@ -79,7 +79,7 @@ const firstSteps = [
 /** Builds the program for `process.argv`. `act` executes the subcommands that act on a cluster, such as `kill`. */
 export function buildProgram(argv: readonly string[], act = carryOut): Command {
   const program = addGlobalOptions(new TolerantCommand('leto-cluster'))
-    .usage('[options] <verb>')
+    .usage('[options] <subcommand>')
     .description('A real, durable Raft cluster on one host that you can watch and break.')
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
@@ -138,7 +138,7 @@ function overview(program: Command, help: Help): string {
       'Options:',
       help.visibleOptions(program).map(({ flags, description }) => [flags, description]),
     ),
-    'Run `leto-cluster <verb> --help` for the options and examples of a verb.',
+    'Run `leto-cluster <subcommand> --help` for the options and examples of a subcommand.',
   ];
   return `${sections.join('\n\n')}\n`;
 }

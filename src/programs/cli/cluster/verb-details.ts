@@ -38,7 +38,7 @@ export const verbDetails: Readonly<Record<string, string>> = {
     'Without a file, or with a relative path on the `:` line, the recording goes to the folder in which the cluster was started. `events` shows its path. The browser page cannot name a file.',
   replay: 'With `--json` it prints the recorded events, or the status at the time of `--at`.',
   lesson:
-    'A lesson starts a separate, empty cluster, named `lesson` unless you give `--name`. In a terminal it uses the default ports of `up` if they are free. Every verb works on it from another terminal, as in `leto-cluster --name lesson status`. With `--web` the lesson appears beside the cluster in the browser, and each lesson leads to the next until you press Ctrl-C.',
+    'A lesson starts a separate, empty cluster, named `lesson` unless you give `--name`. In a terminal it uses the default ports of `up` if they are free. Every subcommand works on it from another terminal, as in `leto-cluster --name lesson status`. With `--web` the lesson appears beside the cluster in the browser, and each lesson leads to the next until you press Ctrl-C.',
   world: 'You can go back in time, and share any moment as a link.',
   stress:
     'The nodes are compared after the inserts, after a restart of all nodes, and after a new node has replaced one that lost its disk. Everything must be committed, the logs must be equal and in order, and every key must be on every node. The exit code is 1 when anything differs.',

@@ -20,7 +20,7 @@ const labVerbs: Record<string, (verb: Command, argv: readonly string[]) => void>
 };
 
 export function defineLab(lab: Command, argv: readonly string[]): void {
-  lab.usage('<verb>').helpCommand(false);
+  lab.usage('<subcommand>').helpCommand(false);
   for (const [name, define] of Object.entries(labVerbs)) {
     const verb = lab.command(name);
     define(verb, argv);
