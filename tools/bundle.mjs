@@ -5,6 +5,13 @@
  *
  * By default the build is for a clone, and has source maps. `--for-users` omits everything that is
  * only for debugging, and `--into <folder>` writes dist/app below another folder.
+ *
+ * The code that runs in Node is not minified, so stack traces show real names. Dependencies are bundled only into the
+ * browser pages, so `npm ls` and `npm audit` are accurate for everything that Node loads.
+ *
+ * The library is one CommonJS file, which serves both `import` and `require`. With a separate build for each, a program
+ * could load both, and `instanceof` would fail on the other build's errors. With only an ES module, Jest would need a
+ * flag. The entry points that do no I/O are ES modules, so that browsers can load them.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,7 +1,13 @@
 /**
  * Implements npm's `prepare` and `prepack` scripts, which build the programs for every kind of
- * install. docs/internals/design.md explains what each kind of install needs. Only errors are
- * printed, because Yarn reads the name of the tarball from the output of `npm pack`.
+ * install. Only errors are printed, because Yarn reads the name of the tarball from the output of `npm pack`.
+ *
+ * The repository holds no built files, and `prepare` is the only script that npm runs for every kind of install from
+ * git. A whole class may run `npm ci` on one network at the same time. So `npm ci` installs only what the programs and
+ * the quick tests need, and builds no type declarations.
+ *
+ * `bundleDependencies` names the package itself. Naming a real dependency would not work, because npm would then fail
+ * to install that dependency if the path of npm's cache contains a symbolic link.
  */
 
 import { execFileSync } from 'node:child_process';

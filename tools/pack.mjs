@@ -1,6 +1,10 @@
 /**
  * Writes the tarball for users: `npm run pack -- [folder]`. npm runs `prepack` first. This script packs a copy of the
- * package, whose package.json omits the parts that only an install from git needs. docs/internals/design.md says why.
+ * package, whose package.json omits the parts that only an install from git needs. Those are `prepare` and
+ * `bundleDependencies`.
+ *
+ * npm prints a warning for a tarball that has a `prepare` script. A tarball from plain `npm pack` works too, but causes
+ * that warning.
  */
 
 import { execFileSync } from 'node:child_process';

@@ -1,4 +1,8 @@
-/** Defines ByteString, the program's representation of binary data, and a safe way to print it. */
+/**
+ * Defines ByteString, the program's representation of binary data, and a safe way to print it.
+ *
+ * Node's `Buffer` does not exist in browsers, and would need a wrapper object and a copy for each stored key.
+ */
 
 /**
  * Bytes as a string in which each character is one byte (latin1). Keys, values and commands have this

@@ -23,7 +23,10 @@ export interface RuleSet {
   readonly countsSizes: boolean;
   /** How much one script may publish, in bytes. */
   readonly publishedBytesMax: number;
-  /** Whether the writes and messages of a script are undone when a limit ends it. */
+  /**
+   * Whether the writes and messages of a script are undone when a limit ends it. Redis never aborts a script that has
+   * already written, so scripts written for Redis do not expect to be stopped halfway.
+   */
   readonly undoesEndedScripts: boolean;
   /** Commands added after this rule set. Scripts must fail to call them, so that old logs replay unchanged. */
   readonly unknownToScripts: readonly string[];

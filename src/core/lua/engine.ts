@@ -1,6 +1,15 @@
 /**
  * A deterministic Lua 5.1 engine with the libraries that Redis offers. A result depends only on the program, its
  * globals, the seed and the limits; no state carries over between runs.
+ *
+ * Its limits count steps, memory and nesting depth. They are reached before any limit of the JavaScript engine, and a
+ * script cannot catch the resulting error. The iteration order of tables and the results of arithmetic do not depend on
+ * the JavaScript engine.
+ *
+ * We rejected `wasmoon`, `fengari` and Lua compiled to WebAssembly. Each has at least one of these problems: it
+ * implements another version of Lua, the order of its `pairs` depends on memory addresses, or a step limit cannot
+ * interrupt its library functions. We also rejected compiling Lua to JavaScript with `new Function`, because any bug in
+ * that compiler could let a client run arbitrary code.
  */
 
 import type { ByteString } from '../base/index.js';

@@ -2,6 +2,10 @@
  * Helpers to query a cluster configuration and to encode it in a log entry (4.1). Membership changes are in
  * extensions/membership.ts.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
+ *
+ * Every node of a new cluster starts from an empty snapshot that holds the initial membership. If the membership were
+ * the first log entry instead, no leader would have appended that entry, and every invariant would need an exception
+ * for it.
  */
 
 import { assert, type ByteString } from '../base/index.js';

@@ -24,6 +24,7 @@ import { type Entry, type LogIndex, successor } from './types.js';
  *    itself only for what its disk holds (10.2.1). So a committed entry is durable on a majority.
  * 4. An entry goes to the state machine, and from there to a client, only once it is committed.
  * 5. One write is in flight at a time. Whatever accumulates meanwhile becomes the next one (group commit).
+ *    A fixed batching timer (10.2.2) would add latency to an idle cluster, and gain nothing in a busy one.
  */
 export interface Ready {
   /**

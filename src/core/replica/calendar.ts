@@ -1,6 +1,9 @@
 /**
  * Tracks the offset from log time (the cluster's clock, see log-clock.ts) to wall-clock time. Commands that need a
  * date, such as PEXPIREAT, carry it in their log entry. The driver reads the system clock and passes it in.
+ *
+ * Expiry times are still stored in log time, so setting the system clock moves none of them. Rewriting PEXPIREAT as
+ * PEXPIRE before logging it would not work for calls inside scripts, or for dates in the past.
  */
 
 import type { CommandMetadata } from '../kv/index.js';

@@ -1,7 +1,7 @@
 /**
  * Records hashes (digests) of the state machine, to detect nodes that diverge. All nodes hash at the same log indexes:
  * the first entry of each second, by the entries' timestamps, and the last applied entry of an idle log.
- * node/runtime/state-comparison.ts exchanges the hashes. Reasons: docs/internals/design.md#state-digests
+ * node/runtime/state-comparison.ts exchanges the hashes.
  */
 
 import type { StateMachine } from '../kv/index.js';

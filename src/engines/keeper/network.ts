@@ -2,6 +2,9 @@
  * The network between the Redis nodes. Each TCP port is a relay to a process's Unix socket, so links can be cut without
  * root or a firewall. All connections come from 127.0.0.1, so nodes are identified by their handshake. Any other
  * connection is a client's, and is never cut.
+ *
+ * Clients go through the relay too, because Sentinel knows each server only by its address on the relay, and gives that
+ * address to clients.
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';

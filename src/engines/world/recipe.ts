@@ -1,4 +1,10 @@
-/** A recipe holds the options and timed actions of a simulated cluster. It replays identically on every machine. */
+/**
+ * A recipe holds the options and timed actions of a simulated cluster. It replays identically on every machine.
+ *
+ * To rewind a world, fork it or load it from a link, we replay all the actions that were taken on it. Saving
+ * checkpoints of the world's state would shorten long replays, but every class in `src/core` would need a method to
+ * copy itself.
+ */
 
 import type { Intent } from '../../core/control/index.js';
 import type { WorldOptions } from './options.js';

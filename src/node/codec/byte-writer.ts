@@ -5,7 +5,6 @@ import { type ByteString, encodeNumber } from '../../core/base/index.js';
 /**
  * Accumulates bytes, and can be reused after `take` or `takeString`. It concatenates strings because V8 copies the
  * pieces only once, and a string is faster than a buffer to send to another thread.
- * Reasons: docs/internals/design.md#strings-between-threads
  */
 export class ByteWriter {
   #bytes: ByteString = '';

@@ -1,6 +1,8 @@
 /**
  * Caches the bytes of recently encoded or decoded runs of consecutive entries. A leader thus encodes an entry once for
  * its disk and all peers, and a follower stores the bytes that it received. The format is in entries.ts.
+ *
+ * Storing the encoded form with every entry is slower, because the garbage collector then has to copy it.
  */
 
 import type { ByteString } from '../../core/base/index.js';

@@ -1,6 +1,10 @@
 /**
  * Loads a CommonJS file with V8's code cache, which is kept beside it. Whoever can write the cache can change the
  * code too, so it needs no other protection. Node's own compile cache exists only from version 22 on.
+ *
+ * V8 accepts a cache only under the V8 flags with which the cache was made. `leto-cluster` loads its own code under the
+ * default flags, and then changes some flags to tune V8. It saves the cache before that change, because the next start
+ * will load the cache under the default flags again.
  */
 
 import { createHash, type Hash } from 'node:crypto';

@@ -1,7 +1,11 @@
 /**
  * An exclusive lock on a folder, held by the kernel. The lock follows the folder rather than its path, excludes other
  * processes, threads and copies of this module, and is released when the process exits. It leaves nothing on disk. Why
- * LevelDB's lock is not enough: docs/internals/design.md#one-owner-per-data-folder
+ * LevelDB's lock is not enough: node/storage/leveldb/database-lock.ts.
+ *
+ * The lock is an abstract Unix socket on Linux, a named pipe on Windows, and `flock` on macOS and BSD. The simpler ways
+ * do not work. A set of paths in memory is not shared between threads, a pid file goes stale after `kill -9`, and Node
+ * has no `flock` on Linux.
  */
 
 import { type BigIntStats, closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';

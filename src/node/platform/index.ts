@@ -1,4 +1,8 @@
-/** Hides the differences between Linux, macOS and Windows. */
+/**
+ * Hides the differences between Linux, macOS and Windows.
+ *
+ * Only the code in `src/node/platform` checks which operating system it runs on.
+ */
 
 export { loadCachedModule } from './cached-module.js';
 export { claimFolder, type Lock } from './claim-folder.js';

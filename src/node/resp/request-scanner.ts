@@ -1,6 +1,8 @@
 /**
  * Finds where each RESP command ends and enforces the size limits, so that the redis-parser package sees only complete,
  * valid commands. Inline (plain text) commands are handled elsewhere.
+ *
+ * There is no faster path for short commands, because that would be a second parser to maintain.
  */
 
 import { commandBytesMax } from '../../core/base/index.js';

@@ -1,6 +1,9 @@
 /**
  * The entry point of a node's thread in the published package. Loads the bundled worker.ts with V8's code cache
  * (tools/bundle.mjs).
+ *
+ * The cache makes it cheap to load code that never runs, so every node loads the Lua interpreter and all commands at
+ * its start. Loading them on demand would put file access into the pure state machine.
  */
 
 import { fileURLToPath } from 'node:url';

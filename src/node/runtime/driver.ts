@@ -1,6 +1,13 @@
 /**
  * The event loop around a Replica. Each turn feeds in all inputs that arrived since the previous turn and passes the
  * resulting effects to the handlers in node.ts. Because of this batching, one fsync serves many requests under load.
+ *
+ * The driver sets the replica's time once per turn. If the replica read an injected clock instead, the time could
+ * change in the middle of a batch of inputs. Real time decides only when a command runs, never what the command does.
+ *
+ * The CPU time of a turn depends mostly on how many different functions it runs. That is because a thread that has
+ * slept finds the processor's caches cold, and because V8 compiles each function again in every thread. A turn
+ * therefore does not poll every part of the node. Instead, each part signals when it has work.
  */
 
 import { performance } from 'node:perf_hooks';

@@ -3,6 +3,9 @@
  * lost its data could vote twice in a term (dissertation 3.8), and cannot detect the loss itself. But any peer that
  * relied on its vote or its log has a term. So an empty member starts only after every peer has told this process that
  * it is blank: it has neither a term nor a log.
+ *
+ * A majority of empty members is not enough, because this node may have been wiped, and an absent member may hold the
+ * only remaining copy of a write.
  */
 
 import { once } from 'node:events';

@@ -1,7 +1,9 @@
 /**
  * Triggers garbage collection when a node goes idle. V8 collects only when a thread allocates, so the garbage from a
  * burst of writes or a large value would otherwise stay for minutes.
- * Reasons: docs/internals/design.md#memory-of-an-idle-node
+ *
+ * Calling `gc()` would need a V8 flag. A collection requested through Node's inspector would block the thread for long
+ * enough to risk an election.
  */
 
 import { performance } from 'node:perf_hooks';

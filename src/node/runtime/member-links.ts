@@ -3,6 +3,9 @@
  * reported by other members, then at the one in the current configuration. Any of them may be stale, because this
  * node's log or the reporting member may be behind. core/replica/member-addresses.ts makes the leader log a new
  * address.
+ *
+ * If addresses were only in the log, a node that had moved would have to rejoin. If nodes only announced their own
+ * addresses, two nodes that had both moved might each know only the other's old address.
  */
 
 import { type Address, formatAddress, parseAddress } from '../../core/control/index.js';

@@ -1,7 +1,8 @@
 /**
  * Compares the state of this node with those of its peers, by their digests. Raft makes the logs equal;
  * this notices when equal logs have led to different states.
- * Reasons: docs/internals/design.md#state-digests
+ *
+ * The leader's digest has no extra weight, because the leader may be the faulty node.
  */
 
 import { joinNames, LetoError } from '../../core/base/index.js';

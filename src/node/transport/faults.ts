@@ -1,6 +1,9 @@
 /**
  * Wraps any transport to inject message loss and delay into this node's outgoing links. Faults in the opposite
  * direction are injected by the peer's transport.
+ *
+ * This needs no root, iptables or Docker. The connection of a cut link stays open, because a real partition does not
+ * close connections either.
  */
 
 import type { Prng } from '../../core/base/index.js';

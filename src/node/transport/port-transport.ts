@@ -2,6 +2,10 @@
  * The transport between nodes in the same process: one MessagePort to each peer. The supervisor
  * creates the ports, and new ones whenever a node restarts. For separate processes see
  * tcp-transport.ts.
+ *
+ * Encoded messages travel between threads as latin1 strings, because buffers and objects are slower to send. Node
+ * allocates memory outside the heap for each buffer, and rebuilds each object field by field. Shared memory is no
+ * faster than strings, and busy-waiting on shared memory is slower when nodes share cores.
  */
 
 import type { MessagePort } from 'node:worker_threads';

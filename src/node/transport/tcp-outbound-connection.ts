@@ -1,6 +1,9 @@
 /**
  * One outbound TCP connection to a peer. tcp-link.ts decides when to reconnect, and tcp-inbound-connection.ts is the
  * accepting end.
+ *
+ * TCP can take 15 minutes to notice that a peer has vanished. So the accepting end of each connection sends a
+ * keep-alive frame every second, and the dialling end closes the connection after 10 to 20 s of silence.
  */
 
 import type { Socket } from 'node:net';

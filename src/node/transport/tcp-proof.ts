@@ -1,6 +1,9 @@
 /**
  * The cryptography between peers that share a secret: proofs that both know it, and a MAC (the seal) on each frame that
  * follows. The order of the steps is in tcp-inbound-connection.ts.
+ *
+ * Nodes can authenticate each other with TLS, but setting up certificates is a burden in a classroom. So they can also
+ * use a shared secret (`-secret-file`).
  */
 
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';

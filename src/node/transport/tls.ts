@@ -1,4 +1,9 @@
-/** Creates servers and outbound connections, with or without TLS, for both the Raft port and the client ports. */
+/**
+ * Creates servers and outbound connections, with or without TLS, for both the Raft port and the client ports.
+ *
+ * With TLS, nodes ignore the host names in each other's certificates, because otherwise a node would need a new
+ * certificate whenever it moved.
+ */
 
 import {
   createServer as createPlainServer,

@@ -1,4 +1,9 @@
-/** Lays a screen out with ink. */
+/**
+ * Lays a screen out with ink.
+ *
+ * The terminal UI uses the library ink, which redraws everything when any component changes. Each screen is therefore
+ * first composed as plain data, and is passed to ink only if that data has changed.
+ */
 
 import { Box } from 'ink';
 import { memo, type ReactNode } from 'react';

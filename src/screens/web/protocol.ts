@@ -1,6 +1,9 @@
 /**
  * The JSON messages between the page and its server, over one WebSocket. Each request has a sequence number, which its
  * response repeats. The changes to the cluster view are defined in core/control/view/view.ts.
+ *
+ * With server-sent events, each click would be a POST request that needs its own security checks, and browsers allow
+ * only six such streams to one server.
  */
 
 import type { ErrorData } from '../../core/base/index.js';

@@ -1,6 +1,9 @@
 /**
  * The keyboard shortcuts of the terminal UI and the web page. Key handling, help and docs/reference/keys.md are
  * all derived from this table. key-intents.ts maps the keys to intents.
+ *
+ * Separate parsers and key maps would drift apart, and a student would learn commands on one screen that fail on the
+ * other.
  */
 
 import { assert } from '../../base/index.js';

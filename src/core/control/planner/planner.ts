@@ -3,6 +3,9 @@
  * targets such as `leader`, refuses impossible actions and remembers how to undo each fault, alike for all backends.
  *
  * Call `plan`, have the engine carry out the orders, and then call `complete`.
+ *
+ * The planner returns the orders instead of calling the engine, because real engines work with promises and simulated
+ * engines with generators.
  */
 
 import type { NodeId } from '../../raft/index.js';

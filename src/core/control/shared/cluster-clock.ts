@@ -3,6 +3,10 @@
  * and stops at speed 0. A change takes effect on all nodes at the same instant, so none can act on a stale speed. Only
  * the supervisor's thread may set the speed or the time; any thread may call `countChange`. A standalone `leto` process
  * has a private clock, which always runs at speed 1.
+ *
+ * If a change of speed were sent to each node as a message, a paused leader would learn of the change late. It could
+ * then believe that its lease was still valid, and serve stale reads. Raft's timers, request timeouts and link delays
+ * follow this clock, while sockets and disks follow real time.
  */
 
 import { newSharedMemory, type SharedMemory } from '../../base/index.js';

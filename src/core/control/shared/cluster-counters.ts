@@ -1,6 +1,8 @@
 /**
  * Two counters shared by all threads of a cluster. One numbers the messages held while time is stopped, and the other
  * numbers events, so that each has a total order across nodes.
+ *
+ * Events are ordered by a shared counter instead of timestamps, because the threads' clocks differ slightly.
  */
 
 import { newSharedMemory, type SharedMemory } from '../../base/index.js';

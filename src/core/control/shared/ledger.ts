@@ -2,6 +2,8 @@
  * A node's ledger is a flight recorder for its latest log entries. It lives in memory shared with the supervisor, so it
  * survives the node's thread. It records what happened to each entry, and the commands of entries that may no longer be
  * in the log.
+ *
+ * Sending an event for each entry, or keeping these notes on disk, would slow down every write.
  */
 
 import { newSharedMemory, type SharedMemory } from '../../base/index.js';

@@ -1,6 +1,8 @@
 /**
  * An array of numbers in shared memory, with one writer thread. Readers always get a consistent state, never a torn
  * write. If the writer is killed during a write, the previous state remains.
+ *
+ * The shared memory is double-buffered instead of locked, because a thread that was killed would hold its lock forever.
  */
 
 import type { SharedMemory } from '../../base/index.js';

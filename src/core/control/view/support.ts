@@ -1,6 +1,8 @@
 /**
  * Engine capabilities. Some engines, such as the lab's, support only part of what our Raft engine does. Their view
  * lists what they support, and the UIs use these functions to hide or refuse the rest.
+ *
+ * Code that depends on a feature asks whether the engine supports that feature, and never asks for the engine's name.
  */
 
 import { badOption } from '../../base/index.js';

@@ -1,6 +1,9 @@
 /**
  * What a command declares about its cost. Every node must refuse the same writes and end the same scripts, so changing
  * the cost of a released command needs a new rule set (../rule-sets.ts).
+ *
+ * The spec's type requires a cost estimate. If expensive commands were named in a separate list, a forgotten command
+ * would silently count as free.
  */
 
 import type { Args } from '../arguments/arguments.js';

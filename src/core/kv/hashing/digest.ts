@@ -3,7 +3,10 @@
  * term per key and element, so it is updated incrementally and does not depend on the order of changes.
  *
  * Nodes of different releases compare digests, so any change here needs a new rule set (a version of the state
- * machine's behaviour that all nodes switch to together). Reasons: docs/internals/design.md#state-digests
+ * machine's behaviour that all nodes switch to together).
+ *
+ * Hashing the whole state would take seconds, and a hash chain over the writes would not notice a snapshot that was
+ * restored wrongly. The digest can be computed from the state alone, so no file needs to store it.
  */
 
 import {

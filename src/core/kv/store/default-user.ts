@@ -1,6 +1,8 @@
 /**
  * The default user, whose password is the one that each node is configured with until an ACL rule sets or removes one.
  * The replicated state records only which of the two holds. node/server/access/default-password.ts fills in the password.
+ *
+ * If the state held the configured password, the settings and the state could both claim to know it.
  */
 
 import type { ByteString } from '../../base/index.js';

@@ -1,7 +1,6 @@
 /**
  * The hash table for one shard of a large store (hashing/shards.ts). Unlike a `Map`, it reuses the hash that selected
  * the shard, and it needs fewer memory accesses per lookup.
- * Reasons: docs/internals/design.md#large-key-spaces
  */
 
 import type { ByteString } from '../../base/index.js';

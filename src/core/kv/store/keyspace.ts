@@ -1,6 +1,9 @@
 /**
  * The state machine's numbered databases, each a Store, and what they share: the clock, random numbers and scripts.
  * Most clients use only database 0, so databases are created on first use.
+ *
+ * If the databases shared one store and were told apart by key prefixes, SCAN and FLUSHDB would have to search the keys
+ * of all databases. A log entry names its database, because SELECT is not replicated.
  */
 
 import { assert, assertPresent } from '../../base/index.js';

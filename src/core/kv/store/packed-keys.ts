@@ -1,7 +1,10 @@
 /**
  * Compact storage for a shard's short keys with short string values and no expiry. They are packed into a byte array
  * outside V8's heap, so even millions of them cost the garbage collector nothing. All other keys are in key-table.ts.
- * Reasons: docs/internals/design.md#large-key-spaces
+ *
+ * The drawback is that every read must copy the value out. Small databases are not packed, because the copying would
+ * only slow them down. Long values are not packed, because the copies made for reads would not count against the limits
+ * on client memory.
  */
 
 import {

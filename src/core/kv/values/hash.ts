@@ -1,4 +1,11 @@
-/** The Redis hash type. Its commands are in commands/hashes. */
+/**
+ * The Redis hash type. Its commands are in commands/hashes.
+ *
+ * A node that was restored from a snapshot must give the same replies as any other node. Large Redis hashes and sets
+ * therefore list their elements by hash code, an order that does not depend on when each element was written. Small
+ * hashes keep insertion order, as in Redis. Whether a hash is stored in the small or the large form thus affects
+ * replies, and is part of the replicated state.
+ */
 
 import type { ByteString } from '../../base/index.js';
 import { combine, digestOf } from '../hashing/digest.js';

@@ -1,7 +1,10 @@
 /**
  * The cost of long ropes. V8 concatenates strings without copying them, as a rope, and flattens the whole rope into one
  * block when any byte of it is first read. That copy cannot be sliced, so a node announces it as a long turn.
- * Reasons: docs/internals/design.md#large-values
+ *
+ * The copy may happen when the last piece of a request has arrived, before the value goes into a reply or a snapshot,
+ * and before the first command that reads the bytes of the stored value. It would be simpler to flatten every string
+ * when it is stored, but then each APPEND would copy the whole string.
  */
 
 import type { ByteString } from '../../base/index.js';

@@ -4,7 +4,9 @@
  *
  * It is a B+ tree whose nodes store their item counts (an order-statistic tree), not a skip list: wide nodes take less
  * memory, and copies can share them.
- * Reasons: docs/internals/design.md#collections
+ *
+ * The copies let a snapshot see a fixed state while writes continue. A JavaScript `Map` would have to be copied whole,
+ * and cannot look up an element by its rank.
  */
 
 /** The maximum number of items in a leaf of the B+ tree, or of children in an inner node. */

@@ -2,6 +2,11 @@
  * Heartbeat rounds, ReadIndex and leases (6.4, 6.4.1). This file only determines a read index for each read id. The
  * replica executes the read (src/core/replica/pending-reads.ts).
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
+ *
+ * Reads share the heartbeats. A separate broadcast for reads would add messages and a second kind of acknowledgement.
+ * The leader sends the heartbeats for a read to all followers, although that makes every follower do some work. If the
+ * leader asked only enough followers for a majority, it would have to wait for those followers even when others were
+ * faster. And if one of the chosen followers had failed, the read would have to wait for the next heartbeat.
  */
 
 import { assertPresent } from '../../base/index.js';

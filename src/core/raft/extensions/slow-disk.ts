@@ -2,6 +2,9 @@
  * Keeps elections and leadership working when a sync takes longer than an election timeout, which the dissertation
  * rules out (3.9). Nothing here applies until a node's caller reports a slow write with `Raft.diskWaited`.
  * README.md lists the rules under "Slow disks".
+ *
+ * The alternative is to lengthen the timeout after every failed election, but that would also delay the failover after
+ * a partition or a split vote.
  */
 
 import type { Message } from '../messages.js';

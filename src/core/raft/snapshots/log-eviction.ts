@@ -2,6 +2,10 @@
  * Evicts old entries from the in-memory log between snapshots. They stay on disk for restarts, and a peer that needs
  * one is sent a new snapshot. Compaction after a snapshot is in snapshot.ts.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
+ *
+ * Reading evicted entries back from disk would need a second code path for lagging followers, and would add reads just
+ * when the disk is busiest. Taking snapshots more often would save as much memory as eviction does, but would lower
+ * throughput.
  */
 
 import type { RaftLog } from '../log.js';

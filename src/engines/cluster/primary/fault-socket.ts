@@ -2,6 +2,10 @@
  * The loopback socket through which tests arm faults in the relay's thread, from this process or another. It carries
  * lines of JSON. The control socket would not do: `loseNextReply()` cannot wait for an answer, so its message must be
  * written at once, and to a thread that the test cannot block.
+ *
+ * The relay reads this socket before it handles any command. If the cluster has a primary port, `cluster.client()` also
+ * connects through that port, so that a single relay sees all commands, and each `loseNextReply()` drops exactly one
+ * reply.
  */
 
 import { randomUUID } from 'node:crypto';

@@ -1,4 +1,12 @@
-/** Manages the worker threads that do the disk I/O of the nodes. They run node/storage/disk-worker.ts. */
+/**
+ * Manages the worker threads that do the disk I/O of the nodes. They run node/storage/disk-worker.ts.
+ *
+ * If the node's thread held the database itself, it would have to close the database before each kill, which would no
+ * longer be a real kill. If the main thread held the database, a slow disk would freeze the UI.
+ *
+ * Every write goes through the disk thread, whether or not a disk fault has been injected. Injected faults therefore
+ * test the code that normally runs, and a slow disk never delays a heartbeat.
+ */
 
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { fromErrorData, LetoError, toErrorData } from '../../../core/base/index.js';

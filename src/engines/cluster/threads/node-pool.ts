@@ -1,6 +1,8 @@
 /**
  * The thread pool that runs one cluster's nodes. After the cluster closes, the pool is kept warm for a while, because a
  * test suite starts one cluster after another.
+ *
+ * Starting spare threads in advance would waste time and memory in a program that needs only one cluster.
  */
 
 import type { MessagePort } from 'node:worker_threads';

@@ -1,6 +1,9 @@
 /**
  * Single-steps the cluster while time is stopped: releases one pending message or timer, and waits until the resulting
  * messages have arrived. step-requests.ts talks to the nodes.
+ *
+ * Slowing the clock down would not be enough: messages between threads arrive almost instantly, so a node would still
+ * be a candidate for only milliseconds.
  */
 
 import type { ClusterClock, ForcedEvent, NodeId, StepReport } from '../../../core/control/index.js';

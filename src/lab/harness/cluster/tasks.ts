@@ -1,4 +1,8 @@
-/** Runs and wraps tasks: the generators that yield each input for a node. */
+/**
+ * Runs and wraps tasks: the generators that yield each input for a node.
+ *
+ * The same harness can therefore test a node that is an object in a browser, or a process behind pipes.
+ */
 
 import type { LabAnswer, LabInput, LabTask, ProgramFault } from './protocol.js';
 

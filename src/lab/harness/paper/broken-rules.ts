@@ -1,4 +1,8 @@
-/** Six broken variants of the paper's Raft, each missing one rule. */
+/**
+ * Six broken variants of the paper's Raft, each missing one rule.
+ *
+ * Because these variants are separate code, the production code needs no switches that turn rules off.
+ */
 
 import type { LabEntry } from '../cluster/protocol.js';
 import { PaperRaft } from './paper-raft.js';

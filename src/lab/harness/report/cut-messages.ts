@@ -1,6 +1,9 @@
 /**
  * The lab cuts an AppendEntries short to stand in for a leader that sends small batches. No network does that, so a
  * report must say when its failure may depend on it.
+ *
+ * Without cuts, a new leader's no-op entry would always arrive together with the older entries. That would hide the bug
+ * shown in Figure 8 of the paper, where a leader commits an entry of an older term just because a majority holds it.
  */
 
 import type { AppendEntriesBody, LabTask } from '../cluster/protocol.js';

@@ -1,6 +1,10 @@
 /**
  * The random search for bugs in a student's Raft is made of moves: short scenarios, such as electing a new leader. A
  * move does nothing when the cluster's state does not allow it.
+ *
+ * The search for bugs tries to reach a state, and does not expect particular messages. For example, to make a node the
+ * leader, the search delivers whatever messages that node sends. A scenario that waited for RequestVote would test
+ * nothing on a node that sends PreVote first.
  */
 
 import type { Prng } from '../../../core/base/index.js';

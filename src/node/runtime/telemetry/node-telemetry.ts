@@ -1,6 +1,9 @@
 /**
  * A node's reporting: its state and events go to the thread that manages the cluster, its Raft traffic to the UIs, and
  * its connections to its text log. None of this affects the node's behaviour.
+ *
+ * If only the terminal UI of `up` is watching, an idle node reports its state once a second instead of ten times. With
+ * any other watcher it keeps the full rate, because the browser page needs that rate to animate heartbeats.
  */
 
 import { performance } from 'node:perf_hooks';

@@ -1,6 +1,13 @@
 /**
  * Authenticates and authorizes clients against the replicated ACL users. Until a user is defined, only this node's
  * configured password applies. The ACL command, which changes users, is in commands/acl-commands.ts.
+ *
+ * Each node checks the permissions of its own clients, so a follower does not need the leader to authorize a read. A
+ * node that is cut off uses the last ACL rules that it applied. It sends the leader a digest of those rules when it
+ * forwards commands, and the leader refuses the commands if its own digest differs.
+ *
+ * Most log entries do not name the user, which keeps them short. The entry of a script does name the user, because the
+ * commands that the script calls can be checked only while it runs.
  */
 
 import { timingSafeEqual } from 'node:crypto';

@@ -1,4 +1,9 @@
-/** The credentials with which this node logs in to the leader, to forward its clients' commands. */
+/**
+ * The credentials with which this node logs in to the leader, to forward its clients' commands.
+ *
+ * Nodes log in to each other with a separate secret, so a follower can forward commands even when the `default` user is
+ * disabled.
+ */
 
 import { type ByteString, toUtf8 } from '../../../core/base/index.js';
 import { nodeUserName } from '../client/client-state.js';

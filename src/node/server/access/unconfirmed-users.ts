@@ -5,6 +5,8 @@
  * Raft does not store the commit index. So before a restart, the node may have enforced the users of its snapshot, those
  * at the end of its log, or any in between. This class collects all these versions. The latest one decides what is
  * refused, and nothing is allowed unless every version allows it.
+ *
+ * Waiting for a leader would shut out operators just when a cluster has none.
  */
 
 import type { ByteString } from '../../../core/base/index.js';

@@ -4,7 +4,9 @@
  *
  * It sends nothing. A leader relies on heartbeat replies. Followers exchange no Raft messages, so they rely on the
  * state digests that all members send each other twice a second (node/runtime/state-comparison.ts).
- * Reasons: docs/internals/design.md#members-that-are-down
+ *
+ * Raft has its own definition of a healthy member. A follower cannot use that definition to answer a client, because
+ * only the leader knows the health of the other members.
  */
 
 import type { ClusterClock, NodeSettings } from '../../../core/control/index.js';

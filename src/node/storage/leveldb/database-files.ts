@@ -2,6 +2,8 @@
  * Parses a LevelDB database directly from its files. LevelDB mistakes many kinds of corruption for an older or empty
  * database, and rewrites and deletes files on every open, so we let it open only data that has passed all checks.
  * verify-content.ts checks the contents of the records.
+ *
+ * Letting LevelDB check a copy would need a temporary folder, and LevelDB's errors do not say which file is damaged.
  */
 
 import { readdirSync } from 'node:fs';

@@ -2,6 +2,8 @@
  * The two locks on a node's data. Our own lock on the folder, the claim, is taken first. LevelDB's lock on the file
  * LOCK additionally excludes earlier releases and other containers. It is a POSIX lock, which a process loses when it
  * closes any descriptor of the file, so only the holder of the claim may open LOCK, and no code may read or copy it.
+ *
+ * If a command such as `leto -verify` cannot test LevelDB's lock, it stops instead of assuming that the folder is free.
  */
 
 import { mkdtemp, open, realpath, symlink } from 'node:fs/promises';

@@ -1,6 +1,13 @@
 /**
  * The binary format of log records. A record is one write: the hard state, if it changed, and the appended runs of
  * entries. segment-log.ts decides where records go, and read-segments.ts reads them at startup.
+ *
+ * A record holds many entries, which is much cheaper than one record per entry. A record's entries replace any earlier
+ * entries from the same index on, so truncating the log needs no special record. For example, if the log ends at index
+ * 9, a record that starts at index 7 discards the old entries 7 to 9.
+ *
+ * Segments are reused, so they may contain stale records. Each record's checksum continues from the checksum of the
+ * previous record, so a stale record is never mistaken for a new one.
  */
 
 import { crc32c } from '../../../core/base/index.js';

@@ -2,6 +2,11 @@
  * Appends to the segmented log: turns each write into one record, rolls over to the next segment when one is full, and
  * releases segments that a snapshot has made obsolete. disk-store.ts performs the resulting writes, and
  * read-segments.ts finds the end of the log at startup.
+ *
+ * The log, the term and the vote are stored in preallocated files, called *segments*, so appending to the log takes one
+ * `write` and one `fdatasync`. Storing the log in LevelDB would be slower for three reasons: each sync also writes file
+ * metadata, each write passes between threads twice more, and LevelDB later rewrites every entry into its tables.
+ * LevelDB can also skip a damaged record silently.
  */
 
 import { assert, assertPresent } from '../../../core/base/index.js';

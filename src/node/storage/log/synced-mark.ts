@@ -9,7 +9,11 @@
  *
  * The mark also shows whether a store's folder is still the one that it opened. The file is always open, so no other
  * file can get its inode number, and its content changes with every write, so an older copy differs from it.
- * Reasons: docs/internals/design.md#the-synced-mark
+ *
+ * The node cannot check this before LevelDB's background compactions, but those run only after a start or a snapshot.
+ *
+ * An extra sync for every write would double the wait for the disk. The mark is a separate file so that damage to a
+ * segment cannot destroy both the records and their count.
  */
 
 import { writeFileSync } from 'node:fs';

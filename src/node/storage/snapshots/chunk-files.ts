@@ -2,7 +2,6 @@
  * Large snapshots alternate between two files, called slots. A snapshot's first few chunks are in LevelDB, and the rest
  * in its file, length-prefixed. The metadata in LevelDB has the chunk count; any bytes after that many chunks are left
  * from an older snapshot. snapshot-slots.ts decides which chunks go here, and file-version.ts detects newer formats.
- * Reasons: docs/internals/design.md#snapshots-on-disk
  */
 
 import { statSync, truncateSync, writeFileSync } from 'node:fs';

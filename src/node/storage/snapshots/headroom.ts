@@ -1,4 +1,11 @@
-/** Checks that an optional snapshot can be written without getting in the way of the log. */
+/**
+ * Checks that an optional snapshot can be written without getting in the way of the log.
+ *
+ * A node abandons a snapshot that it is taking if the disk is full, or if LevelDB would have to wait for Node's busy
+ * thread pool. That is safe, because the log still holds every entry that the snapshot would cover. Two other failures
+ * stop the node: a failure of the LevelDB batch that switches snapshots, and a failure to store a snapshot that the
+ * leader has sent.
+ */
 
 import { access, statfsSync } from 'node:fs';
 

@@ -1,6 +1,9 @@
 /**
  * The client side of joining: asks an existing member, over the Redis protocol, for the cluster's id and members, and
  * to add this node. leto-node.ts decides how the process reacts to a refusal.
+ *
+ * A node creates its data before it asks to join. So if its folder is empty although its id is already a member, the
+ * node must have lost its data.
  */
 
 import { setTimeout } from 'node:timers/promises';

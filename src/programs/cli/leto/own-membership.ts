@@ -2,6 +2,10 @@
  * Finds out from the cluster whether this node is a member, finishes a join that was interrupted, and logs a removal.
  * The node's own log cannot tell: it lacks what happened while the node was down, and passes through old
  * configurations while it catches up. The requests are in join.ts.
+ *
+ * A voter that hears from a leader need not ask: if the voter is being removed, the leader will send it that membership
+ * change. In a cluster of `leto` processes, only `JOIN` adds learners, so a node that finds itself a learner knows that
+ * its join is unfinished, and asks to be promoted.
  */
 
 import { setTimeout } from 'node:timers/promises';

@@ -1,6 +1,10 @@
 /**
  * Backs up a running member over the Redis protocol: makes it take an ordinary snapshot, then downloads that snapshot
  * chunk by chunk. The member keeps serving its clients meanwhile.
+ *
+ * If the state were streamed from memory, a slow reader would force the node to keep old versions of all keys. If the
+ * reader joined the cluster as a learner, each backup would be a membership change. A copy of the data folder would
+ * contain one node's vote and the old members' addresses.
  */
 
 import type { ConnectionOptions } from 'node:tls';

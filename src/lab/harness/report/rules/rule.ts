@@ -1,4 +1,9 @@
-/** Checks a node's handling of one input against a rule in the Raft paper's Figure 2. */
+/**
+ * Checks a node's handling of one input against a rule in the Raft paper's Figure 2.
+ *
+ * Raft can be written correctly in many ways. The lab therefore uses the rules in Figure 2 of the Raft paper only to
+ * steer its search for bugs, to explain failures and to give warnings.
+ */
 
 import type { Envelope, InputBody } from '../../cluster/protocol.js';
 import type { LabNodeState, LabTurn } from '../../cluster/state.js';

@@ -3,6 +3,8 @@
  * lags behind, and plays what has happened as transitions, in its real order. When there is too much, it follows one
  * write or election, and skips the rest. Faults are shown immediately. The pacer alone decides which
  * moment the page shows.
+ *
+ * Slowing the cluster down instead would change what clients see.
  */
 
 import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.js';

@@ -1,6 +1,9 @@
 /**
  * The transitions that carry a leader's entry to its followers, and commit it. They are derived from how the logs have
  * changed, because under load the nodes report only a few of their messages.
+ *
+ * That inference is valid only for a correct Raft, so for a student's nodes in the lab, the page draws only the
+ * messages that those nodes have reported.
  */
 
 import {

@@ -1,4 +1,8 @@
-/** A simulated cluster that runs in the browser. The user can rewind it, and acting in the past forks a timeline. */
+/**
+ * A simulated cluster that runs in the browser. The user can rewind it, and acting in the past forks a timeline.
+ *
+ * The world runs on the page's main thread, because the page could not query it synchronously in a Web Worker.
+ */
 
 import { Listeners } from '../../../../core/base/index.js';
 import {
