@@ -171,13 +171,31 @@ export class Cluster extends DeprecatedMethods {
 
   /**
    * Lets the next command of `client()` or through `primaryUrl` take effect, and then closes its connection instead of
-   * answering. A command that gets an error does not count. Nor does one that only sets up or checks a connection, such
-   * as HELLO or PING, unless `command` names it.
+   * answering. A command that gets an error, or whose transaction is aborted, does not count. Nor does one that only
+   * sets up or checks a connection, such as HELLO or PING, unless `command` names it.
    *
    * Resolves with the name and the arguments of the command that was hit, so await it only after sending that command.
    * It resolves before the client has retried, so also await your application's operation before you check its effect.
    * It rejects if the cluster is reset or closed first, and may be ignored. Without `options`, an `await` that directly
-   * follows the call resolves with an empty list if nothing is hit within a second, and the fault stays armed.
+   * follows the call resolves with an empty list if nothing is hit within a second, and the fault stays armed. With
+   * options, such an early `await` waits until another client's command is hit.
+   *
+   * If the command is part of a pipeline or transaction, the remaining commands also take effect, and their replies are
+   * lost too. The replies to earlier commands in the pipeline may be lost as well.
+   *
+   * If the cluster has no primary port, call `cluster.client()` before `cluster.loseNextReply()`, and use the same
+   * `cluster` object for both calls.
+   *
+   * With TLS, the primary port cannot read the commands that it relays, so you cannot pass `command` or `key`. The
+   * reply that is lost is then the reply to the next command on any connection that is already open.
+   *
+   * It prints a warning in these cases, in which your test has probably not met its fault:
+   * - The cluster has no command of that name.
+   * - The cluster was reset or closed before a reply was lost. The promise then rejects.
+   * - A fault without `command` hit a read, or it hit a client from `cluster.client()` although the cluster has a
+   *   primary port.
+   * - The fault hit a pop that found no item, or a conditional write such as `SET NX` that was refused. A script or
+   *   another command that happens to change nothing causes no warning.
    * @throws {LetoError} LETO_BAD_OPTION when there is neither a `client()` nor a primary port, or when the fault is
    * aimed and the primary port has TLS
    * @example const lost = cluster.loseNextReply({ command: 'incr', key: 'visits' });
@@ -204,6 +222,17 @@ export class Cluster extends DeprecatedMethods {
    * Returns a client that follows the leader through every failover, in every `follower` mode, and keeps its commands
    * in order. It uses the ioredis installed in your project, passes `options` on to it, and ends with the cluster.
    * It resends commands that a dead leader did not answer, so an INCR may be applied twice.
+   *
+   * A custom `retryStrategy` and the option `enableAutoPipelining` do not work under fake timers.
+   * `enableAutoPipelining` also lets a transaction overtake commands that you sent earlier.
+   *
+   * If a library takes ioredis options instead of a client, pass it `cluster.client().options`. The client that the
+   * library creates also follows the leader, but it is a plain ioredis client. In a failover, it may reorder commands,
+   * forget a `WATCH` or break a transaction. It also does not keep the process alive.
+   *
+   * If the library reads only `host` and `port` from those options, start the cluster with `primaryPort: 0`, so that
+   * the options name the primary port. Otherwise, the library keeps connecting to the node that was the leader when it
+   * read the options.
    * @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed, or an option names an address
    * @example await cluster.client({ keyPrefix: 'shop:' }).set('greeting', 'hello');
    */
@@ -250,6 +279,9 @@ export class Cluster extends DeprecatedMethods {
 
   /**
    * Resolves with the leader once one has committed an entry of its term, so that it serves clients.
+   *
+   * An isolated leader still counts as the leader until it steps down or is replaced, so pass it as `not` to wait for
+   * its successor.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example const next = await cluster.waitForLeader({ not: old });
    */
@@ -287,6 +319,8 @@ export class Cluster extends DeprecatedMethods {
   /**
    * Resolves once every member is running, follows the leader, and has all writes that were acknowledged before this
    * call. A timeout names the members that lag.
+   *
+   * A node that was cut off only a moment ago may still count as healthy.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example await cluster.restart('all');
    * await cluster.waitForReady();
@@ -303,6 +337,9 @@ export class Cluster extends DeprecatedMethods {
    * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node replaces its log with a
    * snapshot, so that a later restart does not replay earlier tests. It warns if another process is connected through
    * `connectCluster`.
+   *
+   * On the engine `sentinel`, it restarts a Redis server that it can no longer use, and that server forgets whatever
+   * Redis does not save.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example t.after(() => cluster.reset());
    */

@@ -18,6 +18,10 @@ export interface ConnectOptions {
  * Connects to a cluster that runs in any process on this machine, such as the global set-up of a test suite. The result
  * has the same API as that of `startCluster`, but `close()` only disconnects. If several clusters have the name, it
  * chooses the one that this process, or a process that started this one, has started.
+ *
+ * On an object from `connectCluster`, `view()` and `status()` can lag slightly behind the cluster. For example, just
+ * after an election they may still show the old leader. The wait methods, such as `waitForLeader()`, do not lag in this
+ * way.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_CLUSTER_UNREACHABLE, LETO_DATA_FOREIGN when another
  * version of this package runs the cluster
  * @example await using cluster = await connectCluster({ name: 'shared' });

@@ -20,6 +20,9 @@ export interface LoseReplyOptions {
   /**
    * The command's name in any letter case, or a list of names such as `['eval', 'evalsha']`. A blocking command that is
    * named here is hit even if it is already waiting, but not if it ends without an item.
+   *
+   * If you omit `command`, any command matches, except those that only set up a connection or a transaction, such as
+   * HELLO, PING, SELECT and WATCH. A read matches too, so a GET that comes before the write uses up the fault.
    */
   readonly command?: string | readonly string[];
   /** One of the command's keys, in full: with the client's `keyPrefix`, if it has one. */

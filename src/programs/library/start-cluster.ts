@@ -21,6 +21,18 @@ const electionsMax = 5;
 /**
  * Starts a cluster in this process and resolves when it serves clients: by default three nodes on free
  * ports, whose data is deleted at the end. With a `name`, other processes find it: see `connectCluster`.
+ *
+ * If a running cluster already has the name, `startCluster` prints a warning and starts the new cluster anyway. Outside
+ * the new run, such as in another terminal, the name still refers to the older cluster. It also does if the same
+ * process started both clusters, so give each project of a Vitest workspace its own name.
+ *
+ * You can also start a cluster in a file that Node preloads with `--import` or `--require`. This does not start
+ * clusters recursively, because the cluster's own threads do not run preloaded files. Under `node --test`, each test
+ * file then gets a separate cluster.
+ *
+ * The cluster keeps the process alive only while one of its methods or a command from `client()` is pending, or while
+ * you listen to the cluster with `events()`, `watch()` or `onLines()`. If the process is killed, its temporary data is
+ * deleted the next time you start a cluster.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_PORT_TAKEN, LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN,
  * LETO_DATA_LOCKED, LETO_DATA_DAMAGED, LETO_LEVELDB_MISSING, LETO_TIMED_OUT; the reason of `signal` when it aborts
  * @example await using cluster = await startCluster({ nodes: 5 });
