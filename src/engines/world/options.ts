@@ -27,7 +27,11 @@ export interface WorldOptions
     | 'maxMemoryBytes'
     | 'speed'
   > {
-  /** The seed of all random choices: a whole number from 0 to 4294967295, by default 1. */
+  /**
+   * The seed of all random choices: a whole number from 0 to 4294967295, by default 1. A seed alone gives the same run
+   * only within one release of leto-cluster. A saved `world.recipe` or a world link replays with the same outcome in
+   * later releases too.
+   */
   readonly seed?: number;
   /** How long a message takes on a healthy link, in simulated milliseconds: by default 9 to 12. */
   readonly latencyMs?: readonly [min: number, max: number];
