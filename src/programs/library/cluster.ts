@@ -189,7 +189,7 @@ export class Cluster extends DeprecatedMethods {
    * With TLS, the primary port cannot read the commands that it relays, so you cannot pass `command` or `key`. The
    * reply that is lost is then the reply to the next command on any connection that is already open.
    *
-   * It prints a warning in these cases, in which your test has probably not met its fault:
+   * This method prints a warning in these cases, in which your test has probably not met its fault:
    * - The cluster has no command of that name.
    * - The cluster was reset or closed before a reply was lost. The promise then rejects.
    * - A fault without `command` hit a read, or it hit a client from `cluster.client()` although the cluster has a
@@ -320,7 +320,7 @@ export class Cluster extends DeprecatedMethods {
    * Resolves once every member is running, follows the leader, and has all writes that were acknowledged before this
    * call. A timeout names the members that lag.
    *
-   * A node that was cut off only a moment ago may still count as healthy.
+   * A node that was cut off only a moment ago may still count as ready.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example await cluster.restart('all');
    * await cluster.waitForReady();
