@@ -32,7 +32,8 @@ export function upOptionsPage(): string {
   const headings = new Set(options.map(({ helpGroupHeading }) => helpGroupHeading));
   const sections = [...headings].map((heading = '') => {
     const rows = options.filter((option) => option.helpGroupHeading === heading).map(rowOf);
-    const title = heading === 'Options:' ? 'Shared with all subcommands' : heading.replace(/:$/, '');
+    const title =
+      heading === 'Options:' ? 'Shared with all subcommands' : heading.replace(/:$/, '');
     return `## ${title}\n\n${table(['option', 'default', 'in `startCluster`', 'description'], rows)}`;
   });
   return `# Options of \`up\`

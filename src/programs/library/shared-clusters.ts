@@ -38,7 +38,12 @@ async function openSockets(cluster: LocalCluster, onDown: () => void): Promise<R
   if (machine.status === 'rejected') {
     const why = describeFailure(machine.reason);
     if (run.status === 'fulfilled') warnNotFound('programs outside this run', name, why);
-    else warnNotFound('connectCluster and the subcommands', name, `${why}; ${thrownMessage(run.reason)}`);
+    else
+      warnNotFound(
+        'connectCluster and the subcommands',
+        name,
+        `${why}; ${thrownMessage(run.reason)}`,
+      );
   }
   return results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
 }

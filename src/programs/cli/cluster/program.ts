@@ -138,7 +138,7 @@ function overview(program: Command, help: Help): string {
       'Options:',
       help.visibleOptions(program).map(({ flags, description }) => [flags, description]),
     ),
-    'Run `leto-cluster <subcommand> --help` for the options and examples of a subcommand.',
+    'Run `leto-cluster <subcommand> --help` for its options and examples.',
   ];
   return `${sections.join('\n\n')}\n`;
 }
