@@ -165,14 +165,13 @@ test('`leto-cluster replay` plays back a recorded cluster run in the terminal', 
   const terminal = new Terminal(t, 100, 30, env);
   const command = `${process.execPath} ${programFile} replay ${file}; echo ended with $?`;
   terminal.keys(command, 'Enter');
-  await terminal.shows(/REPLAY \d:\d\d \/ \d:\d\d/);
-  terminal.keys('G');
-  await terminal.shows(/REPLAY .* ended/);
+  await terminal.shows(/REPLAY \d:\d\d \/ \d:\d\d ended/);
   terminal.keys('g', ' ');
   await terminal.shows(/REPLAY 0:0\d \/ \d:\d\d paused/);
   terminal.keys('x');
   await terminal.shows(/this is a recording; it cannot be changed/);
   terminal.keys('G');
+  await terminal.shows(/REPLAY .* ended/);
   await terminal.shows(/✗ DEAD/);
   terminal.keys('q');
   await terminal.shows(/ended with 0/);

@@ -21,17 +21,26 @@ export class Terminal {
    * kill the new session.
    */
   readonly #server = `leto-test-${randomUUID()}`;
+  #awaited: RegExp | null = null;
 
   constructor(t: CleanupScope, columns: number, rows: number, env: NodeJS.ProcessEnv) {
     const size = ['-x', String(columns), '-y', String(rows)];
     const session = ['-f', '/dev/null', 'new-session', '-d', ...size, 'sh'];
     execFileSync('tmux', ['-L', this.#server, ...session], { env: { ...env, ...utf8Locale } });
     atEnd(t, () => this.#tmux('kill-server'));
+    atEnd(t, () => {
+      if (this.#awaited)
+        process.stderr.write(`The terminal never showed ${this.#awaited}:\n${this.screen()}`);
+    });
     // The tmux server is a daemon and would outlive a killed test, so make it exit when this process is gone.
     const wait = `while kill -0 ${process.pid} && tmux -L ${this.#server} has-session; do sleep 1; done`;
     this.#tmux('run-shell', '-b', `(${wait}; tmux -L ${this.#server} kill-server) >/dev/null 2>&1`);
   }
 
+  /**
+   * Before the next call, wait for something that only these keys can cause. Otherwise the UI may read the keys of both
+   * calls at once, and ignore them as pasted text.
+   */
   keys(...keys: string[]): void {
     this.#tmux('send-keys', '-t', '0', ...keys);
   }
@@ -72,11 +81,14 @@ export class Terminal {
 
   /** Resolves with the screen when it matches the pattern. */
   async shows(pattern: RegExp): Promise<string> {
-    for (;;) {
-      const screen = this.screen();
-      if (pattern.test(screen)) return screen;
+    this.#awaited = pattern;
+    let screen = this.screen();
+    while (!pattern.test(screen)) {
       await pause(pollIntervalMs);
+      screen = this.screen();
     }
+    this.#awaited = null;
+    return screen;
   }
 
   #tmux(...args: string[]): string {
