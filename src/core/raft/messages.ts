@@ -155,6 +155,12 @@ export interface PingReply extends Envelope {
   readonly voter: NodeId;
 }
 
+/** The messages that only leto-cluster's own nodes send. In the published declarations, this interface is empty. */
+interface InternalMessages {
+  /** @internal */
+  readonly pings: Ping | PingReply;
+}
+
 export type Message =
   | PreVote
   | PreVoteReply
@@ -168,5 +174,4 @@ export type Message =
   | InstallSnapshotReply
   | TimeoutNow
   | LongTurn
-  | Ping
-  | PingReply;
+  | InternalMessages[keyof InternalMessages];

@@ -75,6 +75,11 @@ export interface RaftOptions {
   readonly outboxMessagesMax: number;
   /** The seed of all random choices. Every incarnation of a node needs a different one. */
   readonly prngSeed: number;
+  /**
+   * @internal Lets a leader whose disk hangs send pings (extensions/ping.ts). It is off by default, because a program
+   * with its own transport may be unable to encode them.
+   */
+  readonly sendsPings?: boolean;
 }
 
 export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {

@@ -13,6 +13,9 @@ import {
   type RaftState,
 } from '../raft/index.js';
 
+/** A voter may take at least this many maximum election timeouts for a write, because long timeouts suggest slow disks. */
+const writeTimeoutsMin = 2;
+
 export interface Poll {
   /** True when the poll is too old to be continued after the change has had to wait for something else. */
   readonly isOld: boolean;
@@ -33,7 +36,10 @@ export class VoterPoll implements Poll {
   constructor(raft: Raft, voters: readonly NodeId[], writeMsMax: number) {
     this.#raft = raft;
     this.#state = raft.state;
-    this.#writeMsMax = writeMsMax;
+    this.#writeMsMax = Math.max(
+      writeMsMax,
+      writeTimeoutsMin * raft.state.options.electionTimeoutMsMax,
+    );
     this.#asked = this.#ask(voters);
   }
 

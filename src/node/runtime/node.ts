@@ -516,6 +516,7 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     checkQuorum,
     fastFailover,
     campaignsFirst,
+    sendsPings: true,
     ...(settings.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
     maxMemoryBytes,

@@ -201,3 +201,16 @@ test('a simulated cluster recovers when its leader is restarted while still shut
   world.advance(5000);
   assert.equal(statusOf(world).ready, true);
 });
+
+test('with long election timeouts, a voter may take two of them for the write that permits a removal', () => {
+  const world = createWorld({ electionTimeoutMs: [2000, 4000] });
+  world.advance(10_000);
+  const [slow = '', removed = ''] = ['n1', 'n2', 'n3'].filter(
+    (id) => id !== statusOf(world).leader,
+  );
+  world.act({ type: 'disk', target: slow, fault: { type: 'slow', delayMs: 5500 } });
+  world.act({ type: 'remove', target: removed });
+  world.advance(20_000);
+  const voters = world.view.nodes.find(({ id }) => id === slow)?.report?.voters;
+  assert.deepEqual(voters, [slow, statusOf(world).leader].sort());
+});

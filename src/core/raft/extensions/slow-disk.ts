@@ -12,9 +12,9 @@ import type { RaftOptions } from '../options.js';
 import { isHardStateDurable, send } from '../outbox.js';
 import { majority } from '../quorum.js';
 import { becomeFollower, startElectionTimer } from '../roles.js';
-import type { InflightWrite, Leadership, RaftState } from '../state.js';
+import type { InflightWrite, Leadership, RaftState, Stall } from '../state.js';
 import type { NodeId } from '../types.js';
-import { expectedWriteMs, hungWriteMs } from './health.js';
+import { expectedWriteMs, hungWriteMs, isDiskBlockingCommits } from './health.js';
 import { pingVoters } from './ping.js';
 import { sendTimeoutNow, startTransfer } from './transfer.js';
 
@@ -97,14 +97,13 @@ function timePeerDisks({ log, nowMs, options }: RaftState, { peerDisks, progress
 }
 
 /** Returns the voters that are in contact and store entries quickly. Among slower ones, leadership would go in circles. */
-function quickVoters(state: RaftState, { peerDisks, progress }: Leadership): NodeId[] {
-  const { commitIndex, durable, nowMs, options } = state;
+function quickVoters(state: RaftState, leadership: Leadership): NodeId[] {
+  const { peerDisks, progress } = leadership;
   // Peers prove nothing by holding entries that this disk has stored too.
-  if (commitIndex <= durable.lastIndex) return [];
-  return state.configuration.voters.filter((voter) => {
-    const peer = peerDisks.quick.find((quick) => quick === progress.get(voter));
-    return peer && nowMs - peer.contactAtMs < options.electionTimeoutMsMax;
-  });
+  if (state.commitIndex <= state.durable.lastIndex) return [];
+  return votersInTouch(state, leadership).filter((voter) =>
+    peerDisks.quick.some((quick) => quick === progress.get(voter)),
+  );
 }
 
 /**
@@ -122,16 +121,37 @@ function maybeStepDown(state: RaftState, leadership: Leadership, writing: Inflig
   }
   const { stall } = writing;
   const leftMs = stall.sinceMs + hungWriteMs(options) - writing.waitedMs;
-  if (leftMs <= pingTimeouts * options.electionTimeoutMsMax && nowMs >= stall.pingDueMs) {
+  const isPingDue =
+    leftMs <= pingTimeouts * options.electionTimeoutMsMax && nowMs >= stall.pingDueMs;
+  if (options.sendsPings && isPingDue) {
     stall.pingDueMs = nowMs + options.electionTimeoutMsMax;
     pingVoters(state);
   }
-  const working = configuration.voters.filter(
-    (voter) => nowMs - (stall.pingRepliedAtMs.get(voter) ?? -Infinity) < hungWriteMs(options),
-  );
-  if (leftMs > 0 || working.length < majority(configuration.voters.length)) return;
+  if (leftMs > 0) return;
+  const working = options.sendsPings
+    ? votersThatAnswered(state, stall)
+    : votersInTouch(state, leadership);
+  if (working.length < majority(configuration.voters.length)) return;
   // TimeoutNow gives a working voter a head start. Otherwise this node might finish its write, and be elected again.
   const target = working.find((id) => leadership.progress.get(id)?.matchIndex === log.lastIndex);
+  // Without pings, the voters' disks may be just as slow. So leave only if this disk is known to hold the others up.
+  if (!options.sendsPings && !(target && isDiskBlockingCommits(state))) return;
   if (target) sendTimeoutNow(state, target);
   becomeFollower(state, state.currentTerm, null, { type: 'diskHung' });
+}
+
+function votersThatAnswered({ configuration, nowMs, options }: RaftState, stall: Stall): NodeId[] {
+  return configuration.voters.filter(
+    (voter) => nowMs - (stall.pingRepliedAtMs.get(voter) ?? -Infinity) < hungWriteMs(options),
+  );
+}
+
+function votersInTouch(
+  { configuration, nowMs, options }: RaftState,
+  { progress }: Leadership,
+): NodeId[] {
+  return configuration.voters.filter(
+    (voter) =>
+      nowMs - (progress.get(voter)?.contactAtMs ?? -Infinity) < options.electionTimeoutMsMax,
+  );
 }

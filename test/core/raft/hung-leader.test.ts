@@ -1,0 +1,55 @@
+/** Tests a leader with a hung disk under the default options, which programs that use `leto-cluster/raft` have. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type Cluster, clusterOf } from './cluster.js';
+import { n1, n2, n3 } from './node.js';
+
+/** Hangs the leader's disk during a write, for ten seconds. Returns the types of the messages that the node sends. */
+function hangLeader(cluster: Cluster): Set<string> {
+  const { leader } = cluster;
+  const types = new Set<string>();
+  leader.run = () => {
+    const messages = [...leader.take()];
+    for (const { type } of messages) types.add(type);
+    return messages;
+  };
+  leader.raft.propose('x');
+  for (let waitedMs = 0; waitedMs < 10_000; waitedMs += 50) {
+    cluster.advance(50);
+    leader.raft.diskWaited(50);
+  }
+  return types;
+}
+
+for (const options of [{}, { sendsPings: true }]) {
+  test(`a leader with a hung disk sends ${options.sendsPings ? 'pings if they are turned on' : 'no pings by default'}`, () => {
+    const cluster = clusterOf(3, options);
+    cluster.elect(n1);
+    cluster.isolate(n3);
+    assert.equal(hangLeader(cluster).has('Ping'), options.sendsPings === true);
+    assert.equal(cluster.leader.id, n1);
+  });
+}
+
+test('without pings, a leader with a hung disk stays if the disk of a voter that it needs hangs too', () => {
+  const cluster = clusterOf(3);
+  cluster.elect(n1);
+  const follower = cluster.member(n3);
+  follower.run = () => [...follower.take()];
+  hangLeader(cluster);
+  assert.equal(cluster.leader.id, n1);
+});
+
+test('without pings, a leader hands over if a voter waits for a snapshot from its hung disk', () => {
+  const cluster = clusterOf(3, { trailingBytesMax: 0 });
+  cluster.elect(n1);
+  cluster.isolate(n3);
+  cluster.leader.raft.propose('a');
+  cluster.advance(2000);
+  cluster.leader.snapshot('data');
+  cluster.heal();
+  hangLeader(cluster);
+  assert.equal(cluster.leader.id, n2);
+  assert.equal(cluster.member(n3).committed.filter(({ data }) => data === 'x').length, 1);
+});
