@@ -169,7 +169,7 @@ function checkGradescopeFiles() {
 }
 
 function checkSeedIsAbsent() {
-  const [name] = seedCopies();
+  const name = seedCopies().find((copy) => !/\.(example|sample|template)$/i.test(copy));
   if (!name) return;
   throw new Error(
     `Students can read autograder/${name}. Remove it from this repository, and give Gradescope a new seed.`,

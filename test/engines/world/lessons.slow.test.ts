@@ -61,6 +61,21 @@ for (const [version, commit, name = 'figure-8'] of [
   });
 }
 
+for (const [name, commands] of [
+  ['lost-entry', ['n1> set a 1', 'n1> set b 2']],
+  ['leader-completeness', ['n1> set x 1']],
+] as const) {
+  test(`the ${name} lesson asks for the writes that a script for release 0.4.0 sends`, async ({
+    signal,
+  }) => {
+    const lesson = readLessons().find((one) => one.name === name);
+    assert.ok(lesson);
+    const { events } = await runLessonAsClass(lesson, signal);
+    const asked = events.flatMap((event) => (event.type === 'step' ? event.commands : []));
+    for (const command of commands) assert.ok(asked.includes(command), asked.join('\n'));
+  });
+}
+
 function danglingPointers({ view, direction }: { view: ClusterView; direction: Direction }) {
   // A lesson step can point at parts of its picture. If the target does not exist, the picture omits the pointer's
   // label, which is how this finds such pointers.

@@ -260,6 +260,7 @@ describe('autograder setup', { skip }, () => {
     await submit(new Map());
     put(t, 'seed.txt', null);
     assert.throws(gradescope, /Write a secret number from 1000 to/);
+    put(t, 'seed.txt.example', 'put nine digits here');
     build(0, '--feedback');
     assert.match(github().stdout, /0 of 6 stages passed/);
   });
