@@ -70,7 +70,6 @@ import {
   dropSnapshot,
   maySnapshot,
   needsSnapshot,
-  type SnapshotOptions,
   stageChunk,
   wantsChunk,
 } from './snapshots/snapshot.js';
@@ -271,8 +270,8 @@ export class Raft {
    * @throws {LetoError} LETO_ASSERTION while another one is being written
    * @example const covered = raft.maySnapshot ? raft.beginSnapshot() : null;
    */
-  beginSnapshot(options: SnapshotOptions = {}): LogBase {
-    return beginSnapshot(this.#state, options);
+  beginSnapshot(): LogBase {
+    return beginSnapshot(this.#state);
   }
 
   /** True when the next chunk of this node's own snapshot may be staged. */

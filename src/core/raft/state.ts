@@ -219,8 +219,6 @@ export interface Staging {
   readonly snapshot: LogBase;
   /** The leader that is sending the snapshot. Null for a local snapshot. */
   readonly leaderId: NodeId | null;
-  /** See `SnapshotOptions`. */
-  readonly dropsTail?: boolean;
   /** The snapshot chunks waiting to be written to disk, in order: at most `snapshotChunksInflightMax`. */
   readonly waiting: SnapshotChunk[];
   /** How many chunks of this snapshot are synced to disk. */

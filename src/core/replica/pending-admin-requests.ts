@@ -55,12 +55,6 @@ export class PendingAdminRequests {
     return this.#pending.some(({ request }) => request.command.type === 'snapshot');
   }
 
-  get wantsTailDropped(): boolean {
-    return this.#pending.some(
-      ({ request: { command } }) => command.type === 'snapshot' && command.dropsTail,
-    );
-  }
-
   /** The time of the next timeout, in ms of the node's clock. Infinity when no command waits. */
   get nextDeadlineMs(): number {
     let nextMs = Number.POSITIVE_INFINITY;

@@ -316,7 +316,7 @@ export class Replica {
     if (!this.#raft.maySnapshot || schedule.isPostponed(this.#state)) return;
     if (!schedule.isDue(this.#state, this.#machine) && !isWanted) return;
     schedule.restart();
-    this.#snapshots.begin(this.#machine, this.#adminRequests.wantsTailDropped);
+    this.#snapshots.begin(this.#machine);
     this.#hasWork = true;
   }
 

@@ -35,8 +35,8 @@ export class Snapshots {
     this.#newRestorer = () => new StateMachineRestorer(countMax, ruleSets, keysInOneMapMax);
   }
 
-  begin(machine: StateMachine, dropsTail: boolean): void {
-    this.#raft.beginSnapshot({ dropsTail });
+  begin(machine: StateMachine): void {
+    this.#raft.beginSnapshot();
     this.#own = { slices: machine.beginSnapshot(), staging: this.#raft.state.staging };
   }
 

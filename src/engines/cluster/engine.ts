@@ -44,8 +44,6 @@ export interface ClusterEngine {
   onLines?(node: NodeId, listener: (lines: readonly string[]) => void): () => void;
   /** See `LocalCluster.restoreDefaultUser`. Only an engine that owns its nodes has this. */
   restoreDefaultUser?(): Promise<boolean>;
-  /** See `LocalCluster.emptyLog`. Only an engine that owns Raft nodes has this. */
-  emptyLog?(node: NodeId): Promise<void>;
   /** Advances the stopped clock by at most `ms`. Omitted if the engine cannot stop time. */
   passTime?(ms: number): Promise<void>;
 }

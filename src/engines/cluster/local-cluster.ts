@@ -18,7 +18,6 @@ import {
   type HostedCluster,
   type Intent,
   type IntentPlan,
-  type NodeId,
   Planner,
   planCluster,
   type Question,
@@ -220,15 +219,6 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   async restoreDefaultUser(): Promise<boolean> {
     this.board.checkOpen();
     return (await this.#engine.restoreDefaultUser?.()) ?? false;
-  }
-
-  /**
-   * @internal Replaces all that a node has applied of its log with a snapshot, so that a restart has no entries to read.
-   * @throws {LetoError} LETO_NODE_STATE, LETO_TIMED_OUT, LETO_CLUSTER_GONE
-   */
-  async emptyLog(node: NodeId): Promise<void> {
-    this.board.checkOpen();
-    await this.#engine.emptyLog?.(node);
   }
 
   /** @internal Counts the other processes and threads that are connected through `connectCluster`. */

@@ -140,13 +140,8 @@ export async function retire(members: Members, id: NodeId): Promise<void> {
   await members.folder.removeNode(id).finally(() => members.forget(id));
 }
 
-/** @throws {LetoError} LETO_NODE_STATE, LETO_TIMED_OUT */
-export async function takeSnapshot(
-  { nodes }: Members,
-  id: NodeId,
-  dropsTail = false,
-): Promise<void> {
-  const outcome = await nodes.get(id)?.admin({ type: 'snapshot', dropsTail });
+async function takeSnapshot({ nodes }: Members, id: NodeId): Promise<void> {
+  const outcome = await nodes.get(id)?.admin({ type: 'snapshot' });
   if (outcome?.type === 'done' || outcome?.type === 'nothingNew') return;
   if (outcome?.type === 'refused') throw adminError({ type: 'snapshot' }, outcome);
   const message = `${id} did not finish its snapshot in time; it may still finish`;

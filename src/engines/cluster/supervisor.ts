@@ -36,7 +36,7 @@ import { deleteAbandonedFolders } from './data/temporary-folders.js';
 import { Departures } from './departures.js';
 import { checkDescriptors, explainShortage } from './descriptor-need.js';
 import type { ClusterEngine } from './engine.js';
-import { changeMembers, type Members, retire, takeSnapshot, untilLeader } from './members.js';
+import { changeMembers, type Members, retire, untilLeader } from './members.js';
 import { Promotions } from './promotions.js';
 import { DiskHandle } from './threads/disk-handle.js';
 import { DiskThread } from './threads/disk-thread.js';
@@ -351,10 +351,6 @@ class Supervisor implements ClusterEngine {
   async restoreDefaultUser(): Promise<boolean> {
     const leader = leaderOf(this.board.view);
     return leader !== null && this.#node(leader.id).restoreDefaultUser();
-  }
-
-  emptyLog(id: NodeId): Promise<void> {
-    return takeSnapshot(this.#members, id, true);
   }
 
   async answer(question: Question): Promise<Answers[Question['type']]> {

@@ -7,7 +7,6 @@ import type {
   ClusterView,
   FollowerMode,
   Intent,
-  NodeId,
   Question,
   Telemetry,
 } from '../../core/control/index.js';
@@ -40,7 +39,6 @@ export interface TestCluster {
   dispatchFault(intent: Intent): Promise<DispatchedIntent>;
   endFaults(): Promise<void>;
   restoreDefaultUser(): Promise<boolean>;
-  emptyLog(node: NodeId): Promise<void>;
   countOtherUsers(): Promise<number>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   waitForReady(timeoutMs?: number): Promise<void>;

@@ -334,9 +334,9 @@ export class Cluster extends DeprecatedMethods {
   /**
    * Prepares the cluster for the next test: ends all faults, restarts the dead nodes, deletes all keys, and waits until
    * the cluster is ready. It also ends a CLIENT PAUSE, and undoes every ACL rule of the default user. The members,
-   * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node replaces its log with a
-   * snapshot, so that a later restart does not replay earlier tests. It warns if another process is connected through
-   * `connectCluster`.
+   * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node takes a snapshot, so that
+   * a later restart does not replay earlier tests; `log()` still lists their recent entries. It warns if another
+   * process is connected through `connectCluster`.
    *
    * On the engine `sentinel`, it restarts a Redis server that it can no longer use, and that server forgets whatever
    * Redis does not save.

@@ -91,8 +91,11 @@ class Reset {
     );
     if (!isEmpty || !isRestored) return false;
     await this.#step((ms) => cluster.waitForReady(ms));
-    // Otherwise a node that a later test restarts would read and apply the commands of all earlier tests again.
-    return this.#onEachNode('has not taken its snapshot', ({ id }) => cluster.emptyLog(id));
+    if (!isSupported(cluster.board.view, 'snapshot')) return true;
+    // Otherwise a node that a later test restarts would apply the commands of all earlier tests again.
+    return this.#onEachNode('has not taken its snapshot', ({ id }) =>
+      cluster.dispatchFault({ type: 'snapshot', target: id }),
+    );
   }
 
   /** Runs `work` with the time that is left. */

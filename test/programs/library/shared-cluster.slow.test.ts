@@ -140,18 +140,26 @@ test('down --all skips the cluster of a running test and says so, even while tha
   assert.equal(downAll(), 'stopped shared\n');
 });
 
-test('after reset(), a restarted node has none of the earlier commands to read or apply again', async (t) => {
+test('after reset(), a restarted node has none of the earlier commands to apply again', async (t) => {
   const cluster = await start(t);
   await cluster.client().eval("return redis.call('SET', KEYS[1], 1)", 1, 'a');
+  const written = (await cluster.leader()).status().lastLogIndex ?? 0;
   await (await connect(t)).reset();
-  await cluster.kill('all');
-  await cluster.restart('all');
-  await cluster.waitForReady();
-  for (const { id } of cluster.view().nodes)
-    assert.doesNotMatch(JSON.stringify(await cluster.node(id).log()), /EVAL|FLUSHALL/i, id);
-  await cluster.client().set('b', 1);
-  await cluster.snapshot('leader');
-  assert.match(JSON.stringify(await (await cluster.leader()).log()), /SET/i);
+  for (const { id, snapshotIndex } of cluster.status().nodes)
+    assert.ok(Number(snapshotIndex) > written, id);
+});
+
+test('after reset(), log() still lists the earlier entries, so a test can mark where its own begin', async (t) => {
+  const cluster = await start(t);
+  await cluster.client().set('a', 1);
+  const leader = await cluster.leader();
+  const earlier = await leader.log();
+  await cluster.reset();
+  const entries = await leader.log();
+  assert.deepEqual(entries.slice(0, earlier.length), earlier);
+  assert.deepEqual(await leader.log({ from: 1 }), entries);
+  await cluster.client().set('b', 2);
+  assert.equal((await leader.log({ from: Number(entries.at(-1)?.index) + 1 })).length, 1);
 });
 
 test('reset() warns once if another thread is connected, and not of the connections of its own', async (t) => {

@@ -146,7 +146,8 @@ test('reset() flushes only the leader, kills a node that a script blocks, and wa
   const { cluster, inner, orders, board } = libraryOn({ ...clusterView(), nodes });
   inner.joinedThreads.add({}, ownThread);
   await cluster.reset();
-  assert.deepEqual([orders, warnings.length], [[{ type: 'kill', nodes: [n2] }], 0]);
+  const kills = orders.filter(({ type }) => type === 'kill');
+  assert.deepEqual([kills, warnings.length], [[{ type: 'kill', nodes: [n2] }], 0]);
   assert.deepEqual(
     [leader.asked.at(-1), follower.asked],
     ['flushall', Array(3).fill('client unpause')],
@@ -186,7 +187,9 @@ test('reset() starts over if a node crashes or the default user is not restored,
   });
   t.mock.method(inner, 'restoreDefaultUser', async () => attempt !== 2);
   t.mock.method(inner, 'waitForReady', async () => void steps.push('wait'));
-  t.mock.method(inner, 'emptyLog', async (id: string) => void steps.push(`snapshot ${id}`));
+  t.mock.method(inner, 'dispatchFault', async (intent: object) => {
+    steps.push(Object.values(intent).join(' '));
+  });
   await cluster.reset();
   assert.equal(
     steps.join(', '),
@@ -201,7 +204,8 @@ test('reset() kills a node that does not answer within two seconds', async (t) =
   const silence = () => Promise.reject(new ConnectionClosed(null));
   opens.mockImplementationOnce(silence);
   await cluster.reset();
-  assert.deepEqual([opens.calls[0]?.arguments[1], orders], [2000, [{ type: 'kill', nodes: [n1] }]]);
+  const kills = orders.filter(({ type }) => type === 'kill');
+  assert.deepEqual([opens.calls[0]?.arguments[1], kills], [2000, [{ type: 'kill', nodes: [n1] }]]);
 });
 
 test('reset() passes on the error of a step, and begins no step after its timeout', async (t) => {

@@ -4,14 +4,13 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { SnapshotOptions } from '../snapshots/snapshot.js';
 import type { NodeId } from '../types.js';
 import type { MembershipChange, MembershipRefusal } from './membership.js';
 
 /** A command about the cluster itself, not about its data. */
 export type AdminCommand =
   /** Takes a snapshot on the node that receives the command (dissertation chapter 5). */
-  | ({ readonly type: 'snapshot' } & SnapshotOptions)
+  | { readonly type: 'snapshot' }
   /** Transfers leadership to `target` (3.10). Like membership changes, it must be sent to the leader. */
   | { readonly type: 'transfer'; readonly target: NodeId }
   /** Adds a server as a learner, and promotes it once it has caught up (4.2.1). */

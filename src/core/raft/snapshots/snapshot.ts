@@ -33,19 +33,14 @@ export function maySnapshot(state: Readonly<RaftState>): boolean {
   return log.configurationAt(lastApplied).voters.length > 0;
 }
 
-export interface SnapshotOptions {
-  /** If true, the log keeps none of the entries that the snapshot covers, whatever `trailingBytesMax` allows. */
-  readonly dropsTail?: boolean;
-}
-
 /**
  * Begins a snapshot at lastApplied and returns its log position. The caller supplies the data through `stageChunk`, and
  * the last chunk installs the snapshot atomically.
  */
-export function beginSnapshot(state: RaftState, { dropsTail = false }: SnapshotOptions): LogBase {
+export function beginSnapshot(state: RaftState): LogBase {
   assert(state.staging === null, 'a snapshot begins while another is being written');
   const snapshot = state.log.baseAt(state.lastApplied);
-  state.staging = { ...newStaging(snapshot, null), dropsTail };
+  state.staging = newStaging(snapshot, null);
   return snapshot;
 }
 
@@ -159,12 +154,9 @@ function isSnapshotInUse(state: RaftState): boolean {
   );
 }
 
-function installOf(
-  { log, options }: RaftState,
-  { snapshot, leaderId, dropsTail }: Staging,
-): SnapshotInstall {
+function installOf({ log, options }: RaftState, { snapshot, leaderId }: Staging): SnapshotInstall {
   if (leaderId !== null) return { snapshot, base: snapshot, keepsLog: false };
-  const baseIndex = log.trailingBaseIndex(snapshot.index, dropsTail ? 0 : options.trailingBytesMax);
+  const baseIndex = log.trailingBaseIndex(snapshot.index, options.trailingBytesMax);
   return { snapshot, base: log.baseAt(baseIndex), keepsLog: true };
 }
 

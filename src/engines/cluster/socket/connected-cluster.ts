@@ -8,7 +8,6 @@ import {
   checkSupported,
   type Intent,
   isEndOfCluster,
-  type NodeId,
   type Question,
   resolveNode,
   type Telemetry,
@@ -108,13 +107,6 @@ export class ConnectedCluster implements TestCluster {
   /** @throws {LetoError} LETO_DATA_FOREIGN if release 0.4.0 runs the cluster */
   restoreDefaultUser(): Promise<boolean> {
     return this.#client.call(methods().restoreDefaultUser, null);
-  }
-
-  /** A cluster of 0.4.0 keeps its log. */
-  async emptyLog(node: NodeId): Promise<void> {
-    await this.#client.call(methods().emptyLog, node).catch((error) => {
-      if (error.code !== 'LETO_DATA_FOREIGN') throw error;
-    });
   }
 
   /** A cluster of 0.4.0 cannot tell, and one that has ended has no users. */

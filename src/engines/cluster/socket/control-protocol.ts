@@ -13,7 +13,6 @@ import type {
   ClusterView,
   Intent,
   LinesAnswer,
-  NodeId,
   Question,
   Status,
   Telemetry,
@@ -73,8 +72,6 @@ function defineLibraryMethods() {
     endFaults: new RequestType<null, void, ErrorData>('endFaults'),
     /** A cluster of 0.4.0 lacks this method. */
     restoreDefaultUser: new RequestType<null, boolean, ErrorData>('restoreDefaultUser'),
-    /** A cluster of 0.4.0 lacks this method. */
-    emptyLog: new RequestType<NodeId, void, ErrorData>('emptyLog'),
     untilReady: new RequestType<{ readonly timeoutMs?: number }, void, ErrorData>('untilReady'),
     nodeLines: new NotificationType<{ node: string; lines: readonly string[] }>('nodeLines'),
   };

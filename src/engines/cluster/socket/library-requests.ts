@@ -46,7 +46,6 @@ export function answerLibraryRequests(
   answer(methods().untilReady, (cluster, { timeoutMs }) => cluster.waitForReady(timeoutMs));
   answer(methods().endFaults, (cluster) => cluster.endFaults());
   answer(methods().restoreDefaultUser, (cluster) => cluster.restoreDefaultUser());
-  answer(methods().emptyLog, (cluster, node) => cluster.emptyLog(node));
   answer(methods().undoFault, (_, fault) => undos.get(fault)?.());
   answer(methods().dispatchFault, async (cluster, intent) => {
     const { nodes, undo } = await cluster.dispatchFault(intent);
