@@ -26,7 +26,7 @@ test("a Raft log fixture exists for every released version of the state machine'
   const unrecorded = released.find((rules) => !applied.has(rules));
   const remedy = isReleased
     ? `Version ${version} is already released, so raise the package's version with "npm version minor --no-git-tag-version", ` +
-      'as in step 1 of docs/internals/releasing.md. If you are making this release, record its fixtures in step 3.'
+      'as in step 2 of docs/internals/releasing.md. If you are making this release, record its fixtures in step 4.'
     : 'Only the newest rule set may be unreleased, so make your change in that one instead of adding another.';
   if (unrecorded)
     assert.fail(
