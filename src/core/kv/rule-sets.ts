@@ -64,7 +64,7 @@ export interface RuleSet {
    */
   readonly keepsConfiguredPassword: boolean;
   /**
-   * Whether each ACL user has separate client sessions. If not, all users share one set of session ids.
+   * Whether a session gives its saved reply only to the ACL user that ran the command.
    * @internal
    */
   readonly hasSessionOwners: boolean;

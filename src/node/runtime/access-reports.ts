@@ -1,4 +1,4 @@
-/** Tells a node's operator when an ACL rule overrides the configured password, and when a running node stops asking for one. */
+/** Tells a node's operator when an ACL rule conflicts with the configured password, and when a running node stops asking for one. */
 
 import { passwordOverrideWarning } from '../../core/control/index.js';
 import type { AccessControl } from '../server/index.js';

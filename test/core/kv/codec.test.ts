@@ -112,8 +112,8 @@ test('decodeCommand throws an assertion error for trailing bytes after a command
 test('decoding a log entry from a newer version throws LETO_DATA_FOREIGN with recovery advice', () => {
   const newer: readonly (readonly [data: string, message: RegExp])[] = [
     [
-      '\u0009\u0000\u0000\u0000\u0006dbsize',
-      /^the log holds an entry of format 9, which only a newer/,
+      '\u000a\u0000\u0000\u0000\u0006dbsize',
+      /^the log holds an entry of format 10, which only a newer/,
     ],
     [
       '\u0001\u0000\u0000\u0000\u0004nope',

@@ -73,16 +73,34 @@ test('a log from before rule set 5 keeps a password that it copied, but its nopa
   assert.equal(new StateMachine().apply(setDefault('configpass', 4)).type, 'error');
 });
 
+test('a nopass from before rule set 5 stays in doubt until a rule about passwords settles it', () => {
+  const after = (...log: string[]) => {
+    const machine = log.reduce((before, data) => {
+      before.apply(data);
+      return restored(before);
+    }, new StateMachine());
+    return machine.keyspace.users.get('default')?.isOpenByRule;
+  };
+  const old = setDefault('nopass', 4);
+  assert.equal(after(old, setDefault('-get', 5)), undefined);
+  assert.equal(after(old, setDefault('nopass -get', 5)), true);
+  assert.equal(after(old, setDefault('configpass -get', 5)), false);
+  assert.equal(after(setDefault('-get', 5)), false);
+});
+
 const increment = (ruleSet: number, owner?: number) =>
   entry('incr n', { ruleSet, session: { id: 'c', serial: 1, owner } });
 
-test('users that choose the same session id have separate sessions, also after a snapshot', () => {
-  const replies = (machine: StateMachine) =>
-    [undefined, 1, 2].map((owner) => machine.apply(increment(5, owner)));
-  const machine = new StateMachine();
-  assert.deepEqual(replies(machine), [1n, 2n, 3n].map(integerReply));
-  assert.deepEqual(replies(restored(machine)), [1n, 2n, 3n].map(integerReply));
-});
+for (const owner of [undefined, 1])
+  test(`only the ${owner ? 'named' : 'default'} user that sent a write gets its saved reply, also after a snapshot`, () => {
+    const first = new StateMachine();
+    first.apply(increment(5, owner));
+    for (const machine of [restored(first), first]) {
+      for (const each of [2, undefined, 2, 1])
+        assert.equal(machine.apply(increment(5, each)).type, each === owner ? 'integer' : 'error');
+      assert.deepEqual(machine.apply(entry('incr n')), integerReply(2n));
+    }
+  });
 
 test('a write from before rule set 5 does not run twice if its user retries it afterwards', () => {
   const machine = new StateMachine();

@@ -144,8 +144,7 @@ for (const role of ['leader', 'follower'] as const) {
     };
     await nodes.admin.ask('set a private');
     assert.equal(await once(nodes.admin, 'getdel a'), 'private');
-    assert.equal(await once(ann, 'incr n'), 1);
-    assert.equal(await once(await nodes.logIn(nodes.leader), 'incr n'), 1);
+    assert.match(String(await once(ann, 'getdel a')), /^-ERR another user/);
     assert.equal(await once(nodes.admin, 'getdel a'), 'private');
     assert.match(String(await ann.ask('raft session shared 1 0')), /^-ERR RAFT SESSION takes/);
   });

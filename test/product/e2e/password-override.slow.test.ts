@@ -120,6 +120,26 @@ test('a configured password wins over a nopass that release 0.4.0 has stored', a
   assert.match(await ask(1, 'auth sesame', 'hgetall a'), /^-NOPERM/);
 });
 
+test('leto warns that it ignores a nopass from release 0.4.0, also after a snapshot, and obeys a repeated one', async (t) => {
+  const { nodes, ask, withPassword } = await setUp(t);
+  const program = join(await releaseBuild('1bd065a'), 'bin', 'leto.js');
+  let node = nodes.runProgram(program, 1, ...withPassword);
+  await node.waitForLog(/becameLeader/);
+  await ask(1, 'auth sesame', 'acl setuser admin on >s ~* +@all');
+  await ask(1, 'auth admin s', 'acl setuser default reset on nopass ~pub:* +get');
+  for (const source of ['log', 'snapshot']) {
+    await node.end('SIGTERM');
+    node = nodes.run(1, ...withPassword);
+    await node.waitForLog(/becameLeader/);
+    await node.waitForLog(/nopass is ignored.*ACL SETUSER default nopass/);
+    assert.match(await ask(1, 'get pub:k'), /^-NOAUTH/, source);
+    await ask(1, 'auth admin s', 'set pub:k v');
+    assert.equal(await ask(1, 'auth admin s', 'snapshot'), '+OK');
+  }
+  await ask(1, 'auth admin s', 'acl setuser default nopass');
+  assert.equal(await ask(1, 'get pub:k'), 'v');
+});
+
 test('configpass is refused with advice while a member runs release 0.4.0', async (t) => {
   const { nodes, ask } = await setUp(t);
   await nodes.run(1).waitForLog(/becameLeader/);

@@ -171,14 +171,14 @@ const features = {
       `acl setuser ${p}-owner on >pw ~* +@all`,
       'acl setuser default nopass',
       `auth ${p}-owner pw`,
-      `raft session ${p}-client 7`,
+      `raft session ${p}-owned 7`,
       `incrby ${p}:owned 3`,
       'auth default any',
     ],
     probes: (p) => ({
       [`retry of ${p}-owner`]: [
         `auth ${p}-owner pw`,
-        `raft session ${p}-client 7`,
+        `raft session ${p}-owned 7`,
         `incrby ${p}:owned 3`,
       ],
     }),

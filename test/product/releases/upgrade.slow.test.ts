@@ -9,6 +9,7 @@ import { type TestContext, test } from 'node:test';
 import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
 import { missingOn, WriteLoad } from '../../helpers/load.js';
 import { temporaryFolder } from '../../helpers/resources.js';
+import { TestClient } from '../../node/server/test-client.js';
 import { releaseBuild } from './release-build.js';
 
 const numbers = [1, 2, 3];
@@ -155,4 +156,19 @@ test('a node upgraded from release 7d4de23 rejoins even if all other voters were
   for (const number of [1, 2]) await cluster.stop(number);
   cluster.run(3, 'new');
   await nodes.waitForReply(3, 'hello', 'get', 'greeting');
+});
+
+test("a user's forwarded write runs once at each step of an upgrade from release 1bd065a, wherever it is retried", async (t) => {
+  const cluster = await MixedCluster.start(t, '1bd065a', '-follower', 'proxy');
+  const { nodes } = cluster;
+  await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s', '~*', '+@all');
+  for (const [at, upgraded] of [3, 2, 1].entries()) {
+    await cluster.replace(upgraded, 'new');
+    const [leader, one, two] = await nodes.roles();
+    for (const number of [two, two, one, leader]) {
+      const client = await TestClient.connect(t, nodes.respPort(number));
+      client.send('auth app s', `raft session till ${at}`, 'incr n');
+      assert.deepEqual(await client.values(3), ['+OK', '+OK', at + 1]);
+    }
+  }
 });

@@ -1,4 +1,4 @@
-/** The warning that an ACL rule overrides the configured password. Nodes emit it, and the programs that start them repeat it. */
+/** The warnings that an ACL rule conflicts with the configured password. Nodes emit them, and the programs that start nodes repeat them. */
 
 import type { ClusterEvent } from './events.js';
 
@@ -7,8 +7,13 @@ const start = 'an ACL rule overrides the configured password';
 /** The command that ends the override. */
 export const endOverrideCommand = 'ACL SETUSER default configpass';
 
-/** What an ACL rule has put in place of the configured password. */
-export type PasswordOverride = keyof typeof effects;
+/** What an ACL rule has put in place of the configured password, or `ignored` for a `nopass` from before rule set 5. */
+export type PasswordOverride = keyof typeof effects | 'ignored';
+
+const ignoredWarning =
+  "the default user's nopass is ignored, because it was stored under the rules of an earlier release and may be " +
+  'unintended; once all nodes are upgraded, send ACL SETUSER default nopass to admit clients without a password, or ' +
+  `${endOverrideCommand} to keep the configured one`;
 
 const effects = {
   open: 'clients need no password',
@@ -17,6 +22,7 @@ const effects = {
 };
 
 export function passwordOverrideWarning(override: PasswordOverride): string {
+  if (override === 'ignored') return ignoredWarning;
   const send = override === 'locked' ? 'have another user send' : 'send';
   const advice = `check that every node has a configured password, and ${send} ${endOverrideCommand}`;
   return `${start}, so ${effects[override]}; to end this, ${advice}`;
@@ -25,7 +31,9 @@ export function passwordOverrideWarning(override: PasswordOverride): string {
 /** Returns the latest such warning among a cluster's events, or null. */
 export function findPasswordOverride(events: readonly ClusterEvent[]): string | null {
   const text = events.findLast(
-    (each) => each.event === 'warned' && each.text.includes(start),
+    (each) =>
+      each.event === 'warned' && [start, ignoredWarning].some((part) => each.text.includes(part)),
   )?.text;
+  if (text?.includes(ignoredWarning)) return ignoredWarning;
   return text?.slice(text.indexOf(start)) ?? null;
 }

@@ -18,7 +18,7 @@ import { encodeDigits, listItems, type SnapshotItem, textItem } from './store-sn
  * Encodes the ACL users: how many were ever created, the nodes' secret for forwarding commands, and the count. Per
  * user: name, creation number, `on` and `nopass` (1 or 0), passwords, the number of extra selectors, the root selector,
  * and the extra ones. A selector is three count-prefixed lists: commands, keys and channels. With `hasOpenByRule`, the flag
- * `isOpenByRule` follows `nopass`.
+ * `isOpenByRule` follows `nopass`, and is empty if absent.
  */
 export function userItems(users: Users, hasOpenByRule: boolean): Iterable<SnapshotItem> {
   // User objects are immutable, so they can be serialized lazily while later entries are applied.
@@ -35,7 +35,8 @@ function* itemsOf(
   for (const user of all) {
     yield textItem(user.name);
     yield [user.birth, Number(user.isOn), Number(user.isOpen)].map(encodeDigits);
-    if (hasOpenByRule) yield [encodeDigits(user.isOpenByRule ? 1 : 0)];
+    if (hasOpenByRule)
+      yield textItem(user.isOpenByRule === undefined ? '' : `${Number(user.isOpenByRule)}`);
     yield* listItems(user.passwords);
     yield [encodeDigits(user.selectors.length)];
     for (const { commands, keys, channels } of [user, ...user.selectors])
@@ -57,14 +58,14 @@ function* restoreUser(hasOpenByRule: boolean): Restoration<User> {
   const birth = parseDigits(yield);
   const isOn = parseFlag(yield);
   const isOpen = parseFlag(yield);
-  const isOpenByRule = hasOpenByRule && parseFlag(yield);
+  const openByRule = hasOpenByRule ? yield : '';
   const passwords = yield* restoreTexts();
   const count = parseDigits(yield);
   const own = yield* restoreSelector();
   const selectors: Selector[] = [];
   while (selectors.length < count) selectors.push(yield* restoreSelector());
   const user = { ...own, name, birth, isOn, isOpen, passwords, selectors };
-  return isOpenByRule ? { ...user, isOpenByRule } : user;
+  return openByRule === '' ? user : { ...user, isOpenByRule: parseFlag(openByRule) };
 }
 
 function* restoreSelector(): Restoration<Selector> {

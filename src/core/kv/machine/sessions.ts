@@ -16,6 +16,9 @@ export const sessionIdBytesMax = 256;
 export const keptReplyBytesMax = 8 * 1024;
 
 const staleSerialReply = errorReply('ERR stale session serial');
+const replyOfOtherUser = errorReply(
+  'ERR another user has already run a command with this session serial, and only that user gets its reply',
+);
 const replyNotKept = errorReply(
   'ERR the command ran exactly once, but its reply was too long to keep',
 );
@@ -30,7 +33,7 @@ export interface SessionSerial {
   readonly owner?: number;
 }
 
-/** The latest command of a session and its reply. It has no `owner` if it was last used before rule set 5. */
+/** The latest command of a session and its reply. It has no `owner` if that command ran before rule set 5. */
 export interface Session extends SessionSerial {
   readonly reply: Reply;
   /** When the session was last used, in ms on the replicated clock. */
@@ -39,14 +42,14 @@ export interface Session extends SessionSerial {
 
 /**
  * Remembers the latest command of each session. A command that is applied a second time gets the
- * first reply and changes nothing.
+ * first reply and changes nothing. All users share the ids, because a client may retry under another user.
  *
  * This holds while the session is known: for sessionTtlMs after its last use, and while fewer
  * than `countMax` other sessions have been used since. After that, a retry would start a new session
  * and run the command again. A client must therefore stop retrying before its session is forgotten.
  */
 export class Sessions {
-  /** Sessions by `keyOf`, least recently used first. The clock never goes back, so this is also `lastUsedMs` order. */
+  /** Sessions by id, least recently used first. The clock never goes back, so this is also `lastUsedMs` order. */
   readonly #sessions = new Map<ByteString, Session>();
   /** The maximum number of sessions. It affects replies, so it must be the same on all nodes. */
   readonly countMax: number;
@@ -59,8 +62,8 @@ export class Sessions {
     return this.#sessions.size;
   }
 
-  has(id: ByteString, owner = 0): boolean {
-    return this.#sessions.has(keyOf(id, owner));
+  has(id: ByteString): boolean {
+    return this.#sessions.has(id);
   }
 
   /** Returns the sessions, the least recently used first. */
@@ -76,7 +79,7 @@ export class Sessions {
   #expireOldest(logTimeMs: number, forgotten?: Session[]): void {
     for (const session of this.#sessions.values()) {
       if (logTimeMs - session.lastUsedMs < sessionTtlMs) return;
-      this.#sessions.delete(keyOf(session.id, session.owner));
+      this.#sessions.delete(session.id);
       forgotten?.push(session);
     }
   }
@@ -89,42 +92,40 @@ export class Sessions {
 
   /**
    * Deduplicates a client's command: calls `run` only if the serial number is higher than the session's latest. The
-   * same number gets the cached reply, and a lower one gets an error. With `hasOwners`, each user has separate sessions.
+   * same number gets the cached reply, and a lower one gets an error. With `hasOwners`, only the user that
+   * ran the command gets the cached reply.
    */
-  runOnce(
-    { id, serial, owner = 0 }: SessionSerial,
-    logTimeMs: number,
-    run: () => Reply,
-    hasOwners = false,
-  ): Reply {
-    const known = hasOwners ? this.#findFor(owner, id) : this.#sessions.get(id);
-    const isNew = known === undefined || serial > known.serial;
-    const reply = isNew ? run() : known.reply;
+  runOnce(session: SessionSerial, logTimeMs: number, run: () => Reply, hasOwners = false): Reply {
+    const { serial, owner = 0 } = session;
+    const id = owner === 0 ? session.id : this.#storedId(session.id, owner);
+    const known = this.#sessions.get(id);
+    if (known && serial <= known.serial) {
+      this.recordUse({ ...known, lastUsedMs: logTimeMs });
+      if (serial < known.serial) return staleSerialReply;
+      // A reply from before rule set 5 may be anyone's.
+      return (known.owner ?? owner) === owner ? known.reply : replyOfOtherUser;
+    }
+    const reply = run();
     // A blocked command such as BLPOP has changed nothing. Do not record it, so that its retry runs.
-    if (isNew && reply.type === 'null' && reply.wait) return reply;
-    const latest = isNew ? serial : known.serial;
-    const kept = isNew ? replyToKeep(reply) : reply;
+    if (reply.type === 'null' && reply.wait) return reply;
+    const kept = replyToKeep(reply);
     this.recordUse(
       hasOwners
-        ? { id, serial: latest, reply: kept, lastUsedMs: logTimeMs, owner }
-        : { id, serial: latest, reply: kept, lastUsedMs: logTimeMs },
+        ? { id, serial, reply: kept, lastUsedMs: logTimeMs, owner }
+        : { id, serial, reply: kept, lastUsedMs: logTimeMs },
     );
-    return serial === latest ? reply : staleSerialReply;
+    return reply;
   }
 
-  /** A session without an owner may be anyone's, and a retry must not run twice because of an upgrade. */
-  #findFor(owner: number, id: ByteString): Session | undefined {
-    const own = this.#sessions.get(keyOf(id, owner));
-    if (own || owner === 0) return own;
-    const older = this.#sessions.get(id);
-    return older?.owner === undefined ? older : undefined;
+  #storedId(id: ByteString, owner: number): ByteString {
+    const separate = separateSessionId(id, owner);
+    return this.#sessions.get(separate)?.owner === owner ? separate : id;
   }
 
   /** Stores a session as the most recently used one, and forgets the oldest beyond `countMax`. */
   recordUse(session: Session): void {
-    const key = keyOf(session.id, session.owner);
-    this.#sessions.delete(key);
-    this.#sessions.set(key, session);
+    this.#sessions.delete(session.id);
+    this.#sessions.set(session.id, session);
     if (this.#sessions.size > this.countMax) this.#evictOldest();
   }
 
@@ -135,9 +136,12 @@ export class Sessions {
   }
 }
 
-/** No id can imitate another user's key, because ids consist of bytes and the separator is not a byte. */
-function keyOf(id: ByteString, owner = 0): string {
-  return owner === 0 ? id : `${owner}\u0100${id}`;
+/**
+ * In entry version 8 and snapshot version 11, which no release writes, two users may have sessions with the same id.
+ * Returns the id that keeps such a session apart.
+ */
+export function separateSessionId(id: ByteString, owner = 0): ByteString {
+  return owner === 0 ? id : `${id}\0${owner}`.slice(-sessionIdBytesMax);
 }
 
 /** Returns the reply to cache in a session. Truncates a long status or error, and replaces other oversized replies. */

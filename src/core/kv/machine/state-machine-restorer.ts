@@ -31,7 +31,13 @@ import { Stream } from '../values/stream.js';
 import { CommandParts } from './command-parts.js';
 import { readGroup } from './key-groups.js';
 import { restoreUsers } from './saved-users.js';
-import { replyToKeep, Sessions, sessionIdBytesMax, sessionsMax } from './sessions.js';
+import {
+  replyToKeep,
+  Sessions,
+  separateSessionId,
+  sessionIdBytesMax,
+  sessionsMax,
+} from './sessions.js';
 import { StateMachine } from './state-machine.js';
 import {
   snapshotFormatVersion,
@@ -42,6 +48,7 @@ import {
   snapshotFormatVersionWithRuleSet,
   snapshotFormatVersionWithScripts,
   snapshotFormatVersionWithShards,
+  snapshotFormatVersionWithSharedIds,
   snapshotFormatVersionWithTypes,
   snapshotFormatVersionWithUsers,
 } from './state-machine-snapshot.js';
@@ -89,7 +96,7 @@ function* restoreMachine(
 ): Restoration<StateMachine> {
   const version = parseDigits(yield);
   checkSnapshot(version >= snapshotFormatVersion, 'it has no format version');
-  if (version > snapshotFormatVersionWithOwners)
+  if (version > snapshotFormatVersionWithSharedIds)
     throw newerVersion(`the snapshot of the keys has format version ${version}`);
   const rules = yield* restoreRuleSet(version, ruleSets);
   const logTimeMs = parseDigits(yield);
@@ -188,8 +195,10 @@ function* restoreSessions(
     checkSnapshot(reply !== null, 'the reply of a session is invalid');
     const ownerText = version >= snapshotFormatVersionWithOwners ? yield : '';
     const owned = ownerText === '' ? {} : { owner: parseDigits(ownerText) };
-    checkSnapshot(!sessions.has(id, owned.owner), 'a session id is repeated');
-    sessions.recordUse({ id, serial, reply: replyToKeep(reply), lastUsedMs, ...owned });
+    const storedId =
+      version === snapshotFormatVersionWithOwners ? separateSessionId(id, owned.owner) : id;
+    checkSnapshot(!sessions.has(storedId), 'a session id is repeated');
+    sessions.recordUse({ id: storedId, serial, reply: replyToKeep(reply), lastUsedMs, ...owned });
   }
   return sessions;
 }

@@ -23,7 +23,8 @@ export const restoringRules = ['reset', ...initialRules, configuredPasswordRule]
 
 /**
  * True unless an ACL rule has overridden the configured password. Before rule set 5, `nopass` may have been copied from a
- * node without a password, so it does not count as an override.
+ * node without a password, so it does not count as an override. An old log entry shows which it was, but an old snapshot does
+ * not, and nodes must agree whichever of the two they start from.
  */
 export function usesConfiguredPassword({ isOpen, isOpenByRule }: User): boolean {
   return isOpen && !isOpenByRule;
@@ -48,7 +49,7 @@ export function defaultUserWith(
 ): User {
   const passwordRules = password.match(/\([^)]*\)|\S+/g) ?? [];
   if (keepsConfiguredPassword) {
-    const first = stored ?? { ...initialDefaultUser, birth };
+    const first = stored ?? { ...initialDefaultUser, birth, isOpenByRule: false };
     return rules.reduce((user, rule) => withDefaultRule(user, rule, passwordRules), first);
   }
   const copied = () =>
@@ -59,10 +60,10 @@ export function defaultUserWith(
 function withDefaultRule(user: User, rule: ByteString, passwordRules: readonly ByteString[]): User {
   const word = rule.toLowerCase();
   const { isOpenByRule, ...unmarked } = user;
-  if (word === configuredPasswordRule) return withRule(unmarked, 'nopass');
-  if (word === 'nopass') return { ...withRule(user, rule), isOpenByRule: true };
+  if (word === 'nopass' || word === configuredPasswordRule)
+    return { ...withRule(user, 'nopass'), isOpenByRule: word === 'nopass' };
   // As in Redis, adding or removing one password starts from the passwords that work now.
   const startsFromConfigured = /^[#!]/.test(rule) && usesConfiguredPassword(user);
   const changed = [...(startsFromConfigured ? passwordRules : []), rule].reduce(withRule, unmarked);
-  return isOpenByRule && changed.isOpen ? { ...changed, isOpenByRule } : changed;
+  return isOpenByRule !== undefined && changed.isOpen ? { ...changed, isOpenByRule } : changed;
 }

@@ -20,8 +20,11 @@ export interface User extends Selector {
   readonly isOn: boolean;
   /** True for `nopass`: any password is accepted. For the default user, see `usesConfiguredPassword`. */
   readonly isOpen: boolean;
-  /** Set if an ACL rule has given the default user `nopass`, which then overrides the configured password. */
-  readonly isOpenByRule?: true;
+  /**
+   * What `isOpen` means for the default user: true for the rule `nopass`, false for the configured password. Absent if
+   * `isOpen` dates from before rule set 5.
+   */
+  readonly isOpenByRule?: boolean;
   /** The SHA-256 hashes of the user's passwords, in hexadecimal. */
   readonly passwords: readonly string[];
   /** Additional selectors. A command is allowed if any one selector permits it with all its keys and channels. */

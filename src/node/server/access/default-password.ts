@@ -21,12 +21,13 @@ export function withPassword(stored: User | undefined, configured: Passwords): U
   return { ...user, isOpen: false, passwords: readingsOf(configured).map(sha256) };
 }
 
-/** Says what an ACL rule has put in place of the configured password. Null if there is no such rule or password. */
+/** Says how the stored default user conflicts with the configured password. Null if it does not. */
 export function overrideOf(
   stored: User | undefined,
   configured: Passwords,
 ): PasswordOverride | null {
-  if (!stored || configured.password === null || usesConfiguredPassword(stored)) return null;
+  if (!stored || configured.password === null) return null;
+  if (usesConfiguredPassword(stored)) return stored.isOpenByRule === undefined ? 'ignored' : null;
   if (stored.isOpen) return 'open';
   return stored.passwords.length > 0 ? 'otherPasswords' : 'locked';
 }

@@ -117,7 +117,7 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
         details:
           `Choose an \`id\` of at most ${sessionIdBytesMax} bytes for each client, and increase \`serial\` with each ` +
           'write. To retry after a lost connection or `UNCERTAIN`, send the same id, serial and write again. ' +
-          'Each ACL user has separate sessions.',
+          'Only the ACL user that ran the write gets its reply again.',
       },
       isAdmin: false,
       run: setSession,
@@ -270,11 +270,15 @@ const serialPattern = /^[0-9]{1,15}$/;
 
 /**
  * RAFT SESSION id serial: makes the next command of this connection, if a write, exactly-once. A node that forwards the
- * write adds the creation number of its client's user.
+ * write adds the creation number of its client's user, and may then repeat the command without it, for older releases.
  */
-function setSession({ connection }: CommandContext, args: Args): Reply {
+function setSession({ connection, session }: CommandContext, args: Args): Reply {
   const { name, birth } = connection.client.login;
-  const [id = '', serial = '', owner = `${birth}`] = args;
+  const [
+    id = '',
+    serial = '',
+    owner = `${(session?.id === id ? session.owner : undefined) ?? birth}`,
+  ] = args;
   const argsMax = name === nodeUserName ? 3 : 2;
   const areNumbers = serialPattern.test(serial) && serialPattern.test(owner);
   const isValid = args.length <= argsMax && id !== '' && areNumbers;

@@ -146,9 +146,11 @@ export class Upstream implements TurnTaker {
   }
 
   #writeSession({ id, serial, owner }: SessionSerial): void {
-    // Before rule set 5, the leader may run a release that refuses the third argument.
-    const ownerWords = owner !== undefined && this.#hasSessionOwners ? [`${owner}`] : [];
-    this.#write(['raft', 'session', id, `${serial}`, ...ownerWords], false);
+    const words = ['raft', 'session', id, `${serial}`];
+    if (owner !== undefined) this.#write([...words, `${owner}`], false);
+    // Before rule set 5, the leader may run a release that refuses the owner, so the session is repeated without it.
+    // A newer leader keeps the owner, which it needs if this very write switches the rule set.
+    if (owner === undefined || !this.#hasSessionOwners) this.#write(words, false);
   }
 
   /** Makes the leader accept writes on this connection again after rejecting one. Call with no command in flight. */
