@@ -85,6 +85,7 @@ const recipes: Record<string, Record<string, Recipe>> = {
     'snapshot-10': { features: allFeatures.filter((name) => name !== 'owners'), hasBackup: true },
   },
   '35bb9e4': { 'snapshot-11': { features: [...untilUsers, 'owners'], hasBackup: true } },
+  '36c600c': { 'snapshot-12': { features: [...untilUsers, 'owners'], hasBackup: true } },
 };
 
 /** The operations that differ between `leto` and `leto-cluster`. */
