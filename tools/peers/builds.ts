@@ -17,7 +17,7 @@ export function buildIn(folder: string, name: string): Build {
   const require = createRequire(resolve(folder, 'package.json'));
   return {
     name,
-    programFile: require.resolve('./bin/leto-cluster.js'),
+    programFile: resolve(folder, 'bin/leto-cluster.js'),
     libraryUrl: pathToFileURL(require.resolve('leto-cluster')).href,
   };
 }

@@ -21,7 +21,7 @@ const update = 'UPDATE_SURFACE=1 npm test -- releases/surface';
 
 /**
  * For each release, the parts of its public API that the later release eeee35a broke, and that are therefore not
- * checked. CHANGELOG.md lists each under "Breaking".
+ * checked. docs/operating/upgrade.md lists each.
  */
 const contradicted: Readonly<Record<string, RegExp>> = {
   '7d4de23': /\.reason is (no longer )?string$|\.event is "(clientCame|clientLeft|peerMet)"$/,
