@@ -47,6 +47,7 @@ differences:
   times can have [units](verbs.md#sizes-and-times).
 - \`password\` is the password itself, and \`tls\` holds PEM texts instead of file names.
 - \`signal\` takes an \`AbortSignal\` that closes the cluster. It has no flag.
+- \`appendfsync\` is [a setting of the engine \`sentinel\`](../guides/sentinel.md#redis-settings). It has no flag.
 
 ${sections.join('\n\n')}
 `;

@@ -213,7 +213,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   }
 
   /**
-   * @internal Undoes every ACL rule of the default user. It acts as the owner of the nodes, because no client may be able
+   * @internal Restores the default user's access. It acts as the owner of the nodes, because no client may be able
    * to log in any more. Resolves with false if it must be tried again, for example for lack of a leader.
    */
   async restoreDefaultUser(): Promise<boolean> {

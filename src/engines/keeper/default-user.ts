@@ -12,7 +12,7 @@ const attemptsMax = 3;
 
 /** The user comes first, because it may lack the permission for CONFIG. */
 const restoringCommands = [
-  'ACL SETUSER default on nopass clearselectors allkeys allchannels allcommands'.split(' '),
+  'ACL SETUSER default on nopass allkeys allchannels allcommands'.split(' '),
   ['CONFIG', 'SET', 'requirepass', ''],
 ];
 

@@ -4,7 +4,7 @@
  */
 
 import type { Redis, RedisOptions } from 'ioredis';
-import { badOption, type LetoError } from '../../core/base/index.js';
+import { badOption, LetoError } from '../../core/base/index.js';
 import {
   type AnswerTo,
   type Biography,
@@ -62,6 +62,7 @@ export interface LeaderWaitOptions extends WaitOptions {
 export class Cluster extends DeprecatedMethods {
   readonly #cluster: TestCluster;
   readonly #replyFaults: ReplyFaults;
+  readonly #isRelayOld: boolean;
   readonly #faultWarnings: FaultWarnings;
   readonly #access: ClientAccess;
   readonly #clients: FollowingClients;
@@ -73,13 +74,14 @@ export class Cluster extends DeprecatedMethods {
   /** @internal */
   constructor(
     cluster: TestCluster,
-    { access, follower }: ClientSettings,
+    { access, follower, faultAddress }: ClientSettings,
     replyFaults: ReplyFaults,
   ) {
     super(cluster);
     this.#cluster = cluster;
     this.#access = access;
     this.#replyFaults = replyFaults;
+    this.#isRelayOld = Boolean(faultAddress && !faultAddress.knowsConsumers);
     this.#faultWarnings = new FaultWarnings(cluster.board, access);
     this.#clients = new FollowingClients(
       cluster.board,
@@ -194,10 +196,11 @@ export class Cluster extends DeprecatedMethods {
    * - The cluster was reset or closed before a reply was lost. The promise then rejects.
    * - A fault without `command` hit a read, or it hit a client from `cluster.client()` although the cluster has a
    *   primary port.
+   * - A fault without `consumer` names a blocking command, and one that was already waiting got its item.
    * - The fault hit a pop that found no item, or a conditional write such as `SET NX` that was refused. A script or
    *   another command that happens to change nothing causes no warning.
    * @throws {LetoError} LETO_BAD_OPTION when there is neither a `client()` nor a primary port, or when the fault is
-   * aimed and the primary port has TLS
+   * aimed and the primary port has TLS; LETO_DATA_FOREIGN for `consumer` if release 0.4.0 serves the primary port
    * @example const lost = cluster.loseNextReply({ command: 'incr', key: 'visits' });
    * await cluster.client().incr('visits');
    * console.log(await lost); // [ 'incr', 'visits' ]
@@ -212,6 +215,11 @@ export class Cluster extends DeprecatedMethods {
     if (primaryPort && this.#access.tls && (aim.commands || aim.key !== null))
       throw badOption(
         'the primary port cannot read commands under TLS; leave out command and key, or tls',
+      );
+    if (aim.consumer && this.#isRelayOld)
+      throw new LetoError(
+        'LETO_DATA_FOREIGN',
+        'the cluster runs an older release, which lacks the option consumer; restart the cluster',
       );
     const fault = { aim, place: placeOfCaller(this.loseNextReply) };
     const hit = loseReply(this.#replyFaults, this.#cluster.board, fault, this.#faultWarnings);
@@ -333,10 +341,13 @@ export class Cluster extends DeprecatedMethods {
 
   /**
    * Prepares the cluster for the next test: ends all faults, restarts the dead nodes, deletes all keys, and waits until
-   * the cluster is ready. It also ends a CLIENT PAUSE, and undoes every ACL rule of the default user. The members,
+   * the cluster is ready. It also ends a CLIENT PAUSE, and restores all permissions of the default user. The members,
    * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node takes a snapshot, so that
    * a later restart does not replay earlier tests; `log()` still lists their recent entries. It warns if another
    * process is connected through `connectCluster`.
+   *
+   * A password that was added to the default user stays. If ACL rules have removed the configured password, or set one
+   * on a cluster without any, the user gets the configured login back. A user that is `off` is turned on.
    *
    * On the engine `sentinel`, it restarts a Redis server that it can no longer use, and that server forgets whatever
    * Redis does not save.

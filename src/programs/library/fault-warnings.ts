@@ -1,7 +1,12 @@
 /** Warns when `loseNextReply` cannot hit, or has not hit, what a test probably meant. That test could pass untested. */
 
 import { type ClientAccess, leaderOf } from '../../core/control/index.js';
-import type { Aim, Board, FaultEnd } from '../../engines/cluster/index.js';
+import {
+  type Aim,
+  type Board,
+  type FaultEnd,
+  namesBlockingCommand,
+} from '../../engines/cluster/index.js';
 import { itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
 import { answerMsMax, withConnection } from './node-connection.js';
 
@@ -15,8 +20,8 @@ type CommandKind = 'unknown' | 'read' | 'other';
 
 const howToAim =
   "name the command that you mean, as in loseNextReply({ command: 'incrby', key: 'balance' })";
-const howToWait =
-  "arm the fault once the command can succeed, or name a blocking command, as in loseNextReply({ command: 'brpop' })";
+const howToLoseItem = "to lose a consumer's item, pass its command and consumer: true";
+const howToWait = `arm the fault once the command can succeed, or, ${howToLoseItem}`;
 
 /** How many connections of `client()` are remembered. A hit may be reported after its connection has closed. */
 const ownPortsMax = 1000;
@@ -53,9 +58,14 @@ export class FaultWarnings {
   }
 
   async checkEnd({ aim, place }: ArmedFault, end: FaultEnd): Promise<void> {
-    const { hit, didNothing, clientPort = 0 } = end;
+    const { hit, didNothing, missedWaiting, clientPort = 0 } = end;
     // The caller may never look at the rejection of its promise.
-    if (!Array.isArray(hit)) return warn(place, `lost no reply before the cluster was ${hit}`);
+    if (!Array.isArray(hit)) {
+      const advice = namesBlockingCommand(aim) && !aim.consumer ? `; ${howToLoseItem}` : '';
+      return warn(place, `lost no reply before the cluster was ${hit}${advice}`);
+    }
+    if (missedWaiting)
+      return warn(place, `passed over a command that was already waiting; ${howToLoseItem}`);
     const [name = 'a command'] = hit;
     if (aim.commands === null && this.#ownPorts.has(clientPort))
       return warn(

@@ -61,7 +61,7 @@ export function leaderConnector(
     /** Goes through the primary port if there is one, so that a lost reply can hit this client like any other. */
     #open(leader: NodeView): Socket {
       const port = board.view.primaryPort;
-      if (!port) return connectToLeader(board, leader, (socket) => this.#secure(socket));
+      if (!port) return connectToLeader(board, leader, { wrap: (socket) => this.#secure(socket) });
       const tcp = connect({ host: leader.host, port, noDelay: true }).unref();
       return this.#secure(tcp.once('connect', () => hooks.onRelayed(tcp.localPort ?? 0)));
     }

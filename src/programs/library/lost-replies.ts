@@ -15,11 +15,10 @@ import type { ArmedFault, FaultWarnings } from './fault-warnings.js';
 import { awaitBeforeExit } from './open-clusters.js';
 import { optionComplaint } from './option-checks.js';
 
-/** Which command loses its reply. With both options, it must fit both. */
+/** Which command loses its reply. It must fit all the options that you give. */
 export interface LoseReplyOptions {
   /**
-   * The command's name in any letter case, or a list of names such as `['eval', 'evalsha']`. A blocking command that is
-   * named here is hit even if it is already waiting, but not if it ends without an item.
+   * The command's name in any letter case, or a list of names such as `['eval', 'evalsha']`.
    *
    * If you omit `command`, any command matches, except those that only set up a connection or a transaction, such as
    * HELLO, PING, SELECT and WATCH. A read matches too, so a GET that comes before the write uses up the fault.
@@ -27,6 +26,11 @@ export interface LoseReplyOptions {
   readonly command?: string | readonly string[];
   /** One of the command's keys, in full: with the client's `keyPrefix`, if it has one. */
   readonly key?: string;
+  /**
+   * Loses the next item that `command` fetches: a blocking command such as BRPOP is hit even if it is already waiting,
+   * and a reply that is null, an empty list or a stream without entries passes. It needs `command`.
+   */
+  readonly consumer?: boolean;
 }
 
 /** How long news of a hit may be on its way, as after `spawnSync`. An ignored fault delays the exit by this much. */
@@ -39,6 +43,7 @@ const checks = {
     v.union([commandName, v.pipe(v.array(commandName), v.nonEmpty(nameMessage))], nameMessage),
   ),
   key: v.optional(v.string('a string')),
+  consumer: v.optional(v.boolean('true or false')),
 };
 const schema = v.strictObject(checks, 'an object');
 
@@ -61,9 +66,11 @@ export async function replyFaultsOf(cluster: {
 export function toAim(options: LoseReplyOptions): Aim {
   const result = v.safeParse(schema, options);
   if (!result.success) throw badOption(optionComplaint(result.issues[0], Object.keys(checks)));
-  const { command, key = null } = result.output;
+  const { command, key = null, consumer = false } = result.output;
+  if (consumer && command === undefined)
+    throw badOption("consumer needs command, as in { command: 'brpop', consumer: true }");
   const commands = command === undefined ? null : [command].flat().map((one) => one.toLowerCase());
-  return { commands, key };
+  return { commands, key, consumer };
 }
 
 /** Arms a fault. The promise may be ignored, even if it rejects. */

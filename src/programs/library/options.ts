@@ -43,6 +43,7 @@ const checks = {
   transport: oneOf(...transportKinds),
   dataDir: v.nullable(text),
   flush: flag,
+  appendfsync: oneOf('always', 'no'),
   follower: oneOf(...followerModes),
   masterName: v.nullable(text),
   notifyKeyspaceEvents: v.string("a string of Redis's letters, such as 'Ex'"),

@@ -249,3 +249,11 @@ for (const [options, message] of refusals) {
     });
   });
 }
+
+test('appendfsync is refused on the engine raft, and with a value other than always or no', () => {
+  assert.throws(() => planCluster({ appendfsync: 'no' }), /only the engine sentinel/);
+  assert.throws(
+    () => planCluster({ engine: 'sentinel', appendfsync: 'everysec' as never }),
+    /always/,
+  );
+});

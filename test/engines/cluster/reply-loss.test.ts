@@ -13,6 +13,7 @@ import { fakeRedis, replyOf } from './fakes.js';
 
 const any: Aim = { commands: null, key: null };
 const named = (...commands: string[]): Aim => ({ commands, key: null });
+const consumer = (command: string): Aim => ({ ...named(command), consumer: true });
 const onKey = (key: string): Aim => ({ commands: null, key });
 const refusal = new Error('ERR no');
 
@@ -56,7 +57,10 @@ const exchanges: readonly (readonly [
   [named('lpop'), 'lpop a', [null], 'lpop a, in vain'],
   [any, 'zpopmin a', [[]], 'zpopmin a, in vain'],
   [any, 'blpop a 1', [null], 'blpop a 1, in vain'],
-  [named('blpop'), 'blpop a 1; blpop b 1', [null, ['b', 'x']], 'blpop b 1'],
+  [named('blpop'), 'blpop a 1', [null], 'blpop a 1, in vain'],
+  [consumer('lpop'), 'lpop a; lpop b', [null, 'x'], 'lpop b'],
+  [consumer('eval'), 'eval a 0; eval b 0; eval c 0', [null, [], 0], 'eval c 0'],
+  [consumer('blpop'), 'blpop a 1; blpop b 1', [null, ['b', 'x']], 'blpop b 1'],
   [any, 'xread streams s 0', [[['s', []]]], 'xread streams s 0, in vain'],
   [any, 'xread streams s 0', [[['s', [['1-0', []]]]]], 'xread streams s 0'],
   [any, 'multi; incr a; incr b; exec', [...queued, [refusal, 1]], 'incr b'],
@@ -77,14 +81,15 @@ test('a fault hits the first command that fits its aim and takes effect, and kno
   }
 });
 
-test('a command that was sent before the fault is hit only if it blocks, and the fault names it', async () => {
+test('a command that was sent before the fault is hit only if it blocks, and the fault names it as a consumer', async () => {
   for (const [aim, command, isHit] of [
-    [named('brpop'), 'brpop a 0', true],
+    [consumer('brpop'), 'brpop a 0', true],
+    [named('brpop'), 'brpop a 0', false],
     [any, 'brpop a 0', false],
-    [named('blpop'), 'brpop a 0', false],
-    [named('rpop'), 'rpop a 2', false],
-    [named('xread'), 'xread BLOCK 0 streams a 0', true],
-    [named('xread'), 'xread streams a 0', false],
+    [consumer('blpop'), 'brpop a 0', false],
+    [consumer('rpop'), 'rpop a 2', false],
+    [consumer('xread'), 'xread BLOCK 0 streams a 0', true],
+    [consumer('xread'), 'xread streams a 0', false],
   ] as const) {
     const { loss, send, reply, outcome } = tapped();
     send(command);
@@ -104,6 +109,15 @@ test('a pipeline is answered completely or not at all, except while one of its c
   assert.equal(tap.isMidCommand, false);
   tap.sent(Buffer.from('*1\r\n$4\r\nPI'));
   assert.equal(tap.isMidCommand, true);
+});
+
+test('a pipeline that ends with WAIT is held back only while one of its replies may be lost', () => {
+  const { loss, send, reply } = tapped();
+  send('incr a; wait 1 0');
+  assert.deepEqual([1, 2].map(reply), [':1\r\n', ':2\r\n']);
+  void loss.arm(named('del'));
+  send('incr a; del a; wait 1 0');
+  assert.deepEqual([1, 2, 3].map(reply), ['', '', '']);
 });
 
 test("a subscriber's confirmations and messages are not taken for the replies to its later commands", () => {

@@ -83,7 +83,8 @@ class Run {
     else if (step === 'join') await this.#join();
     else if (step === 'reset') {
       await subject.reset?.();
-      Object.assign(model, { isOn: true, override: null });
+      model.isOn = true;
+      if (model.override === 'nopass' || !model.admits(model.configured)) model.override = null;
     } else {
       await subject[step as 'start' | 'reload' | 'restore']?.(password);
       model.configured = password;

@@ -200,7 +200,7 @@ async function untilBlocked(redis: Redis): Promise<void> {
 
 for (const protocol of [2, 3] as const)
   check(
-    `in RESP${protocol}, a fault that names a blocking command hits one that already waits, and none that ends empty`,
+    `in RESP${protocol}, a fault with \`consumer\` hits a blocking command that already waits, and none that ends empty`,
     async (open, cluster) => {
       const producer = open();
       for (const [produce, lines] of Object.entries(consumers))
@@ -211,7 +211,7 @@ for (const protocol of [2, 3] as const)
           const [waiting, other] = [open({ protocol, ...noRetry }), open({ protocol, ...noRetry })];
           const failed = assert.rejects(send(waiting, line), closed, line);
           await untilBlocked(producer);
-          const lost = cluster.loseNextReply({ command, key: 'jobs' });
+          const lost = cluster.loseNextReply({ command, key: 'jobs', consumer: true });
           assert.equal(await send(other, line, 0.01), null, line);
           if (command === 'xreadgroup') await send(other, line.replace('>', '0'));
           if (command === 'brpop') await other.multi().brpop('jobs', 0).set('a', 1).exec();
@@ -221,6 +221,38 @@ for (const protocol of [2, 3] as const)
         }
     },
   );
+
+check(
+  'a fault without `consumer` hits a named command that ends empty, and warns',
+  async (open, cluster, warnings) => {
+    const redis = open();
+    await send(redis, 'xgroup create s g $ mkstream');
+    const lines = ['brpop q 0.01', 'xread streams s 0', 'xreadgroup group g me streams s >'];
+    for (const line of lines) {
+      const [command = ''] = line.split(' ');
+      const lost = cluster.loseNextReply({ command });
+      await assert.rejects(send(open(noRetry), line), closed);
+      assert.equal((await lost).join(' '), line);
+    }
+    await until(() => warnings.length === lines.length);
+    for (const text of warnings) assert.match(text, /found no item.*consumer: true/);
+  },
+);
+
+check(
+  'a fault without `consumer` passes over a named command that already waits, and warns',
+  async (open, cluster, warnings) => {
+    const [consumer, producer] = [open(), open()];
+    const first = consumer.brpop('jobs', 0);
+    await untilBlocked(producer);
+    const lost = cluster.loseNextReply({ command: 'brpop' });
+    await producer.lpush('jobs', 'a', 'b', 'c');
+    assert.deepEqual(await first, ['jobs', 'a']);
+    assert.deepEqual(await consumer.brpop('jobs', 0), ['jobs', 'c']);
+    await lost;
+    await until(() => /already waiting.*consumer: true/.test(String(warnings)));
+  },
+);
 
 check(
   'a fault without `command` passes over a BRPOP that already waits',
@@ -334,6 +366,8 @@ test('loseNextReply() throws on invalid options, and its promise rejects if the 
     [{ comand: 'incr' }, /no option comand; the nearest is command/],
     [{ command: 'incr a' }, /it must be a command's name/],
     [{ command: [] }, /it must be a command's name/],
+    [{ consumer: true }, /consumer needs command/],
+    [{ command: 'rpop', consumer: 1 }, /it must be true or false/],
     [{ key: 1 }, /key is 1; it must be a string/],
     ['incr', /it must be an object/],
   ] as const)

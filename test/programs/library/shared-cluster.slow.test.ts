@@ -258,7 +258,7 @@ test("loseNextReply() drops the reply to another process's command even while th
   assert.deepEqual(await program.run('ps', '--json'), before);
 });
 
-const lockouts = ['-@dangerous', '-@all', 'off', '>changed', 'reset'];
+const lockouts = ['-@dangerous', '-@all', 'off', 'resetpass >changed', 'nopass', 'reset'];
 
 for (const [engine, options] of [
   ['raft', { password: 'sesame' }],
@@ -282,13 +282,33 @@ for (const [engine, options] of [
     for (const [at, rule] of lockouts.entries()) {
       const client = owner.client();
       await client.set('a', 'b');
-      await client.acl('SETUSER', 'default', rule);
+      await client.acl('SETUSER', 'default', ...rule.split(' '));
       client.disconnect();
       await (at % 2 === 0 ? connected : owner).reset();
       assert.deepEqual(await describeUsers(), before, rule);
       assert.equal(await owner.client().get('a'), null, rule);
     }
   });
+
+test('reset() keeps a password and a selector that were added to the default user', async (t) => {
+  const cluster = await start(t, { nodes: 1, password: 'first' });
+  await cluster.client().acl('SETUSER', 'default', '>added', '(~a +get)');
+  const before = await cluster.client().acl('LIST');
+  for (const rule of ['on', '-set', '-@all', 'off']) {
+    await cluster.client().acl('SETUSER', 'default', rule);
+    await cluster.reset();
+    const client = await TestClient.connect(t, cluster.node('n1').port);
+    await client.check(['auth added', '+OK'], ['set a 1', '+OK']);
+    assert.deepEqual(await cluster.client().acl('LIST'), before);
+  }
+});
+
+test("on the engine sentinel, client() connects to the leader's TCP port", { skip }, async (t) => {
+  const cluster = await start(t, { engine: 'sentinel', nodes: 1 });
+  const client = cluster.client();
+  await client.ping();
+  assert.equal(client.stream.remotePort, (await cluster.leader()).port);
+});
 
 test('reset() restores a default user that Redis has saved in its config file', {
   skip,
@@ -317,12 +337,13 @@ test('reset() brings a Redis Sentinel cluster back to a healthy, empty state', {
   assert.equal(await client.get('a'), null);
 });
 
-test('on the engine sentinel, `flush: false` turns off the sync, and a killed server still keeps its writes', {
+test('on the engine sentinel, only `appendfsync` turns off the sync, and a killed server still keeps its writes', {
   skip,
 }, async (t) => {
   for (const [options, setting] of [
     [{}, 'always'],
-    [{ flush: false }, 'no'],
+    [{ flush: false }, 'always'],
+    [{ appendfsync: 'no' }, 'no'],
   ] as const) {
     const cluster = await start(t, { engine: 'sentinel', nodes: 1, primaryPort: 0, ...options });
     const client = cluster.client();

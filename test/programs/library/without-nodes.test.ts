@@ -91,6 +91,15 @@ test('URLs have the password and the scheme for TLS, and without a leader name a
     assert.throws(() => cluster.loseNextReply({ command }), /a command's name/);
 });
 
+test('loseNextReply() refuses `consumer` if the primary port is that of 0.4.0, which would ignore it', () => {
+  const { inner } = libraryOn({ ...clusterView(), primaryPort: 9 });
+  const settings = { ...inner.clientSettings, faultAddress: { port: 9, token: '' } };
+  const cluster = new Cluster(inner, settings, new ReplyLoss());
+  assert.throws(() => cluster.loseNextReply({ command: 'brpop', consumer: true }), {
+    code: 'LETO_DATA_FOREIGN',
+  });
+});
+
 test('a quorum is more than half of the voters, which run, follow the leader and can reach it', async () => {
   const oneDead = (...more: NodeView[]) => clusterView(nodeView('n3', { state: 'dead' }), ...more);
   await libraryOn(oneDead()).cluster.waitForQuorum(1);
@@ -309,6 +318,9 @@ test('a lost reply causes a warning if it cannot have tested a write of the prog
     [['get'], { hit: ['get'], clientPort: 7 }, /^$/],
     [null, { hit: ['set'], clientPort: 7 }, /hit set from cluster\.client\(\)/],
     [['set'], { hit: ['set'], didNothing: true }, /changed nothing/],
+    [['set'], { hit: 'reset' }, /was reset$/],
+    [['brpop'], { hit: 'closed' }, /was closed; .*consumer: true/],
+    [['set'], { hit: ['set'], missedWaiting: true }, /already waiting.*consumer: true/],
     [['multi', 'sett'], { hit: [] }, /^.*can never hit "sett".*$/],
     [['client|list'], { hit: [] }, /can never hit "client\|list"/],
     [['secret'], { hit: [] }, /^$/],

@@ -40,7 +40,7 @@ export type ToNode<Port> =
   | { readonly type: 'pause'; readonly number: number }
   /** Submits an admin command; `adminAnswered` with the same number is the answer. */
   | { readonly type: 'admin'; readonly number: number; readonly command: AdminCommand }
-  /** Asks the leader to undo every ACL rule of the default user. `defaultUserRestored` is the answer. */
+  /** Asks the leader to restore the login and permissions of the default user. `defaultUserRestored` is the answer. */
   | { readonly type: 'restoreDefaultUser'; readonly number: number }
   /** The cluster's clock changed speed. The node reschedules timers, and handles queued messages if time now runs. */
   | { readonly type: 'clockChanged' }

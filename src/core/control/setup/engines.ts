@@ -20,6 +20,7 @@ const sentinelOptions = [
   'failover',
   'hideValues',
   'flush',
+  'appendfsync',
 ];
 
 /** How error messages name the options whose flag is not simply the option's name in kebab case. */

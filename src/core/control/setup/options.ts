@@ -42,10 +42,12 @@ export interface ClusterOptions {
   /** The folder for the data. Without it, a temporary folder is used and deleted at the end. */
   readonly dataDir?: string;
   /**
-   * Makes a temporary cluster flush its writes to the device. With `dataDir`, a cluster always does. The engine
-   * `sentinel` does unless this is false.
+   * Makes a temporary cluster flush its writes to the device. With `dataDir`, a cluster always does. It has no effect
+   * on the engine `sentinel`: see `appendfsync`.
    */
   readonly flush?: boolean;
+  /** Redis's setting on the engine `sentinel`. `no` is faster than the default `always`, but WAITAOF confirms nothing. */
+  readonly appendfsync?: 'always' | 'no';
   readonly follower?: FollowerMode;
   /** The name by which Sentinel clients ask for the master, if it is neither `mymaster` nor the cluster's name. */
   readonly masterName?: string;
@@ -154,7 +156,7 @@ export function planCluster(options: ClusterOptions) {
     primaryPort: all.primaryPort === null ? null : checkPort('primary port', all.primaryPort, 1),
     transport: checkOneOf('transport', all.transport, transportKinds),
     dataDir: all.dataDir,
-    flush: (options.flush ?? all.engine === 'sentinel') || all.dataDir !== null,
+    flush: toFlush(options),
     follower: checkOneOf('follower', all.follower, followerModes),
     masterName: all.masterName === null ? null : checkMasterName(all.masterName),
     notifyKeyspaceEvents: checkKeyspaceEvents(all.notifyKeyspaceEvents),
@@ -191,6 +193,14 @@ function checkEngine(engine: EngineName, given: readonly [string, unknown][]): E
   const changed = given.filter(([name, value]) => value !== defaults[name]);
   if (engine === 'sentinel') checkSentinelOptions(changed);
   return checkOneOf('engine', engine, engineNames);
+}
+
+function toFlush({ engine, flush, dataDir, appendfsync }: ClusterOptions): boolean {
+  if (engine === 'sentinel')
+    return checkOneOf('appendfsync', appendfsync ?? 'always', ['always', 'no']) === 'always';
+  if (appendfsync !== undefined)
+    throw badOption('only the engine sentinel supports appendfsync; leave that option out');
+  return flush || typeof dataDir === 'string';
 }
 
 function checkWholeNumber(name: string, value: number, min: number, max: number): number {

@@ -18,8 +18,8 @@ export const configuredPasswordRule = 'configpass';
 /** The ACL rules that describe the default user of a new cluster, apart from its password. */
 const initialRules = ['on', '~*', '&*', '+@all'];
 
-/** The ACL rules that undo every change to the default user. */
-export const restoringRules = ['reset', ...initialRules, configuredPasswordRule];
+/** The ACL rules that turn the default user on and give it all permissions. Its passwords and selectors stay. */
+export const restoringRules: readonly string[] = initialRules;
 
 /**
  * True unless an ACL rule has overridden the configured password. Before rule set 5, `nopass` may have been copied from a

@@ -46,9 +46,9 @@ function isReplaced(view: ClusterView, leader: NodeView): boolean {
 export function connectToLeader(
   board: Board,
   leader: NodeView,
-  wrap = (socket: Socket) => socket,
+  { wrap = (socket: Socket) => socket, takesShortcut = false },
 ): Socket {
-  const path = shortcutTo(board.view, leader);
+  const path = takesShortcut ? shortcutTo(board.view, leader) : null;
   const address = path
     ? { path }
     : { host: leader.host, port: leader.respPort ?? 0, noDelay: true };
@@ -71,7 +71,7 @@ export function connectToLeader(
 
 /**
  * Returns the Unix socket of a real Redis server, or null. Its TCP port is only a relay to that socket, which exists to
- * cut the links between nodes, and no fault cuts a client.
+ * cut the links between nodes, and no fault cuts a client. `client()` stays on TCP, because programs read its ports.
  */
 function shortcutTo(view: ClusterView, { dataDir }: NodeView): string | null {
   const path = join(dataDir, redisSocketName);

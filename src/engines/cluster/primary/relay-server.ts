@@ -82,7 +82,7 @@ export class RelayServer {
     while (this.#isAnyNodeUp() && performance.now() < deadlineMs) {
       const leader = await this.#findLeader();
       if (leader) {
-        const socket = connectToLeader(this.#board, leader);
+        const socket = connectToLeader(this.#board, leader, { takesShortcut: true });
         await Promise.race([once(socket, 'connect'), once(socket, 'close')]).catch(() => {});
         // Otherwise the leader has died, and the view does not show it yet.
         if (!socket.destroyed) return socket;

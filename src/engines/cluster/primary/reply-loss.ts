@@ -8,6 +8,8 @@ export interface Aim {
   /** Names in lower case. Null allows every command but those that only prepare others. */
   readonly commands: readonly string[] | null;
   readonly key: string | null;
+  /** Also hits a blocking command that already waits, and passes over empty replies. */
+  readonly consumer?: boolean;
 }
 
 /** A command on its way to a node. The functions are only called when a fault needs them. */
@@ -33,6 +35,8 @@ export interface FaultEnd {
   readonly hit: string[] | 'reset' | 'closed';
   /** True if the command found no item to fetch, or if the condition of its write did not hold. */
   readonly didNothing?: boolean;
+  /** True if a command that the fault names was already waiting, and got its item. */
+  readonly missedWaiting?: boolean;
   /** The client's end of the connection to the primary port. */
   readonly clientPort?: number | undefined;
 }
@@ -54,13 +58,14 @@ interface Fault {
   readonly aim: Aim;
   readonly owner: unknown;
   readonly end: (end: FaultEnd) => void;
+  missedWaiting?: true;
 }
 
 /** What clients send by themselves, and what only prepares a write. Losing such a reply would test nothing. */
 const preparation =
   /^(auth|hello|client|select|info|command|ping|readonly|raft|watch|unwatch|multi|discard|reset|quit)$/;
 
-const blocking = /^(b[lr]pop|brpoplpush|blmove|b[lz]mpop|bzpop(min|max)|xread(group)?|wait(aof)?)$/;
+const blocking = /^(b[lr]pop|brpoplpush|blmove|b[lz]mpop|bzpop(min|max)|xread(group)?)$/;
 /** The commands with which a consumer polls for an item. An empty reply of a script says nothing about its effect. */
 const polling = /^([lrs]pop|rpoplpush|lmove|[lz]mpop|zpop(min|max))$/;
 
@@ -122,8 +127,8 @@ export class ReplyLoss implements ReplyFaults {
   }
 
   /**
-   * `split` pairs the `commands` with their parts of the reply. A fault that is armed later counts only if the command
-   * `isWaiting` and the fault names it: a consumer is usually waiting already when a test arms its fault.
+   * `split` pairs the `commands` with their parts of the reply. A fault that is armed later hits only if the command
+   * `isWaiting` and the fault is for a consumer. Any other fault that names the command notes its miss.
    */
   #judge(
     commands: readonly SentCommand[],
@@ -141,11 +146,8 @@ export class ReplyLoss implements ReplyFaults {
       for (const fault of faults) {
         const one = answered.find((each) => isHit(each, fault.aim));
         if (!one) continue;
-        const hit = [one.command.name, ...one.command.args()];
-        return this.#take(fault, {
-          hit,
-          didNothing: hasFoundNothing(one) || hasFailedCondition(one),
-        });
+        if (early.includes(fault) || fault.aim.consumer) return this.#take(fault, endWith(one));
+        if (!isEmpty(one)) fault.missedWaiting = true;
       }
       return null;
     };
@@ -153,21 +155,33 @@ export class ReplyLoss implements ReplyFaults {
 
   #take(fault: Fault, end: FaultEnd): ReportHit {
     this.#faults.delete(fault);
-    return (clientPort) => fault.end({ ...end, clientPort });
+    const { missedWaiting } = fault;
+    return (clientPort) =>
+      fault.end({ ...end, clientPort, ...(missedWaiting && { missedWaiting }) });
   }
 }
 
+export function namesBlockingCommand({ commands }: Aim): boolean {
+  return commands?.some((name) => blocking.test(name)) ?? false;
+}
+
 /** True for a command whose reply may have to wait for another client. */
-export function mayWait({ name, args }: SentCommand): boolean {
+function mayWait({ name, args }: SentCommand): boolean {
   if (!blocking.test(name)) return false;
   return !name.startsWith('xread') || args().some((arg) => /^block$/i.test(arg));
 }
 
-/** A fault that names a blocking command is meant to lose an item, so a reply without one does not use it up. */
+/** A fault for a consumer is meant to lose an item, so a reply without one does not use it up. */
 function isHit(answered: AnsweredCommand, aim: Aim): boolean {
   const { command, outcome } = answered;
   if (outcome === 'error' || !fits(command, aim)) return false;
-  return !(aim.commands && blocking.test(command.name) && hasFoundNothing(answered));
+  return !(aim.consumer && isEmpty(answered));
+}
+
+function endWith(answered: AnsweredCommand): FaultEnd {
+  const { name, args } = answered.command;
+  const didNothing = hasFoundNothing(answered) || hasFailedCondition(answered);
+  return { hit: [name, ...args()], didNothing };
 }
 
 function hasFailedCondition({ command: { name, args }, outcome }: AnsweredCommand): boolean {
@@ -178,8 +192,12 @@ function hasFailedCondition({ command: { name, args }, outcome }: AnsweredComman
   return !options.some((option) => /^get$/i.test(option));
 }
 
-function hasFoundNothing({ command: { name }, outcome }: AnsweredCommand): boolean {
-  if (!blocking.test(name) && !polling.test(name)) return false;
+function hasFoundNothing(answered: AnsweredCommand): boolean {
+  const { name } = answered.command;
+  return (blocking.test(name) || polling.test(name)) && isEmpty(answered);
+}
+
+function isEmpty({ command: { name }, outcome }: AnsweredCommand): boolean {
   if (typeof outcome === 'string') return outcome === 'null';
   if (!name.startsWith('xread')) return outcome.length === 0;
   // Each stream's name is followed by the list of its entries. ioredis flattens these pairs in RESP3.

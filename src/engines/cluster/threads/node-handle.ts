@@ -177,7 +177,7 @@ export class NodeHandle {
     return answer ?? this.#failToAnswer();
   }
 
-  /** Resolves with false unless the node leads and has undone every ACL rule of the default user. */
+  /** Resolves with false unless the node leads and has restored the default user. */
   async restoreDefaultUser(): Promise<boolean> {
     return !this.isPaused && ((await this.#life?.restoreDefaultUser()) ?? false);
   }

@@ -1,19 +1,20 @@
 /** Builds the internal commands that change ACL users, for the ACL command and for the cluster's owner. */
 
 import { randomBytes } from 'node:crypto';
-import { assertPresent, type ByteString } from '../../../core/base/index.js';
+import { assertPresent, type ByteString, toUtf8 } from '../../../core/base/index.js';
 import {
   type Command,
+  configuredPasswordRule,
   defaultUserName,
-  describeUser,
   findCommand,
   initialDefaultUser,
+  mayDoAll,
   restoringRules,
   usesConfiguredPassword,
 } from '../../../core/kv/index.js';
 import { beforeLog } from '../../../core/raft/index.js';
 import type { NodeContext } from '../node-context.js';
-import { type Passwords, passwordRules } from './default-password.js';
+import { type Passwords, passwordRules, sha256 } from './default-password.js';
 
 /** The size of the secret with which nodes authenticate to each other. */
 const secretBytes = 32;
@@ -37,18 +38,23 @@ function commandOf(name: string, args: readonly ByteString[]): Command {
 }
 
 /**
- * Undoes every ACL rule of the default user, without a login. Only the thread that started the node can ask for this.
+ * Gives the default user all permissions, and the configured password if that no longer works. Passwords that were added
+ * beside a working one stay. This needs no login: only the thread that started the node can ask for it.
  * Resolves with false if this node does not lead, or the write fails.
  */
 export async function restoreDefaultUser(node: NodeContext): Promise<boolean> {
   const { leadership, lastApplied } = node.replica.raftState;
   if (!leadership || lastApplied < leadership.noopIndex) return false;
   const user = node.access.users.get(defaultUserName) ?? initialDefaultUser;
-  if (usesConfiguredPassword(user) && describeUser(user) === describeUser(initialDefaultUser))
-    return true;
+  const { password } = node.settings;
+  const keepsPasswords =
+    usesConfiguredPassword(user) ||
+    (password !== null && user.passwords.includes(sha256(toUtf8(password))));
+  if (keepsPasswords && user.isOn && mayDoAll(user)) return true;
+  const rules = keepsPasswords ? restoringRules : [...restoringRules, configuredPasswordRule];
   return new Promise((resolve) =>
     node.submit({
-      command: setUserCommand(defaultUserName, restoringRules, node.settings),
+      command: setUserCommand(defaultUserName, rules, node.settings),
       client: { port: 0, lastWriteIndex: beforeLog, readMode: 'linearizable' },
       session: null,
       origin: { proceed: () => {} },

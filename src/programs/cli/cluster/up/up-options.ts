@@ -206,7 +206,10 @@ export const flagsByOption = {
   hideValues: 'hideValues',
   record: 'record',
 } as const satisfies Record<
-  Exclude<keyof ClusterOptions, 'name' | 'password' | 'passwordAlias' | LessonOption | 'tls'>,
+  Exclude<
+    keyof ClusterOptions,
+    'name' | 'password' | 'passwordAlias' | LessonOption | 'tls' | 'appendfsync'
+  >,
   string
 >;
 
