@@ -123,3 +123,10 @@ test('a node that joins becomes a voter, and takes over when the leader is stopp
   );
   assert.deepEqual(await client.ask(['auth', 'sesame']), okReply);
 });
+
+test('`leto -init` and -restore refuse an unprotected public address even if the folder has data', async (t) => {
+  const { port, run } = await letoIn(t);
+  await run('-id a -init', 0, /./);
+  for (const action of ['-init', '-restore ./backup'])
+    await run(`-id a ${action} -http 0.0.0.0:${port}`, 2, /can be reached from other machines/);
+});

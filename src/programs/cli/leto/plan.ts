@@ -104,7 +104,8 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
   const isInsecure = Boolean(flags.get('insecure'));
   const notes = [...warnings];
   const folder = folderOf(flags, id, (text) => notes.push(text));
-  notes.push(...checkPorts({ listen, http, protection, raftBind, folder }, isInsecure));
+  const readsUsers = !flags.get('init') && !flags.has('restore') && holdsNodeData(folder);
+  notes.push(...checkPorts({ listen, http, protection, raftBind }, isInsecure, readsUsers));
   return {
     id,
     folder,
@@ -305,15 +306,16 @@ function readFlag<T>(flags: FlagValues, name: FlagName, { read, mustBe }: ValueK
 
 /**
  * Returns warnings for the ports that other machines can use without protection. The ACL rules in a node's data may set or
- * remove the password, so the client ports of a node with data are checked once it has read them (leto-node.ts).
+ * remove the password, so the client ports of a node that `readsUsers` are checked once it has done so (leto-node.ts).
  * @throws {LetoError} LETO_BAD_OPTION for such a port without -insecure
  */
 function checkPorts(
-  plan: ClientPorts & Pick<LetoPlan, 'raftBind' | 'folder'>,
+  plan: ClientPorts & Pick<LetoPlan, 'raftBind'>,
   isInsecure: boolean,
+  readsUsers: boolean,
 ): string[] {
-  const { protection, raftBind, folder } = plan;
-  const isOpen = protection.password === null && !holdsNodeData(folder);
+  const { protection, raftBind } = plan;
+  const isOpen = protection.password === null && !readsUsers;
   const endpoints = [...(isOpen ? openEndpoints(plan) : []), peerEndpoint(raftBind, protection)];
   return endpoints.flatMap((each) => exposureWarnings(each, isInsecure));
 }
