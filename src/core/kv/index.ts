@@ -54,7 +54,7 @@ export { type SessionSerial, sessionIdBytesMax } from './machine/sessions.js';
 export { StateMachine } from './machine/state-machine.js';
 export { StateMachineRestorer } from './machine/state-machine-restorer.js';
 export type { StateMachineSnapshot } from './machine/state-machine-snapshot.js';
-export { UsersPreview, userChangeTimeMs } from './machine/users-preview.js';
+export { UsersPreview } from './machine/users-preview.js';
 export { parseInt64 } from './numbers/integers.js';
 export { unknownCommand, wrongArity } from './replies/command-errors.js';
 export { refusalIn } from './replies/refusal.js';

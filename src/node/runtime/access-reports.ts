@@ -8,7 +8,7 @@ export interface AccessHandlers {
   /** Called once, when the node has caught up and knows of ACL users. */
   onUsers(): void;
   /**
-   * Called when the node finds that clients need no password: at its start, or later because of an ACL rule. The start
+   * Called when the node finds its client ports unprotected: at its start, or later because of an ACL rule. The start
    * lasts until the node has caught up. Throwing then stops the node before it has admitted such a client.
    */
   readonly onOpen: ((when: 'atStart' | 'later') => void) | undefined;
@@ -19,6 +19,7 @@ export class AccessReports {
   readonly #handlers: AccessHandlers;
   #override: AccessControl['passwordOverride'] = null;
   #isOpen = false;
+  #isUnprotected = false;
   #isStarting = true;
   #hasUsers = false;
 
@@ -31,18 +32,20 @@ export class AccessReports {
   /** Call before the node opens its ports. */
   checkStart(): void {
     this.#isOpen = this.#access.isOpen;
-    if (this.#isOpen) this.#handlers.onOpen?.('atStart');
+    if (this.#hasLostProtection()) this.#handlers.onOpen?.('atStart');
   }
 
   /** Call when the node has started, and after each reload of its password. */
   passwordRead(): void {
     this.#warnIfOpened();
+    this.#isUnprotected = this.#access.isUnprotectedWith();
     this.#override = null;
     this.#warnOfOverride();
   }
 
   #usersChanged(): void {
-    if (this.#warnIfOpened()) this.#handlers.onOpen?.(this.#isStarting ? 'atStart' : 'later');
+    this.#warnIfOpened();
+    if (this.#hasLostProtection()) this.#handlers.onOpen?.(this.#isStarting ? 'atStart' : 'later');
     this.#isStarting = false;
     this.#warnOfOverride();
     if (this.#hasUsers || !this.#access.isUsed) return;
@@ -50,15 +53,20 @@ export class AccessReports {
     this.#handlers.onUsers();
   }
 
-  /** Returns true if clients needed a password at the last call, and now need none. */
-  #warnIfOpened(): boolean {
+  /** Returns true if the ports were protected at the last check, and are not now. */
+  #hasLostProtection(): boolean {
+    const wasUnprotected = this.#isUnprotected;
+    this.#isUnprotected = this.#access.isUnprotectedWith();
+    return this.#isUnprotected && !wasUnprotected;
+  }
+
+  #warnIfOpened(): void {
     const hasOpened = !this.#isOpen && this.#access.isOpen;
     this.#isOpen = this.#access.isOpen;
     if (hasOpened && this.#access.passwordOverride === null)
       this.#handlers.warn(
         'clients now need no password, because this node is configured with none',
       );
-    return hasOpened;
   }
 
   #warnOfOverride(): void {

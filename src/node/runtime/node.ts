@@ -327,9 +327,9 @@ export class Node {
     this.#accessReports.passwordRead();
   }
 
-  /** True if new clients would need no password, were this the node's configured password. */
-  isOpenWith(configured: Passwords): boolean {
-    return this.#clients.access.isOpenWith(configured);
+  /** True if the client ports would be unprotected, were this the node's configured password. */
+  isUnprotectedWith(configured: Passwords): boolean {
+    return this.#clients.access.isUnprotectedWith(configured);
   }
 
   /** Adds Raft addresses at which to try to reach members, which may have moved while this node was down. */

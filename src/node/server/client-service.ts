@@ -10,7 +10,6 @@ import {
   memoryBudget,
   type NodeSettings,
 } from '../../core/control/index.js';
-import { findCommand } from '../../core/kv/index.js';
 import { isCaughtUp, type NodeId, type RaftState } from '../../core/raft/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { AccessControl } from './access/access-control.js';
@@ -23,7 +22,7 @@ import type { PendingCommand } from './client/pending-command.js';
 import { ReplicaWaits } from './client/replica-waits.js';
 import { WaitingClients } from './client/waiting-clients.js';
 import { BackupReads, type ReadSnapshotChunk } from './commands/backup-reads.js';
-import { findServerCommand } from './commands/server-commands.js';
+import { commandTable, findServerCommand } from './commands/server-commands.js';
 import { dispatch } from './dispatch.js';
 import { CommandRouter } from './forward/command-router.js';
 import { MemberHealth } from './forward/member-health.js';
@@ -121,8 +120,8 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.access = new AccessControl({
       ...options,
       connections: this.connections,
-      isMonitor: (connection) => this.monitors.has(connection),
-      findCommand: (name) => findCommand(name) ?? findServerCommand(name),
+      monitors: () => this.monitors.connections,
+      commands: commandTable,
     });
     const { clientBytes } = memoryBudget(this.settings.maxMemoryBytes);
     this.clientMemory = new ClientMemory(clientBytes, () => closeSlowest(this.connections));

@@ -45,7 +45,7 @@ export function dispatch(
 ): void {
   const { client } = connection;
   node.access.update();
-  if (client.hasOtherUsers) {
+  if (client.forwarded && node.access.refusesForwarded(client.forwarded, request)) {
     connection.answer(otherUsersReply);
     return;
   }
@@ -55,9 +55,11 @@ export function dispatch(
   const session = client.takeSession();
   // If RAFT SESSION failed, the next command would run without deduplication, so reject it. RAFT commands are exempt,
   // so that the client can send RAFT SESSION again.
-  // A client that has not logged in gets NOAUTH instead, which names the real cause.
+  // An anonymous client of another node gets NOAUTH instead, because it may not have sent RAFT SESSION itself.
   const isRefused =
-    session === 'refused' && client.isAuthenticated && name.toLowerCase() !== 'raft';
+    session === 'refused' &&
+    (client.isAuthenticated || !client.forwarded) &&
+    name.toLowerCase() !== 'raft';
   const context = { node, connection, session: session === 'refused' ? null : session, submit };
   client.request = request;
   const refusal = isRefused ? sessionRefused : run(context, name, args);

@@ -11,7 +11,6 @@ import {
   findCommand,
   StateMachine,
   UsersPreview,
-  userChangeTimeMs,
   usesConfiguredPassword,
 } from '../../../src/core/kv/index.js';
 import { restore, slicesOf } from './machine-state.js';
@@ -136,7 +135,7 @@ test('a preview of a log has the users that applying it gives, wherever the prev
   }
 });
 
-test('a preview skips the entries that this release cannot apply, and only a whole ACL change has a time', () => {
+test('a preview skips the entries that this release cannot apply', () => {
   const change = entry('user_delete ann', { logTimeMs: 7 });
   const others = [
     entry('set a b'),
@@ -144,7 +143,6 @@ test('a preview skips the entries that this release cannot apply, and only a who
     encodePart(new CommandSplitter([change], 5).take(7)),
     change.slice(0, 2),
   ];
-  assert.deepEqual([change, ...others].map(userChangeTimeMs), [7, null, null, null, null]);
   for (const data of [...others, setDefault('off', 99)])
     assert.deepEqual(new UsersPreview(new StateMachine()).take(data), []);
 });

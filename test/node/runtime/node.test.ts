@@ -135,7 +135,7 @@ test('a node tells its operator once when its password is overridden or clients 
   node.protect({ password: 'new', tls: null });
   await client.check(['auth old', /^-WRONGPASS/], ['auth new', '+OK']);
   assert.deepEqual(
-    [null, 'new'].map((password) => node.isOpenWith({ password })),
+    [null, 'new'].map((password) => node.isUnprotectedWith({ password })),
     [true, false],
   );
   expect(/^$/);
@@ -284,4 +284,32 @@ test('all three ports use TLS, and switch to renewed certificates', async (t) =>
   node.protect({ password: null, tls: renewed });
   assert.equal(await portsOpenTo(renewed), 3);
   assert.equal(await portsOpenTo({ ...old, ca: renewed.ca }), 0);
+});
+
+test('nopass leaves a node with a password unprotected only if the default user may use all keys or administer it', async (t) => {
+  const { node, client, notices, lead } = await start(t, { password: 'sesame' });
+  await lead();
+  await client.check(
+    ['auth sesame', '+OK'],
+    ['acl setuser admin on >s +@all', '+OK'],
+    ['auth admin s', '+OK'],
+  );
+  const narrow = ['-@all', '~* +ping +info', '~pub:* +get', '~pub:* +@all -@dangerous'];
+  const wide = [
+    '~* +@all -flushall',
+    '%R~* +get',
+    '(~** +set)',
+    '+acl|setuser',
+    '+raft',
+    '+monitor',
+    '+flushall|async',
+  ];
+  for (const rules of [...narrow, ...wide]) {
+    await client.check(['acl setuser default reset on nopass', '+OK']);
+    notices.length = 0;
+    await client.check([`acl setuser default ${rules}`, '+OK']);
+    assert.equal(node.isUnprotectedWith({ password: 'sesame' }), wide.includes(rules), rules);
+    assert.equal(notices.includes('open later'), wide.includes(rules), rules);
+    assert.equal(node.isUnprotectedWith({ password: null }), true);
+  }
 });

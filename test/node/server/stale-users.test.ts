@@ -11,6 +11,8 @@ import { HttpNode } from './http-node.js';
 import { startCluster, startElected } from './test-cluster.js';
 import { settings, startLeader, TestNode } from './test-node.js';
 
+const scriptDenied = /The user executing the script can't run this command/;
+
 /** Three nodes that forward writes, and the user ann. */
 async function setUp(t: TestContext) {
   const cluster = await startElected(t, { settings: { follower: 'proxy' } });
@@ -32,7 +34,23 @@ async function setUp(t: TestContext) {
       return follower.replica.raftState.lastApplied === leader.replica.raftState.lastApplied;
     });
   };
-  return { cluster, leader, follower, admin: await leader.connect(t), logIn, catchUp };
+  /** Lets time pass in steps, so that the leader keeps its majority. */
+  const pass = async (ms: number) => {
+    for (let leftMs = ms; leftMs > 0; leftMs -= 25) {
+      for (const node of cluster.nodes) node.clock.advance(25);
+      assert.equal(await reader.ask('exists none'), 0);
+    }
+  };
+  const reader = await leader.connect(t);
+  /** Sends a write that the leader must refuse. Resolves when the follower tries it again. */
+  const sendRefused = async (client: typeof reader, ...lines: string[]) => {
+    const { counters } = leader.service;
+    const { connectionsReceived } = counters;
+    client.send(...lines);
+    await leader.until(() => counters.connectionsReceived > connectionsReceived + 1);
+  };
+  const helpers = { logIn, catchUp, pass, sendRefused };
+  return { cluster, leader, follower, admin: await leader.connect(t), ...helpers };
 }
 
 test('a login with a password that the cluster had already replaced ends when the node catches up', async (t) => {
@@ -58,15 +76,12 @@ for (const [change, refusal] of [
   ['acl setuser ann -set', /^-NOPERM/],
 ] as const)
   test(`the leader does not run a write that a cut-off follower forwards after "${change}"`, async (t) => {
-    const { cluster, leader, follower, admin, logIn, catchUp } = await setUp(t);
+    const { cluster, follower, admin, logIn, catchUp, sendRefused } = await setUp(t);
     const ann = await logIn(follower);
     assert.equal(await ann.ask('set a before'), '+OK');
     cluster.isolate(follower.id);
     await admin.ask(change);
-    const { counters } = leader.service;
-    const { connectionsReceived } = counters;
-    ann.send('set a after');
-    await leader.until(() => counters.connectionsReceived > connectionsReceived + 1);
+    await sendRefused(ann, 'set a after');
     await catchUp();
     assert.match(String(await ann.value()), refusal);
     assert.equal(await admin.ask('get a'), 'before');
@@ -201,7 +216,8 @@ test('a restarted node without a leader allows only what all rules in its log al
   timers.fire(3000);
   assert.match(String(await client.value()), /^-LOADING/);
   await client.check(
-    ['eval_ro return 0', /^-LOADING/],
+    ["eval_ro return(redis.call('exists','a')) 0", 0],
+    ["eval_ro redis.pcall('get','a') 0", /^-LOADING/],
     ['auth bob old', /^-WRONGPASS/],
     ['auth bob new', /^-LOADING/],
   );
@@ -252,7 +268,7 @@ test('a node that catches up ends a monitor and refuses a waiting script that we
   ann.send("eval_ro return(redis.call('get','a')) 0");
   assert.match(String(await monitor.value()), /eval_ro/);
   await catchUp();
-  assert.equal(await ann.value(), '-NOPERM the ACL rules changed while this command was waiting');
+  assert.match(String(await ann.value()), scriptDenied);
   await monitor.closed();
 });
 
@@ -264,7 +280,7 @@ test('a transaction that waits for its node to catch up runs only if its user ma
     ['-keys', '-exists', /^-NOPERM .* the 'exists' command/],
     ['-keys', '-eval_ro', /^-NOPERM .* the 'eval_ro' command/],
     ['-keys', 'resetkeys ~a', /^-NOPERM .* one of the keys/],
-    ['+@all', '-del', /^-NOPERM the ACL rules changed while/],
+    ['+@all', '-del', /^0,7$/],
   ] as const) {
     await admin.check([`acl setuser ann allkeys +@all ${before}`, '+OK']);
     await catchUp();
@@ -374,4 +390,126 @@ test('a client that connected to a follower before the first election stays logg
   await client.check(['get a', null]);
   await (await leader.connect(t)).check(['acl setuser default >new', '+OK']);
   await client.check(['get a', null], ['ping', '+PONG']);
+});
+
+test('after a long partition, only what began after its own permission ended is closed', async (t) => {
+  const { cluster, follower, admin, logIn, catchUp, pass } = await setUp(t);
+  const [early, earlyMonitor, lateMonitor] = [
+    await logIn(follower),
+    await logIn(follower),
+    await logIn(follower),
+  ];
+  await earlyMonitor.check(['monitor', '+OK']);
+  cluster.isolate(follower.id);
+  await admin.ask('acl setuser ann >new -monitor');
+  await pass(25);
+  const between = await logIn(follower);
+  await lateMonitor.check(['monitor', '+OK']);
+  await pass(25);
+  await admin.ask('acl setuser ann <old');
+  await pass(25);
+  const late = await logIn(follower);
+  await pass(2 * settings.electionTimeoutMsMax);
+  await catchUp();
+  for (const client of [late, lateMonitor]) await client.closed();
+  for (const client of [early, between]) await client.check(['set a 1', '+OK']);
+  assert.equal(follower.service.monitors.isEmpty, false);
+});
+
+test('a cut-off follower forwards the writes of all logins but those made with a password after its removal', async (t) => {
+  const { cluster, follower, admin, logIn, catchUp, pass, sendRefused } = await setUp(t);
+  await admin.ask('acl setuser ann >new');
+  await catchUp();
+  const [early, anonymous] = [await logIn(follower), await follower.connect(t)];
+  await anonymous.ask('ping');
+  cluster.isolate(follower.id);
+  await admin.check(['acl setuser ann <old', '+OK'], ['acl setuser default >sesame', '+OK']);
+  await pass(25);
+  const renewed = await follower.connect(t);
+  await renewed.check(['auth ann new', '+OK']);
+  for (const client of [early, anonymous, renewed]) await client.check(['set a 1', '+OK']);
+  await early.check(['auth ann old', '+OK']);
+  for (const late of [early, await follower.connect(t)]) await sendRefused(late, 'set a late');
+  await admin.check(['get a', '1']);
+});
+
+test('a client stays logged in when its node is elected before it has applied a new password', async (t) => {
+  const { cluster, leader: old, follower, admin, logIn } = await setUp(t);
+  const [, next] = cluster.nodes;
+  const ann = await logIn(next);
+  const changeIndex = next.replica.raftState.log.lastIndex + 1;
+  cluster.shouldDrop = ({ type }) => type === 'AppendEntriesReply';
+  admin.send('acl setuser ann resetpass >new');
+  await next.until(() => next.replica.raftState.log.lastIndex === changeIndex);
+  await old.stop();
+  follower.clock.advance(settings.electionTimeoutMsMin);
+  next.clock.advance(settings.electionTimeoutMsMax);
+  await next.until(() => next.replica.raftState.role === 'leader');
+  await ann.check(['ping', '+PONG']);
+});
+
+for (const change of ['bob on', 'ann -flushall', 'ann resetpass >new', 'ann off']) {
+  test(`a cut-off follower goes on forwarding after "acl setuser ${change}"`, async (t) => {
+    const { cluster, follower, admin, logIn, pass } = await setUp(t);
+    const [ann, idle] = [await logIn(follower), await logIn(follower)];
+    await ann.check(['incr n', 1]);
+    cluster.isolate(follower.id);
+    await admin.check([`acl setuser ${change}`, '+OK']);
+    await idle.check(['set a 1', '+OK']);
+    // Once the follower misses its leader, it forwards reads too, but only on the connections that it has.
+    await pass(2 * settings.electionTimeoutMsMax);
+    await ann.check(['incr n', 2], ['get n', '2'], ["eval return(redis.call('incr','n')) 0", 3]);
+    idle.send('select 1', 'watch n', 'get n', 'memory usage n', 'multi', 'incr n', 'exec');
+    assert.deepEqual(await idle.values(7), ['+OK', '+OK', null, null, '+OK', '+QUEUED', [1]]);
+  });
+
+  test(`a forwarded BLPOP keeps its turn after "acl setuser ${change}"`, async (t) => {
+    const { leader, follower, admin, logIn, catchUp } = await setUp(t);
+    const waiters = [await logIn(follower), await logIn(leader)];
+    for (const [at, waiter] of waiters.entries()) {
+      waiter.send('blpop jobs 0');
+      await leader.until(() => leader.service.waitingClients.size > at);
+    }
+    await admin.ask(`acl setuser ${change}`);
+    await catchUp();
+    await admin.ask('rpush jobs 0 1');
+    for (const [at, waiter] of waiters.entries())
+      assert.deepEqual(await waiter.value(), ['jobs', `${at}`]);
+  });
+}
+
+test('a follower that has missed the creation of the first user goes on forwarding', async (t) => {
+  const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+  const [leader, , follower] = cluster.nodes;
+  const client = await follower.connect(t);
+  await client.check(['incr n', 1]);
+  cluster.isolate(follower.id);
+  await (await leader.connect(t)).check(['acl setuser bob on', '+OK']);
+  await client.check(['incr n', 2]);
+  await (await follower.connect(t)).check(['incr n', 3]);
+});
+
+test('the leader applies its own rules to the scripts, transactions and ACL changes that a cut-off follower forwards', async (t) => {
+  const { cluster, follower, admin, logIn, pass, sendRefused } = await setUp(t);
+  const ann = await logIn(follower);
+  cluster.isolate(follower.id);
+  await admin.ask('acl setuser ann -set -get -acl|setuser');
+  const script = "eval redis.call('set','a',1) 0";
+  await ann.check([script, scriptDenied]);
+  await sendRefused(await logIn(follower), 'multi', 'incr n', 'set a 1', 'exec');
+  await sendRefused(await logIn(follower), 'acl setuser ann +set');
+  await pass(2 * settings.electionTimeoutMsMax);
+  await ann.check(["eval_ro redis.call('get','a') 0", scriptDenied]);
+  ann.send('watch a', 'multi', 'incr n', script, 'exec');
+  assert.match(String((await ann.values(5)).at(-1)), /^1,.*can't run this command/);
+  await admin.check(['get a', null], ['get n', '1'], ['acl dryrun ann set a 1', /no permissions/]);
+});
+
+test('the command after a RAFT SESSION without a login is told that the session was refused', async (t) => {
+  const node = await TestNode.start(t, { settings: { password: 'sesame' } });
+  const client = await node.connect(t);
+  await client.check(
+    ['raft session a 1', /^-NOAUTH/],
+    ['incr n', /^-ERR RAFT SESSION was refused/],
+  );
 });

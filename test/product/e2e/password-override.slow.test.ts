@@ -162,3 +162,14 @@ test('startCluster and up -d repeat the warning of an override', async (t) => {
   assert.equal(code, 0);
   assert.match(stderr, warning);
 });
+
+test('leto opens a public port on which a client without a password may only send PING', async (t) => {
+  const { nodes, ask, withPassword, onAllAddresses } = await setUp(t);
+  const first = nodes.run(1, ...withPassword);
+  await first.waitForLog(/becameLeader/);
+  assert.equal(await ask(1, 'auth sesame', 'acl setuser default reset on nopass +ping'), '+OK');
+  await first.end('SIGTERM');
+  await nodes.run(1, ...withPassword, ...onAllAddresses(1)).waitForLog(/becameLeader/);
+  assert.equal(await ask(1, 'ping'), '+PONG');
+  assert.match(await ask(1, 'get a'), /^-NOPERM/);
+});

@@ -108,3 +108,23 @@ test('a node that is added to a cluster with users admits nobody until it knows 
   await cluster.waitForReady();
   assert.match(await ask('n4', 'raft log'), /^-NOAUTH/);
 });
+
+test('a snapshot that brings a password closes only the connections made while the node was cut off', async (t) => {
+  const { cluster, admin, connect } = await setUp(t);
+  await cluster.waitForReady();
+  const early = await connect('n3');
+  await early.check(['ping', '+PONG']);
+  // Waiting for a key to expire makes the cluster's clock pass the time of the login.
+  await admin.ask('set clock 1 px 200');
+  await until(async () => (await early.ask('exists clock')) === 0);
+  await cluster.isolate('n3');
+  await admin.ask('acl setuser default >sesame');
+  for (let count = 0; count < 20; count += 1) await admin.ask(`set a ${'x'.repeat(1024 * 1024)}`);
+  await cluster.snapshot('n1');
+  const late = await connect('n3');
+  await late.check(['ping', '+PONG']);
+  await cluster.heal();
+  assert.equal(await late.closed(), '');
+  await early.check(['ping', '+PONG']);
+  await until(() => cluster.view().events.some(({ event }) => event === 'snapshotInstalled'));
+});

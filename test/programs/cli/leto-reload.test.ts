@@ -25,7 +25,7 @@ function reload(t: TestContext, first: string, ...later: string[]) {
   const plan = planLeto(flags);
   const node = {
     protection: plan.protection,
-    isOpenWith: ({ password }: LetoProtection) => password === null,
+    isUnprotectedWith: ({ password }: LetoProtection) => password === null,
     protect({ password }: LetoProtection) {
       this.protection = { ...this.protection, password };
     },

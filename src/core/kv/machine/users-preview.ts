@@ -59,12 +59,6 @@ function copyForUsers(source: StateMachine, unfinished: readonly ByteString[]): 
   return new StateMachine(keyspace, sessions, new CommandParts(unfinished), source.ruleSets);
 }
 
-/** Returns the timestamp of an entry that changes users. Null for any other, and for a part of a large command. */
-export function userChangeTimeMs(data: ByteString): number | null {
-  const start = decodePart(data) ? null : startOf(data);
-  return start && changesUsers(start) ? start.logTimeMs : null;
-}
-
 /** An unreadable entry is skipped here. It stops the node when it is applied, with a message that says what to do. */
 function startOf(data: ByteString | undefined): CommandStart | null {
   try {

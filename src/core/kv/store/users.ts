@@ -14,7 +14,12 @@ import { describeUser, newUser, type User, withRule } from './user.js';
 export const usersMax = 1000;
 export const userBytesMax = 64 * 1024;
 
+/** How many replaced versions of users a node remembers. */
+const replacedMax = 256;
+
 export class Users {
+  /** The versions that the latest changes have replaced, each with the log time of its end. Not replicated. */
+  #replaced: readonly { name: ByteString; user: User | undefined; untilMs: number }[] = [];
   readonly #users = new Map<ByteString, User>();
   /** The secret by which nodes authenticate each other when they forward commands. Empty while there are no users. */
   secret: ByteString;
@@ -22,6 +27,8 @@ export class Users {
   version = 0;
   /** The ACL user whose permissions apply to the running script. Null for an unrestricted user. */
   actor: User | null = null;
+  /** @internal While a node runs a read, the users whose permissions apply to its scripts in place of `actor`. */
+  readers: { readonly users: readonly User[]; onDenied(user: User): void } | null = null;
   #births: number;
 
   constructor(births = 0, secret: ByteString = '', users: readonly User[] = []) {
@@ -65,12 +72,23 @@ export class Users {
 
   /** @internal */
   copy(): Users {
-    return new Users(this.#births, this.secret, [...this.#users.values()]);
+    const copy = new Users(this.#births, this.secret, [...this.#users.values()]);
+    copy.#replaced = this.#replaced;
+    return copy;
   }
 
-  /** @internal A checksum of the users, which is equal on nodes that have applied the same changes to them. */
-  get digest(): number {
-    return digestOfAll([this.#births, ...this.all().map(digestOfUser)].join(' '));
+  /** @internal Returns the known versions of a user from the log time `sinceMs` on. Undefined where it was not stored. */
+  versionsSince(name: ByteString, sinceMs: number): (User | undefined)[] {
+    const replaced = this.#replaced.filter((each) => each.name === name && each.untilMs >= sinceMs);
+    return [...replaced.map(({ user }) => user), this.get(name)];
+  }
+
+  /** @internal Like `set`, but remembers that the previous version held until the log time `nowMs`. */
+  replace(user: User, nowMs: number): void {
+    const previous = { name: user.name, user: this.get(user.name), untilMs: nowMs };
+    this.set(user);
+    if (previous.user || user.name === defaultUserName)
+      this.#replaced = [...this.#replaced, previous].slice(-replacedMax);
   }
 
   /** Adds or replaces an ACL user. Aborts the command if its rules are too long, or there are too many users. */

@@ -3,14 +3,13 @@
  * configured password applies. The ACL command, which changes users, is in commands/acl-commands.ts.
  *
  * Each node checks the permissions of its own clients, so a follower does not need the leader to authorize a read. A
- * node that is cut off uses the last ACL rules that it applied. It sends the leader a digest of those rules when it
- * forwards commands, and the leader refuses the commands if its own digest differs.
+ * node that is cut off uses the last ACL rules that it applied. The leader checks what such a node forwards
+ * (forwarded-client.ts).
  *
  * Most log entries do not name the user, which keeps them short. The entry of a script does name the user, because the
  * commands that the script calls can be checked only while it runs.
  */
 
-import { timingSafeEqual } from 'node:crypto';
 import {
   assertPresent,
   type ByteString,
@@ -24,17 +23,18 @@ import {
   defaultUserName,
   denialOf,
   findCommand,
+  initialDefaultUser,
   type JudgedCommand,
   mayDoAll,
-  onBehalfOf,
   type User,
   type Users,
+  usesConfiguredPassword,
 } from '../../../core/kv/index.js';
 import { beforeLog } from '../../../core/raft/index.js';
 import type { Replica } from '../../../core/replica/index.js';
 import type { RawRequest } from '../../resp/index.js';
 import { describeClient } from '../client/client-list.js';
-import { type ClientState, type Login, nodeUserName } from '../client/client-state.js';
+import { type ClientState, nodeUserName } from '../client/client-state.js';
 import type { Connection } from '../client/connection.js';
 import type { WaitingRequest } from '../client/pending-command.js';
 import { otherUsersReply } from '../forward/redirection.js';
@@ -42,11 +42,23 @@ import type { NodeRequest, RequestOrigin } from '../node-request.js';
 import { AccessLog } from './access-log.js';
 import { ConfirmationWait } from './confirmation-wait.js';
 import { overrideOf, type Passwords, sha256, withPassword } from './default-password.js';
+import { claimsOf, ForwardedClient, requestBehind, requestsBehind } from './forwarded-client.js';
 import { KnownUsers } from './known-users.js';
+import {
+  accepts,
+  acceptsAsConfigured,
+  isSame,
+  type Login,
+  longAgo,
+  type Moment,
+  ownUser,
+} from './logins.js';
 import { OpenConnections } from './open-connections.js';
 import { PasswordGuesses } from './password-guesses.js';
 import { type LoginWords, PeerLogin } from './peer-login.js';
+import { withCheckedCalls, withScriptsAs } from './script-permissions.js';
 import type { UserVersion } from './unconfirmed-users.js';
+import { hasWideAccess } from './wide-access.js';
 
 const deniedTexts = {
   key: 'NOPERM this user has no permissions to access one of the keys used as arguments',
@@ -64,17 +76,18 @@ export const changedSinceMulti = errorReply(
     'command is no longer allowed for the following reason: no permission to execute the command or subcommand',
 );
 
-const changedSinceSent = errorReply('NOPERM the ACL rules changed while this command was waiting');
-
 interface AccessOptions {
   /** The password in these settings may change at run time. */
   readonly settings: NodeSettings;
   readonly replica: Replica;
   readonly clock: ClusterClock;
   readonly connections: ReadonlySet<Connection>;
-  isMonitor(connection: Connection): boolean;
-  /** Looks up a command of the state machine or of the server. */
-  findCommand(name: ByteString): JudgedCommand | undefined;
+  monitors(): Map<Connection, Moment>;
+  /** The commands of the state machine and of the server. */
+  readonly commands: {
+    find(name: ByteString): JudgedCommand | undefined;
+    listed(): readonly JudgedCommand[];
+  };
   /** Sends a request to this node's Raft replica. */
   submit(request: NodeRequest): void;
 }
@@ -94,25 +107,28 @@ export class AccessControl {
   #isCatchingUp = false;
 
   constructor(options: AccessOptions) {
-    const { settings, replica, connections, isMonitor } = options;
+    const { settings, replica, connections, monitors } = options;
     this.#options = options;
     this.#lacksUsers = settings.joinsClusterWithUsers ?? false;
     this.#peerLogin = new PeerLogin(settings);
     this.#wait = new ConfirmationWait(() => this.#known.isConfirmed);
     this.#connections = new OpenConnections(connections, {
-      userOf: (client) => this.#restrictedUserOf(client),
-      wouldAdmit: (connection) =>
-        this.allows(connection.client.login, isMonitor(connection) ? ['monitor'] : null),
-      usersDigest: () => this.usersDigest,
+      acceptsLogin: (stored, login) => this.#keepsLogin(stored, login),
+      mayMonitor: (stored, login) => {
+        const user = ownUser(stored, login);
+        return user !== undefined && !this.#denialOf(user, ['monitor']);
+      },
+      monitors,
+      now: () => this.#now,
     });
     this.#known = new KnownUsers(replica, {
-      onChanged: (sinceMs) => {
-        this.#connections.usersChanged(sinceMs);
+      onChanged: (currentUntilMs) => {
+        this.#connections.usersChanged(this.#known.users, currentUntilMs);
         if (this.#known.isConfirmed) this.onChange();
       },
       onConfirmed: () => {
         this.#lacksUsers = false;
-        this.#connections.usersConfirmed(this.#logTimeMs);
+        this.#connections.usersConfirmed();
         this.onChange();
       },
     });
@@ -125,7 +141,7 @@ export class AccessControl {
 
   /** Call after each turn in which the replica may have applied entries. */
   turnEnded(): void {
-    this.#known.update();
+    this.#known.turnEnded();
     this.#connections.closeForbidden();
     this.#wait.turnEnded();
   }
@@ -162,12 +178,6 @@ export class AccessControl {
     return this.users.births > 0 || this.#lacksUsers;
   }
 
-  /** Equal on two nodes if they authorize commands alike, and agree on whether sessions belong to users. */
-  get usersDigest(): string {
-    if (this.users.births === 0) return 'none';
-    return `${this.#known.digest}${this.hasSessionOwners ? '+owners' : ''}`;
-  }
-
   get hasSessionOwners(): boolean {
     return this.#options.replica.machine.keyspace.rules.hasSessionOwners;
   }
@@ -189,18 +199,57 @@ export class AccessControl {
 
   /** True when new clients need no password. */
   get isOpen(): boolean {
-    return this.isOpenWith(this.#options.settings);
-  }
-
-  /** True if new clients would need no password, were this the node's configured password. */
-  isOpenWith(configured: Passwords): boolean {
-    const { isOn, isOpen } = withPassword(this.users.get(defaultUserName), configured);
+    const { isOn, isOpen } = withPassword(this.users.get(defaultUserName), this.#options.settings);
     return isOn && isOpen;
   }
 
-  /** True for a client of the default user on a node that asks it for no password. */
-  isAnonymous({ login }: ClientState): boolean {
-    return login.name === defaultUserName && this.isOpen;
+  /**
+   * True if the client ports would be unprotected, were this the node's configured password. With a password, `nopass` is
+   * the operator's choice, and the default user's permissions may protect the ports instead.
+   */
+  isUnprotectedWith(configured: Passwords = this.#options.settings): boolean {
+    const user = withPassword(this.users.get(defaultUserName), configured);
+    if (!user.isOn || !user.isOpen) return false;
+    return configured.password === null || hasWideAccess(user, this.#options.commands.listed());
+  }
+
+  #usesConfiguredPassword(name: ByteString): boolean {
+    return (
+      name === defaultUserName && usesConfiguredPassword(this.users.get(name) ?? initialDefaultUser)
+    );
+  }
+
+  /** Describes a client to the leader, to which this node forwards its commands. */
+  claimsOf({ login }: ClientState): string {
+    // Without users there is nothing to claim: see `admitForwarded`.
+    if (this.users.secret === '') return 'none';
+    const isAnonymous =
+      this.#options.settings.password === null &&
+      this.#usesConfiguredPassword(login.name) &&
+      this.isOpen;
+    return claimsOf(login, this.users, isAnonymous);
+  }
+
+  /** Takes note of the client for which another node forwards commands. */
+  admitForwarded(client: ClientState, claims: RawRequest): void {
+    // A node that knows of no users logs in as the default user, and is checked like any client.
+    if (client.forwarded || client.login.name !== nodeUserName) return;
+    const { settings } = this.#options;
+    const forwarded = new ForwardedClient(claims);
+    client.forwarded = forwarded;
+    forwarded.isRefused = !forwarded.hasValidLogin(this.users, settings);
+    forwarded.follow(this.users);
+    // The other node may have been started without the password, which must not be a way around ours.
+    if (forwarded.isAnonymous && settings.password !== null && !this.isOpen)
+      client.isAuthenticated = false;
+  }
+
+  /** True if a request that another node has allowed must not run under this node's rules. */
+  refusesForwarded(forwarded: ForwardedClient, request: RawRequest | null): boolean {
+    const user = forwarded.changedUser;
+    if (user && request)
+      forwarded.isRefused ||= requestsBehind(request).some((each) => this.#denialOf(user, each));
+    return forwarded.isRefused;
   }
 
   get passwordOverride(): ReturnType<typeof overrideOf> {
@@ -209,13 +258,12 @@ export class AccessControl {
 
   /** Returns the login of a client that gives no password. It is valid only if `isOpen`. */
   get anonymous(): Login {
-    return { name: defaultUserName, birth: 0, passwordHash: null, atMs: this.#loginTimeMs };
+    return this.#newLogin(defaultUserName, null);
   }
 
   /** Checks a user's name and password. Returns null if they are wrong. */
   logIn(name: ByteString, password: ByteString): Login | null {
-    const birth = name === defaultUserName ? 0 : (this.users.get(name)?.birth ?? 0);
-    const login = { name, birth, passwordHash: sha256(password), atMs: this.#loginTimeMs };
+    const login = this.#newLogin(name, sha256(password));
     return this.allows(login, null) ? login : null;
   }
 
@@ -224,17 +272,27 @@ export class AccessControl {
     const { secret } = this.users;
     const isNode =
       name === nodeUserName && secret !== '' && isSame(sha256(secret), sha256(password));
-    return isNode ? { name, birth: 0, passwordHash: null, atMs: -Infinity } : null;
+    return isNode
+      ? { name, birth: 0, passwordHash: null, isAsConfigured: false, at: longAgo }
+      : null;
   }
 
-  get #loginTimeMs(): number {
-    return this.#known.isConfirmed ? this.#logTimeMs : Infinity;
+  #newLogin(name: ByteString, passwordHash: string | null): Login {
+    const birth = name === defaultUserName ? 0 : (this.users.get(name)?.birth ?? 0);
+    const isAsConfigured = this.#usesConfiguredPassword(name);
+    return { name, birth, passwordHash, isAsConfigured, at: this.admittedAt };
+  }
+
+  /** The moment to record for a login or a monitor that begins now. */
+  get admittedAt(): Moment {
+    return this.#known.isConfirmed ? this.#now : { ...this.#now, logTimeMs: Infinity };
   }
 
   /** The replica's own reading dates from its latest turn, which may be long ago on a node that is cut off. */
-  get #logTimeMs(): number {
+  get #now(): Moment {
     const { replica, clock } = this.#options;
-    return replica.logTimeMs + Math.floor(clock.nowMs - replica.raftState.nowMs);
+    const ownMs = clock.nowMs;
+    return { logTimeMs: replica.logTimeMs + Math.floor(ownMs - replica.raftState.nowMs), ownMs };
   }
 
   /** True if a new client could log in like this now, and then run `request`, if that is given. */
@@ -247,8 +305,12 @@ export class AccessControl {
     return user !== undefined && accepts(user, login) && !this.#denialOf(user, request);
   }
 
+  #keepsLogin(stored: UserVersion, login: Login): boolean {
+    return acceptsAsConfigured(stored, login) || this.#versionAllows(stored, login, null);
+  }
+
   #denialOf(user: User, request: RawRequest | null): Denial | null {
-    const command = request && !mayDoAll(user) && this.#options.findCommand(request[0] ?? '');
+    const command = request && !mayDoAll(user) && this.#options.commands.find(request[0] ?? '');
     return command ? denialOf(user, command, request.slice(1)) : null;
   }
 
@@ -258,9 +320,6 @@ export class AccessControl {
     if (this.#lacksUsers) return true;
     const others = this.#known.otherVersionsOf(login.name);
     if (others.length === 0 || !this.allows(login, request)) return false;
-    // The commands of a script are checked only while it runs, against whichever version is applied.
-    const isScript = request && findCommand(request[0] ?? '')?.runsScript?.(request.slice(1));
-    if (isScript && others.some((user) => user && !mayDoAll(user))) return true;
     return others.some((user) => !this.#versionAllows(user, login, request));
   }
 
@@ -272,9 +331,16 @@ export class AccessControl {
     // A login waits whether its password is right or wrong. Otherwise the wait would reveal the right one.
     const isOpenQuestion =
       name === null
-        ? isAuthenticated && this.isUnconfirmed(login, request)
+        ? isAuthenticated &&
+          (this.isUnconfirmed(login, request) || this.#mayMeetDoubt(login, request))
         : this.#hasUnconfirmedLogin(name);
     return isOpenQuestion && this.#wait.add(connection);
+  }
+
+  /** True for a script that may turn out to call a command on which the versions of its user disagree. */
+  #mayMeetDoubt({ name }: Login, [word = '', ...args]: RawRequest): boolean {
+    const isScript = findCommand(word)?.runsScript?.(args) ?? false;
+    return isScript && this.#known.otherVersionsOf(name).some((user) => user && !mayDoAll(user));
   }
 
   #hasUnconfirmedLogin(name: ByteString): boolean {
@@ -320,9 +386,25 @@ export class AccessControl {
   prepare(connection: Connection, command: Command): Command | Reply {
     const refusal = this.refuse(connection, command.spec, command.args);
     if (refusal) return refusal;
-    const user = this.#restrictedUserOf(connection.client);
-    if (!user || mayDoAll(user) || !command.spec.runsScript?.(command.args)) return command;
-    return onBehalfOf(user, command, findCommand);
+    const user =
+      connection.client.forwarded?.changedUser ?? this.#restrictedUserOf(connection.client);
+    return !user || mayDoAll(user) ? command : withScriptsAs(user, command);
+  }
+
+  /** Prepares a read that may run scripts. If its user is deleted meanwhile, `refuseAfterWait` gives the reply. */
+  prepareRead(client: ClientState, command: Command): Command {
+    const { login } = client.forwarded ?? client;
+    if (login.name === nodeUserName) return command;
+    const known = this.#known;
+    const versionsIn = (applied: Users) => {
+      const stored = applied.get(login.name);
+      const others = client.forwarded ? [] : known.otherVersionsOf(login.name);
+      const versions = known.isConfirmed
+        ? [stored]
+        : [known.users.get(login.name), stored, ...others];
+      return versions.flatMap((each) => ownUser(each, login) ?? []);
+    };
+    return withCheckedCalls(command, versionsIn, unconfirmedReply);
   }
 
   /** Authorizes a queued command again at EXEC, because the ACL rules may have changed after it was queued. */
@@ -358,19 +440,22 @@ export class AccessControl {
 
   /**
    * Authorizes a request again that has waited: for its node to catch up, for data or for the leader. Returns the error
-   * reply, or null.
+   * reply, or null. If its user has been restricted meanwhile, its scripts are wrapped as in `prepare`.
    */
-  refuseAfterWait({ client, request, command, parts = [] }: WaitingRequest): Reply | null {
+  refuseAfterWait(waiting: WaitingRequest): Reply | null {
     if (!this.isUsed) return null;
-    if (client.hasOtherUsers) return otherUsersReply;
+    const { client, request, command, parts = [] } = waiting;
+    if (client.forwarded && this.refusesForwarded(client.forwarded, request))
+      return otherUsersReply;
     const user = this.#restrictedUserOf(client);
     if (user === undefined || !client.isAuthenticated) return notAuthenticated;
     if (user === null || mayDoAll(user)) return null;
-    const denial = [request, ...parts.map(wordsSentFor)]
+    const denial = [request, ...parts.map(({ spec, args }) => requestBehind([spec.name, ...args]))]
       .map((words) => this.#denialOf(user, words))
       .find(Boolean);
     if (denial) return errorReply(deniedText(denial));
-    return [command, ...parts].some(isUncheckedScript) ? changedSinceSent : null;
+    if (command) waiting.command = withScriptsAs(user, command);
+    return null;
   }
 
   /** Must be called for each AUTH that was refused. */
@@ -381,36 +466,12 @@ export class AccessControl {
   }
 }
 
-function accepts(user: User, { name, birth, passwordHash }: Login): boolean {
-  if (!user.isOn || (name !== defaultUserName && user.birth !== birth)) return false;
-  return (
-    user.isOpen ||
-    (passwordHash !== null && user.passwords.some((own) => isSame(own, passwordHash)))
-  );
-}
-
-/** Undoes `onBehalfOf`, which puts the user's name before the words of a script. */
-function wordsSentFor({ spec, args }: Command): RawRequest {
-  return spec.internalTo && spec.runsScript?.(args) ? args.slice(1) : [spec.name, ...args];
-}
-
-/** True for a script that was not wrapped, because its user had all permissions when it was sent. */
-function isUncheckedScript(command: Command | undefined): boolean {
-  return (
-    command?.spec.internalTo === undefined && (command?.spec.runsScript?.(command.args) ?? false)
-  );
-}
-
 /** Returns the user as whom AUTH or HELLO logs in. Null for any other request. */
 export function loginNameIn([word = '', ...args]: RawRequest): ByteString | null {
   const name = word.toLowerCase();
   if (name === 'auth') return args.length > 1 ? (args[0] ?? '') : defaultUserName;
   const at = name === 'hello' ? args.findIndex((arg) => arg.toLowerCase() === 'auth') : -1;
   return at < 0 ? null : (args[at + 1] ?? '');
-}
-
-function isSame(a: string, b: string): boolean {
-  return timingSafeEqual(Buffer.from(a), Buffer.from(b));
 }
 
 function deniedText({ reason, object }: Denial): string {

@@ -1,17 +1,14 @@
-/** Follows the ACL users that this node enforces, and tells how recent each change to them is. */
+/** Follows the ACL users that this node enforces. */
 
 import type { ByteString } from '../../../core/base/index.js';
-import { type Users, userChangeTimeMs } from '../../../core/kv/index.js';
-import { type LogIndex, noTerm, successor } from '../../../core/raft/index.js';
+import type { StateMachine, Users } from '../../../core/kv/index.js';
+import { type LogIndex, noTerm } from '../../../core/raft/index.js';
 import type { Replica } from '../../../core/replica/index.js';
 import { UnconfirmedUsers, type UserVersion } from './unconfirmed-users.js';
 
 interface Handlers {
-  /**
-   * Called when the users have changed. A client that logged in after the log time `sinceMs` did so under rules that the
-   * cluster had already replaced.
-   */
-  onChanged(sinceMs: number): void;
+  /** Called when the users have changed. Up to the log time `currentUntilMs`, the previous ones are known to have held. */
+  onChanged(currentUntilMs: number): void;
   /** Called when `isConfirmed` becomes true. */
   onConfirmed(): void;
 }
@@ -25,11 +22,14 @@ export class KnownUsers {
   #users: Users;
   #version: number;
   #appliedIndex: LogIndex;
-  #digest: number | null = null;
+  #machine: StateMachine;
+  /** The log time of the latest message from a leader that found this node up to date. */
+  #upToDateMs = -Infinity;
 
   constructor(replica: Replica, handlers: Handlers) {
     this.#replica = replica;
     this.#handlers = handlers;
+    this.#machine = replica.machine;
     this.#unconfirmed = new UnconfirmedUsers(replica);
     this.#unconfirmed.follow();
     this.#users = this.#unconfirmed.latest;
@@ -40,11 +40,6 @@ export class KnownUsers {
   /** The users as of the last `update`. */
   get users(): Users {
     return this.#users;
-  }
-
-  get digest(): number {
-    this.#digest ??= this.#users.digest;
-    return this.#digest;
   }
 
   /** False while the node cannot tell which ACL changes in its log are committed. See `UnconfirmedUsers`. */
@@ -58,7 +53,7 @@ export class KnownUsers {
     return this.#unconfirmed?.versionsOf(name).filter((user) => user !== current) ?? [];
   }
 
-  /** Must be called before each decision, and after the replica has applied entries. It is cheap if nothing changed. */
+  /** Must be called before each decision. It is cheap if nothing changed. */
   update(): void {
     const { machine, raftState } = this.#replica;
     const { leadership, lastApplied, currentTerm } = raftState;
@@ -71,32 +66,30 @@ export class KnownUsers {
     if (isConfirmedNow) this.#unconfirmed = null;
     const users = this.#unconfirmed?.latest ?? machine.keyspace.users;
     const appliedBefore = this.#appliedIndex;
+    const machineBefore = this.#machine;
     this.#appliedIndex = lastApplied;
+    this.#machine = machine;
     if (users !== this.#users || users.version !== this.#version) {
-      const isApplied = users === this.#users && users === machine.keyspace.users;
       this.#users = users;
       this.#version = users.version;
-      this.#digest = null;
-      this.#handlers.onChanged(isApplied ? this.#changeTimeAfter(appliedBefore) : -Infinity);
+      this.#handlers.onChanged(this.#currentUntilMs(machineBefore, appliedBefore));
     }
     if (isConfirmedNow) this.#handlers.onConfirmed();
   }
 
-  /**
-   * Returns the log time of the first ACL change that was applied after `index`. It is Infinity on the leader that made the
-   * change, which cannot have been late, and -Infinity on a node that is catching up.
-   */
-  #changeTimeAfter(index: LogIndex): number {
-    const { raftState, logTimeMs } = this.#replica;
-    const { log, lastApplied, leadership, currentTerm, options } = raftState;
-    for (let at = successor(index); at <= lastApplied; at = successor(at)) {
-      const entry = log.entryAt(at);
-      if (!entry) break;
-      const timeMs = entry.kind === 'command' ? userChangeTimeMs(entry.data) : null;
-      if (timeMs === null) continue;
-      if (leadership && entry.term === currentTerm) return Infinity;
-      return logTimeMs - timeMs > options.electionTimeoutMsMax ? -Infinity : timeMs;
-    }
-    return -Infinity;
+  /** Call after each turn in which the replica may have applied entries. */
+  turnEnded(): void {
+    this.update();
+    const { catchUp, lastApplied, nowMs } = this.#replica.raftState;
+    if (catchUp.goalAtMs === nowMs && lastApplied >= catchUp.goal)
+      this.#upToDateMs = this.#replica.logTimeMs;
+  }
+
+  #currentUntilMs(machineBefore: StateMachine, appliedBefore: LogIndex): number {
+    // Unlike an entry, a snapshot does not say when the users changed.
+    if (machineBefore !== this.#machine) return Math.max(this.#upToDateMs, machineBefore.logTimeMs);
+    // The leader that made a change cannot have learned of it late.
+    const { leadership } = this.#replica.raftState;
+    return leadership && appliedBefore >= leadership.noopIndex ? Infinity : -Infinity;
   }
 }

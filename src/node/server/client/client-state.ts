@@ -8,6 +8,8 @@ import type { FollowerMode, NodeSettings } from '../../../core/control/index.js'
 import { databaseCount, type SessionSerial } from '../../../core/kv/index.js';
 import { beforeLog, type LogIndex, type ReadMode } from '../../../core/raft/index.js';
 import type { RawRequest } from '../../resp/index.js';
+import type { ForwardedClient } from '../access/forwarded-client.js';
+import type { Login } from '../access/logins.js';
 import type { NodeClient } from '../node-request.js';
 import { SubscribedNames } from '../pubsub/subscriptions.js';
 import { type TransactionQueue, Watch } from './transaction-queue.js';
@@ -21,17 +23,6 @@ export const noDatabaseReply = errorReply(
 export const nodeUserName = ' node';
 
 export type Protocol = 2 | 3;
-
-/** How a client has logged in. */
-export interface Login {
-  readonly name: ByteString;
-  /** Tells the client's ACL user apart from one later recreated under the same name; 0 for the default user. */
-  readonly birth: number;
-  /** Null if the client gave no password. */
-  readonly passwordHash: string | null;
-  /** The log time of the login. Infinity while the node has not confirmed the users under which it was accepted. */
-  readonly atMs: number;
-}
 
 /** What decides how a new connection is logged in. */
 interface InitialAccess {
@@ -59,10 +50,8 @@ export class ClientState implements NodeClient {
   login: Login;
   /** The request that is being dispatched. A command that has to wait keeps it, to be authorized again. */
   request: RawRequest | null = null;
-  /** For a node that forwards commands, the digest of the ACL users under which it authorizes them. Otherwise null. */
-  usersDigest: string | null = null;
-  /** True once `usersDigest` has differed from this node's. The connection is then refused for good, to keep its order. */
-  hasOtherUsers = false;
+  /** For a node that forwards commands, the client that has sent them. Otherwise null. */
+  forwarded: ForwardedClient | null = null;
   protocol: Protocol = 2;
   name = '';
   libName = '';

@@ -14,11 +14,12 @@ import {
   sizeOfReply,
   unauthenticatedLimits,
 } from '../../resp/index.js';
+import type { Login } from '../access/logins.js';
 import type { LeaderRoutes } from '../forward/leader-routes.js';
 import type { Subscriber } from '../pubsub/subscriptions.js';
 import { AnswerQueue, type AnswerSlot } from './answer-queue.js';
 import type { ClientMemory } from './client-memory.js';
-import type { ClientState, Login } from './client-state.js';
+import type { ClientState } from './client-state.js';
 import type { ConnectionTurns, TurnTaker } from './connection-turns.js';
 import { endThenDestroy } from './end-then-destroy.js';
 import { LongCopies, type RunLong } from './long-copies.js';

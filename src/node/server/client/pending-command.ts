@@ -22,7 +22,7 @@ const wordOverheadBytes = 192;
 export interface WaitingRequest {
   readonly client: ClientState;
   readonly request: RawRequest | null;
-  readonly command?: Command;
+  command?: Command;
   readonly parts?: readonly Command[];
 }
 
@@ -95,6 +95,11 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
   get command(): Command {
     return this.#command;
+  }
+
+  /** Replaces the command with a form in which its scripts obey the user's permissions. */
+  set command(command: Command) {
+    this.#command = command;
   }
 
   /** Returns the error reply if the ACL rules no longer allow the command; otherwise null. */

@@ -120,7 +120,7 @@ export const latencyCommands: readonly ServerCommand[] = [
     summary: 'Shows each command that this node receives, without passwords.',
     categories: ['admin'],
     run: ({ connection, node }) => {
-      node.monitors.add(connection);
+      node.monitors.add(connection, node.access.admittedAt);
       return okReply;
     },
   },

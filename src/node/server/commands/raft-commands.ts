@@ -244,25 +244,19 @@ function setReads({ connection }: CommandContext, [word = '']: Args): Reply {
 }
 
 /**
- * RAFT FOLLOWER mode [forwarder digest [anonymous]]: sets how a follower answers this connection's writes. A node that forwards writes
+ * RAFT FOLLOWER mode [forwarder claims...]: sets how a follower answers this connection's writes. A node that forwards writes
  * adds `forwarder` to keep them in order: once one is rejected, so are all later ones, until it repeats this command.
- * It also adds the digest of the ACL users under which it authorizes commands, and whether it has let its client in
- * without a password. Older releases ignore these words.
+ * It also describes its client (see `claimsOf`). Older releases ignore those words.
  */
 function setFollower(
   { connection: { client }, node }: CommandContext,
-  [word = '', role = '', usersDigest, anonymous]: Args,
+  [word = '', role = '', ...claims]: Args,
 ): Reply {
   const mode = followerModes.find((known) => known === word.toLowerCase());
   if (!mode) return errorReply(`ERR RAFT FOLLOWER takes one of ${followerModes.join(', ')}`);
   client.followerMode = mode;
   client.writeOrder = role === 'forwarder' ? 'kept' : writeOrderIn(mode);
-  if (role === 'forwarder' && usersDigest !== undefined) {
-    client.usersDigest = usersDigest;
-    client.hasOtherUsers ||= usersDigest !== node.access.usersDigest;
-    // The other node may have been started without the password, which must not be a way around ours.
-    if (anonymous === 'anonymous' && !node.access.isOpen) client.isAuthenticated = false;
-  }
+  if (role === 'forwarder' && claims.length > 0) node.access.admitForwarded(client, claims);
   return okReply;
 }
 

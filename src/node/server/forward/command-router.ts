@@ -93,6 +93,9 @@ export class CommandRouter implements Router {
     if (isForwardable && this.#isLeader) {
       command.session ??= this.#forwardingSessions.take(command.mayWait);
     }
+    const { runsScript, internalTo } = command.command.spec;
+    if ((runsScript || internalTo === 'EXEC') && command.isRepeatable)
+      command.command = this.#node.access.prepareRead(command.client, command.command);
     this.submitHere(command);
   }
 
@@ -123,7 +126,7 @@ export class CommandRouter implements Router {
       login: () => this.#node.access.login(),
       onLoginRefused: (login) => this.#node.access.handleRefusedLogin(login),
       access: {
-        claims: () => access.usersDigest + (access.isAnonymous(client) ? ' anonymous' : ''),
+        claims: () => access.claimsOf(client),
         hasSessionOwners: () => access.hasSessionOwners,
         catchUp: () => access.catchUp(),
       },

@@ -18,7 +18,7 @@ export interface Redirection {
 export const readonlyReply = errorReply("READONLY You can't write against a read only replica.");
 export const noLeaderReply = errorReply('CLUSTERDOWN no leader');
 /**
- * The leader's reply to a command that another node has authorized under other ACL rules than the leader's. As after any
+ * The leader's reply to a command that another node has allowed, but the leader's ACL rules do not. As after any
  * `not leader`, that node sends the command again, unless its own rules refuse it by then.
  */
 export const otherUsersText = 'not leader for a node with other ACL rules';

@@ -33,7 +33,7 @@ export type Login = readonly ByteString[] | null;
 
 /** What forwarding needs to know about this node's ACL users, and about the client. */
 interface ForwardingAccess {
-  /** The digest of the users, and then `anonymous` if the client needed no password. The leader checks both. */
+  /** Describes the client's login and permissions, which the leader checks. See `claimsOf`. */
   claims(): string;
   hasSessionOwners(): boolean;
   catchUp(): void;

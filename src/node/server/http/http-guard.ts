@@ -5,7 +5,7 @@ import { isIPv4 } from 'node:net';
 import { isLoopback } from '../../../core/control/index.js';
 import { defaultUserName } from '../../../core/kv/index.js';
 import { type AccessControl, unconfirmedText } from '../access/access-control.js';
-import type { Login } from '../client/client-state.js';
+import type { Login } from '../access/logins.js';
 import { type HttpAnswer, textAnswer } from './http-answer.js';
 import type { HttpRoute } from './http-routes.js';
 

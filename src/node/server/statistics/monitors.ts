@@ -1,13 +1,15 @@
 /** The clients that sent MONITOR, and so see each command that this node receives. */
 
 import { type ByteString, escapeByte } from '../../../core/base/index.js';
+import type { Moment } from '../access/logins.js';
 import type { Connection } from '../client/connection.js';
 import { shownWords } from './shown-words.js';
 
 const bellAndBackspace: Readonly<Record<string, string>> = { '\u0007': '\\a', '\b': '\\b' };
 
 export class Monitors {
-  readonly #connections = new Set<Connection>();
+  /** When each one began to monitor. */
+  readonly connections = new Map<Connection, Moment>();
   readonly #hidesValues: boolean;
 
   constructor(hidesValues: boolean) {
@@ -15,19 +17,15 @@ export class Monitors {
   }
 
   get isEmpty(): boolean {
-    return this.#connections.size === 0;
+    return this.connections.size === 0;
   }
 
-  has(connection: Connection): boolean {
-    return this.#connections.has(connection);
-  }
-
-  add(connection: Connection): void {
-    this.#connections.add(connection);
+  add(connection: Connection, at: Moment): void {
+    this.connections.set(connection, at);
   }
 
   delete(connection: Connection): void {
-    this.#connections.delete(connection);
+    this.connections.delete(connection);
   }
 
   /** Sends a command to all monitors. A monitor that reads too slowly is disconnected, like a slow subscriber. */
@@ -35,7 +33,7 @@ export class Monitors {
     const shown = shownWords(words, this.#hidesValues).map(quoted).join(' ');
     const time = (dateMs / 1000).toFixed(6);
     const text = `${time} [${client.database ?? 0} ${address}] ${shown}`;
-    for (const connection of this.#connections) connection.push({ type: 'simple', text });
+    for (const connection of this.connections.keys()) connection.push({ type: 'simple', text });
   }
 }
 

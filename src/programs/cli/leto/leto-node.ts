@@ -122,9 +122,9 @@ export class LetoNode implements Closable {
     this.#node?.protect(next);
   }
 
-  /** True if new clients would need no password under these settings. Until the data is read, only the settings count. */
-  isOpenWith(protection: LetoProtection): boolean {
-    return this.#node?.isOpenWith(protection) ?? protection.password === null;
+  /** True if the client ports would be unprotected under these settings. Until the data is read, only the settings count. */
+  isUnprotectedWith(protection: LetoProtection): boolean {
+    return this.#node?.isUnprotectedWith(protection) ?? protection.password === null;
   }
 
   /** Handles a fatal error: rejects the `failed` promise with it, and closes the node by force. */

@@ -26,7 +26,7 @@ export interface StartSettings {
  */
 export function readAgain(
   started: StartSettings,
-  node: Pick<LetoNode, 'protection' | 'protect' | 'isOpenWith'>,
+  node: Pick<LetoNode, 'protection' | 'protect' | 'isUnprotectedWith'>,
   log: LetoLog,
 ): void {
   const { id } = started.plan;
@@ -35,7 +35,9 @@ export function readAgain(
     const flags = currentFlags(started, warn);
     const plan = planLeto(flags, id);
     const { protection, level } = plan;
-    const exposed = node.isOpenWith(protection) ? checkOpenPorts(started.plan, plan, node) : [];
+    const exposed = node.isUnprotectedWith(protection)
+      ? checkOpenPorts(started.plan, plan, node)
+      : [];
     for (const warning of new Set([...plan.warnings, ...exposed])) warn(warning);
     log.setLevel(level);
     node.protect(protection);
@@ -63,12 +65,12 @@ function currentFlags(started: StartSettings, warn: (warning: string) => void): 
 function checkOpenPorts(
   started: LetoPlan,
   plan: LetoPlan,
-  node: Pick<LetoNode, 'protection' | 'isOpenWith'>,
+  node: Pick<LetoNode, 'protection' | 'isUnprotectedWith'>,
 ): string[] {
   const { listen, http } = started;
   const { tls } = node.protection;
   const exposed = [listen, http].find((address) => address && !isLoopback(address));
-  const opensNow = !node.isOpenWith(node.protection);
+  const opensNow = !node.isUnprotectedWith(node.protection);
   if (opensNow && exposed && tls === null && !plan.isInsecure)
     throw badOption(
       `the new settings have no password, but other machines can still reach ${formatAddress(exposed)}; ` +

@@ -282,8 +282,11 @@ function runPlainCommand(scope: ScriptScope, { name, spec }: Callee, args: Args)
 }
 
 function denialFor(store: Store, command: JudgedCommand, args: Args): Reply | null {
-  const { actor } = store.owner.users;
-  const denial = actor && denialOf(actor, command, args);
+  const { actor, readers } = store.owner.users;
+  const user = readers ? readers.users.find((each) => denialOf(each, command, args)) : actor;
+  if (!user) return null;
+  readers?.onDenied(user);
+  const denial = denialOf(user, command, args);
   return denial && deniedReplies[denial.reason];
 }
 

@@ -33,8 +33,9 @@ const malformed = errorReply('ERR a command of a user is its name and the words 
 function runSet(
   { owner: { users, rules: ruleSet } }: Store,
   [secret = '', password = '', name = '', ...rules]: Args,
+  nowMs: number,
 ): Reply {
-  users.set(users.preview(name, rules, password, ruleSet));
+  users.replace(users.preview(name, rules, password, ruleSet), nowMs);
   // Never replace the inter-node secret, so that nodes that authenticated with it stay connected.
   if (users.secret === '') users.secret = secret;
   return okReply;
@@ -148,8 +149,8 @@ function runOnBehalf(
   const { users } = store.owner;
   const user = users.get(name);
   if (!command) return malformed;
-  if (!user) return noSuchUser;
-  users.actor = user;
+  if (!user && !users.readers) return noSuchUser;
+  users.actor = user ?? null;
   try {
     return command.spec.run(store, command.args, nowMs);
   } finally {

@@ -1,0 +1,27 @@
+/** Decides whether a user may do so much that a port is unprotected if that user needs no password. */
+
+import { categoriesOf, denialOf, type JudgedCommand, type User } from '../../../core/kv/index.js';
+
+const everyKeyPattern = /^(%[RW])?~\?*\*[*?]*$/;
+/** These change all keys, whatever the user's key patterns are. */
+const wholeDatabaseCommands = ['flushall', 'flushdb', 'swapdb'];
+
+/** True if the user may read or change every key, or run an admin command. */
+export function hasWideAccess(user: User, commands: readonly JudgedCommand[]): boolean {
+  return [user, ...user.selectors].some((selector) => {
+    const alone = { ...user, ...selector, selectors: [] };
+    const hasEveryKey = selector.keys.some((rule) => everyKeyPattern.test(rule));
+    const firstArguments = new Set(selector.commands.map((rule) => rule.split('|')[1] ?? ''));
+    return commands.some((command) =>
+      [...firstArguments, ...(command.adminSubcommands ?? [])].some((first) => {
+        const categories = categoriesOf(command, first);
+        const usesKeys = categories.has('read') || categories.has('write');
+        const isWide =
+          categories.has('admin') ||
+          wholeDatabaseCommands.includes(command.name) ||
+          (hasEveryKey && usesKeys);
+        return isWide && denialOf(alone, command, [first])?.reason !== 'command';
+      }),
+    );
+  });
+}
