@@ -55,7 +55,7 @@ export function dispatch(
   const session = client.takeSession();
   // If RAFT SESSION failed, the next command would run without deduplication, so reject it. RAFT commands are exempt,
   // so that the client can send RAFT SESSION again.
-  // An anonymous client of another node gets NOAUTH instead, because it may not have sent RAFT SESSION itself.
+  // A client that another node has declared anonymous gets NOAUTH instead, because it may not have sent RAFT SESSION itself.
   const isRefused =
     session === 'refused' &&
     (client.isAuthenticated || !client.forwarded) &&

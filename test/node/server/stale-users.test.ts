@@ -513,3 +513,62 @@ test('the command after a RAFT SESSION without a login is told that the session 
     ['incr n', /^-ERR RAFT SESSION was refused/],
   );
 });
+
+for (const [what, line] of [
+  [
+    'a script under the name of another user',
+    "for_user bob eval return(redis.call('set','secret','x')) 0",
+  ],
+  [
+    'such a script in a transaction',
+    "transaction 0 5 for_user bob eval return(redis.call('set','secret','x')) 0",
+  ],
+  ['a nested transaction', 'transaction 0 6 transaction 0 3 set secret x'],
+] as const) {
+  test(`a user who was restricted cannot get around that on a cut-off follower with ${what}`, async (t) => {
+    const { cluster, leader, follower, admin, logIn, catchUp } = await setUp(t);
+    const ann = await logIn(follower);
+    cluster.isolate(follower.id);
+    await admin.check(
+      ['acl setuser bob on ~* +@all', '+OK'],
+      ['acl setuser ann resetkeys ~ann:*', '+OK'],
+    );
+    const { counters } = leader.service;
+    const { connectionsReceived } = counters;
+    let reply: unknown;
+    const answered = ann.ask(line).then((value) => {
+      reply = value;
+    });
+    // The leader has seen the command once it has answered, or once the follower tries again.
+    await until(
+      () => reply !== undefined || counters.connectionsReceived > connectionsReceived + 1,
+    );
+    await catchUp();
+    await answered;
+    assert.match(String(reply), /NOPERM|The user executing the script/);
+    await admin.check(['get secret', null]);
+  });
+}
+
+for (const change of ['resetpass >new', 'off']) {
+  test(`an anonymous client that the leader refuses is still refused after "acl setuser default ${change}"`, async (t) => {
+    const { leader, follower, admin, catchUp } = await setUp(t);
+    await admin.ask('ping');
+    Object.assign(leader.service.settings, { password: 'sesame' });
+    const anonymous = await follower.connect(t);
+    assert.match(String(await anonymous.ask('set a 1')), /^-NOAUTH/);
+    await admin.check([`acl setuser default ${change}`, '+OK']);
+    await catchUp();
+    assert.match(String(await anonymous.ask('set a 1')), /^-NOAUTH/);
+  });
+}
+
+test('a WAIT that the leader has refused does not run once the follower has caught up', async (t) => {
+  const { cluster, follower, admin, logIn, catchUp, sendRefused } = await setUp(t);
+  const ann = await logIn(follower);
+  cluster.isolate(follower.id);
+  await admin.ask('acl setuser ann -wait');
+  await sendRefused(ann, 'wait 0 0');
+  await catchUp();
+  assert.match(String(await ann.value()), /^-NOPERM/);
+});

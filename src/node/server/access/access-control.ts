@@ -223,10 +223,7 @@ export class AccessControl {
   claimsOf({ login }: ClientState): string {
     // Without users there is nothing to claim: see `admitForwarded`.
     if (this.users.secret === '') return 'none';
-    const isAnonymous =
-      this.#options.settings.password === null &&
-      this.#usesConfiguredPassword(login.name) &&
-      this.isOpen;
+    const isAnonymous = this.#options.settings.password === null && login.isAsConfigured;
     return claimsOf(login, this.users, isAnonymous);
   }
 

@@ -135,7 +135,8 @@ const transferRequests = ['cluster', 'sentinel'].map((name) => [name, 'failover'
 export function requestBehind(words: RawRequest): RawRequest {
   const [name = '', ...args] = words;
   const spec = findCommand(name);
-  if (!spec?.internalTo) return words;
+  // No node nests transactions. A nested one keeps its internal name, which a restricted user may not run.
+  if (!spec?.internalTo || spec.internalTo === 'EXEC') return words;
   // `onBehalfOf` puts the user's name before the words of a script.
   return spec.runsScript ? args.slice(1) : [...spec.internalTo.toLowerCase().split(' '), ...args];
 }

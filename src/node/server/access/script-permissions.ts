@@ -11,11 +11,13 @@ import {
   type Users,
 } from '../../../core/kv/index.js';
 
-/** Wraps a script, or each script of a transaction, to run as `user`. One that is wrapped already stays as it is. */
+/** Wraps a script, or each script of a transaction, to run as `user`. */
 export function withScriptsAs(user: User, command: Command): Command {
   const { spec, args } = command;
   if (!spec.internalTo)
     return spec.runsScript?.(args) ? onBehalfOf(user, command, findCommand) : command;
+  // A client may have wrapped the script itself, under another user's name.
+  if (spec.runsScript) return { ...command, args: [user.name, ...args.slice(1)] };
   const parts = transactionWords(spec.name, args);
   if (!parts?.some(([name = '']) => findCommand(name)?.runsScript)) return command;
   const watchedWords = parts.reduce((left, words) => left - 1 - words.length, args.length);

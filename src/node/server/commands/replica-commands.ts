@@ -102,6 +102,7 @@ function forwardWait(
     mayWait: true,
     session: null,
     mayHaveHappened: false,
+    refusal: () => pending.refusal(),
     settle: (reply) => pending.settle(reply),
   });
 }
