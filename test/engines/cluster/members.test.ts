@@ -133,7 +133,7 @@ test('`snapshot all` leaves out paused nodes, and a node with nothing new counts
   const snapshot = () => changeMembers(members, { type: 'snapshot', target: 'all' });
   await assert.rejects(snapshot(), /n1 did not finish its snapshot/);
   assert.deepEqual(await snapshot(), [n1, n3]);
-  assert.equal(log.at(-1), 'n3 snapshot false');
+  assert.equal(log.at(-1), 'n3 snapshot');
 });
 
 test('nothing is removed from a cluster whose cluster.json was replaced', async (t) => {
