@@ -51,6 +51,7 @@ for (const [version, commit, name = 'figure-8'] of [
   [4, '34d4d37', 'one-at-a-time'],
   [4, '1bd065a'],
   [5, '1d61c19', 'log-repair'],
+  [5, '79c388d'],
 ] as const) {
   test(`an old lesson file still runs to completion (format version ${version}, from Git commit ${commit})`, async ({
     signal,

@@ -3,8 +3,8 @@
  * Each one is an edit to those tests, so that the rest of the test still runs.
  */
 
-/** The first 0.1.0, the second 0.1.0, 0.2.0, 0.3.0 and 0.4.0. */
-export type Release = '7d4de23' | 'eeee35a' | 'e392ceda' | 'bcf2ca57' | '1bd065a7';
+/** The first 0.1.0, the second 0.1.0, 0.2.0, 0.3.0, 0.4.0 and 0.5.0. */
+export type Release = '7d4de23' | 'eeee35a' | 'e392ceda' | 'bcf2ca57' | '1bd065a7' | '79c388d6';
 
 type Edit = readonly [before: string, after: string];
 
@@ -239,6 +239,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
   e392ceda: suggestions,
   bcf2ca57: [...suggestions, goSuggestion],
   '1bd065a7': [...suggestions, goSuggestion],
+  '79c388d6': [],
 };
 
 export function editsFor(release: Release): Edit[] {

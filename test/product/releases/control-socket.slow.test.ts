@@ -132,6 +132,8 @@ for (const [cluster, client] of [
   [null, 'f3c0a47'],
   ['1bd065a', null],
   [null, '1bd065a'],
+  ['79c388d', null],
+  [null, '79c388d'],
 ] as const) {
   test(`the CLI of ${client ? `release ${client}` : 'this build'} controls a cluster started by ${cluster ? `release ${cluster}` : 'this build'}`, async (t) => {
     const pair = await upWith(t, cluster, client);

@@ -32,6 +32,7 @@ const failures = [
   fixtureText('e392ced', 'failure.html.gz'),
   fixtureText('f3c0a47', 'failure.html.gz'),
   fixtureText('1bd065a', 'failure.html.gz'),
+  fixtureText('79c388d', 'failure.html.gz'),
 ];
 
 test('lab challenge solutions that earlier releases encoded in URLs still load and win', () => {

@@ -19,6 +19,9 @@ for (const [commit, language, stageCount] of [
   ['1bd065a', 'js', 6],
   ['1bd065a', 'python', 6],
   ['1bd065a', 'go', 6],
+  ['79c388d', 'js', 6],
+  ['79c388d', 'python', 6],
+  ['79c388d', 'go', 6],
 ] as const) {
   const skip = skips[language];
 
