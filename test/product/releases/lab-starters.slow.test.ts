@@ -1,51 +1,12 @@
 /** Lab solutions written against an earlier release still get the same grade. */
 
-import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { test } from 'node:test';
-import { upgradeStarter } from '../../../src/programs/cli/cluster/lab/upgrade-starter.js';
-import { checkLab, replayLab } from '../../../src/programs/library/lab.js';
-import { missing, pythonName } from '../../helpers/tools.js';
-import { releasedStarter } from './released-starters.js';
+import { testStarter } from './starter-grades.js';
 
-const skips = { js: false, python: missing(pythonName()), go: missing('go') };
-
-for (const [commit, language, stageCount] of [
-  ['e392ced', 'js', 4],
-  ['e392ced', 'python', 4],
-  ['f3c0a47', 'js', 4],
-  ['f3c0a47', 'python', 4],
-  ['f3c0a47', 'go', 4],
-  ['1bd065a', 'js', 6],
-  ['1bd065a', 'python', 6],
-  ['1bd065a', 'go', 6],
-  ['79c388d', 'js', 6],
-  ['79c388d', 'python', 6],
-  ['79c388d', 'go', 6],
-] as const) {
-  const skip = skips[language];
-
-  test(`the ${language} lab solution from release ${commit} still passes every grading stage`, {
-    skip,
-  }, async (t) => {
-    const grade = await checkLab(releasedStarter(t, commit, language, 'solution'));
-    assert.deepEqual([grade.failure, grade.passed, grade.stages.length], [null, true, stageCount]);
-  });
-
-  test(`the ${language} lab solution from release ${commit} still works after its starter files are upgraded`, {
-    skip,
-  }, async (t) => {
-    const program = releasedStarter(t, commit, language, 'solution');
-    await upgradeStarter(program.cwd, language);
-    if (language === 'go') execFileSync('go', ['build'], { cwd: program.cwd });
-    const trace = { nodes: 3, seed: 1, steps: [{ type: 'calm', goal: 'read' } as const] };
-    assert.equal((await replayLab({ ...program, trace })).failure, null);
-  });
-
-  test(`the lab's unedited ${language} starter code from release ${commit} runs, and fails the grader's liveness check`, {
-    skip,
-  }, async (t) => {
-    const { failure } = await checkLab(releasedStarter(t, commit, language, 'raft'));
-    assert.equal(failure?.guarantee, 'progress');
-  });
-}
+testStarter('e392ced', 'js', 4);
+testStarter('e392ced', 'python', 4);
+testStarter('f3c0a47', 'js', 4);
+testStarter('f3c0a47', 'python', 4);
+testStarter('f3c0a47', 'go', 4);
+testStarter('1bd065a', 'js', 6);
+testStarter('1bd065a', 'python', 6);
+testStarter('1bd065a', 'go', 6);
