@@ -10,7 +10,11 @@ import { releasedStarter } from './released-starters.js';
 
 const skips = { js: false, python: missing(pythonName()), go: missing('go') };
 
-export function testStarter(commit: string, language: keyof typeof skips, stageCount: number): void {
+export function testStarter(
+  commit: string,
+  language: keyof typeof skips,
+  stageCount: number,
+): void {
   const skip = skips[language];
 
   test(`the ${language} lab solution from release ${commit} still passes every grading stage`, {
