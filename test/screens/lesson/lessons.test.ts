@@ -121,15 +121,16 @@ for (const tracks of [['core'], ['advanced'], ['core', 'advanced']]) {
   });
 }
 
-test('in no lesson is the same position right for more than two thirds of the questions', () => {
+test('only in two released lessons is the same position right for more than two thirds of the questions', () => {
   const lopsided = lessons.filter(({ steps }) => {
     const positions = steps.flatMap(({ correct }) => correct ?? []);
     const countOf = (position: number) => positions.filter((one) => one === position).length;
     return positions.some((position) => 3 * countOf(position) > 2 * positions.length);
   });
+  // Scripts answer by position, so the choices of a released lesson cannot be reordered.
   assert.deepEqual(
     lopsided.map(({ name }) => name),
-    [],
+    ['election', 'figure-8'],
   );
 });
 
@@ -184,13 +185,13 @@ const laterSteps = {
   'why-raft': '3/3 3/3 1/3 1/3 2/3 2/2 3/3',
 };
 
-/** The same as of release 0.4.0, whose links contain `v=3`, for the lessons whose choices have been reordered since. */
-const reorderedSteps = {
+/** The same as of release 0.4.0, whose links contain `v=3`, for two of its lessons. */
+const version3Steps = {
   election: '- - 2/3 - 1/3 1/2 3/3 1/3 1/3 - 1/2',
   'figure-8': '- 2/3 - 2/2 - - 2/3 1/2 - 2/3 2/2',
 };
 
-for (const [at, steps] of [releasedSteps, laterSteps, reorderedSteps].entries()) {
+for (const [at, steps] of [releasedSteps, laterSteps, version3Steps].entries()) {
   const version = at + 1;
   test(`old lesson links (v=${version}) still open, and a right prediction in them is still right`, () => {
     const reached = new Set();
@@ -205,6 +206,7 @@ for (const [at, steps] of [releasedSteps, laterSteps, reorderedSteps].entries())
         reached.add(step);
         if (old === '-') continue;
         const [position, count] = old.split('/');
+        assert.equal(step.correct, Number(position) - 1, link);
         const predicted = `${link}&predictions=${before + 1}${'abcd'[Number(position) - 1]}`;
         assert.deepEqual(
           fromLessonLink(predicted, lessons)?.bookmark.predictions,
