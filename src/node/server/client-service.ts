@@ -10,6 +10,7 @@ import {
   memoryBudget,
   type NodeSettings,
 } from '../../core/control/index.js';
+import { findCommand } from '../../core/kv/index.js';
 import { isCaughtUp, type NodeId, type RaftState } from '../../core/raft/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { AccessControl } from './access/access-control.js';
@@ -222,7 +223,10 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   }
 
   readsState(request: readonly string[]): boolean {
-    return findServerCommand(request[0] ?? '')?.readsState?.(request.slice(1)) ?? false;
+    const name = request[0] ?? '';
+    // Most pipelined requests are data commands, which are found without converting their name to lower case.
+    if (findCommand(name)) return false;
+    return findServerCommand(name)?.readsState?.(request.slice(1)) ?? false;
   }
 
   onAttack({ socket }: Connection): void {

@@ -243,26 +243,30 @@ export class StateMachine {
     this.#readCount += 1;
     this.keyspace.dateAheadMs = dateAheadMs;
     this.keyspace.draws.begin(drawSeed(nowMs, this.#readCount));
-    return this.#byLatestRules(() =>
-      runCounted(spec, this.keyspace.database(database), args, nowMs),
-    );
+    const agreedRules = this.#beginReading();
+    try {
+      return runCounted(spec, this.keyspace.database(database), args, nowMs);
+    } finally {
+      this.#endReading(agreedRules);
+    }
   }
 
   /**
-   * Calls `look` under the newest command limits that this node supports. Other nodes may use different limits, so
-   * `look` must not change the replicated state.
+   * Switches to the newest command limits that this node supports, and returns the rules for `#endReading` to restore.
+   * Other nodes may use different limits, so the replicated state must not change in between. This takes no callback,
+   * because every command would have to allocate one.
    */
-  #byLatestRules<T>(look: () => T): T {
+  #beginReading(): RuleSet {
     const { keyspace } = this;
     const { rules } = keyspace;
     keyspace.rules = this.ruleSets.at(-1) ?? rules;
     keyspace.isReading = true;
-    try {
-      return look();
-    } finally {
-      keyspace.rules = rules;
-      keyspace.isReading = false;
-    }
+    return rules;
+  }
+
+  #endReading(agreedRules: RuleSet): void {
+    this.keyspace.rules = agreedRules;
+    this.keyspace.isReading = false;
   }
 
   /**
@@ -290,11 +294,15 @@ export class StateMachine {
     const { spec, args, database = 0 } = command;
     const store = this.keyspace.database(database);
     const commands = transactionWords(spec.name, args);
-    const visits = this.#byLatestRules(() =>
-      commands
+    const agreedRules = this.#beginReading();
+    let visits: number;
+    try {
+      visits = commands
         ? estimateTransaction(store, commands, findCommand)
-        : estimatedVisits(spec, store, args),
-    );
+        : estimatedVisits(spec, store, args);
+    } finally {
+      this.#endReading(agreedRules);
+    }
     const use = scriptUseOf(command, findCommand, commands);
     const mayRunToLimit = use === 'unlimited' || (wasLong && use === 'tried');
     // Assume the newest script limits, because the log entry that carries this command may also activate them.
