@@ -132,6 +132,15 @@ const harmless: readonly Difference[] = [
     edit: ["    [{ failover: 'fast' }, '`failover`'],\n", ''],
   },
   {
+    release: '79c388d6',
+    reason:
+      'The test expects the path of the program in its own checkout, but the current one runs.',
+    edit: [
+      'assert.equal(command, ownCommand());',
+      "assert.equal(command, ownCommand().replace(/dist\\/releases\\/[^/]+\\//, ''));",
+    ],
+  },
+  {
     release: 'eeee35a',
     reason: 'A backup created its temporary file before it connected, and now does so afterwards.',
     edit: [

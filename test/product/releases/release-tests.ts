@@ -95,9 +95,17 @@ async function prepare(scope: CleanupScope, release: Release): Promise<string> {
   symlinkSync(join(root, 'dist/app'), join(folder, 'dist/app'), 'junction');
   symlinkSync(join(root, 'test/node_modules'), join(folder, 'node_modules'), 'junction');
   const entry = libraryEntries.find((name) => existsSync(join(folder, `${name}.ts`)));
-  const library = pathToFileURL(join(root, 'dist/app/library/index.cjs')).href;
-  writeFileSync(join(folder, `dist/${entry}.js`), `export * from ${JSON.stringify(library)};\n`);
+  useCurrent(folder, `dist/${entry}.js`, 'dist/app/library/index.cjs');
+  // Some tests build a still earlier release, which only works from the root of the repository.
+  const builder = 'dist/test/product/releases/release-build.js';
+  if (existsSync(join(folder, builder))) useCurrent(folder, builder, builder);
   return folder;
+}
+
+/** Replaces a module of the checkout in `folder` with one of the current build. */
+function useCurrent(folder: string, replaced: string, current: string): void {
+  const url = pathToFileURL(join(root, current)).href;
+  writeFileSync(join(folder, replaced), `export * from ${JSON.stringify(url)};\n`);
 }
 
 function applyDifferences(folder: string, release: Release): void {
