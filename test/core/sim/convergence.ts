@@ -329,6 +329,7 @@ export function happensWithin(
  * fewer than three voters.
  */
 export function settle(world: DisturbedCluster): { leader: SimNode; voters: SimNode[] } | null {
+  awaitLateTransfers(world);
   runUntil(world, limitOf(world), 'all members are at the same state', () => isConverged(world));
   const leader = leaderOf(world.nodes);
   const members = membersOf(world);
@@ -337,6 +338,17 @@ export function settle(world: DisturbedCluster): { leader: SimNode; voters: SimN
   if (!leader || !voters.includes(leader) || voters.length < 3) return null;
   for (const node of world.nodes) if (!members.includes(node)) world.stop(node);
   return { leader, voters };
+}
+
+/**
+ * Waits until every delayed TimeoutNow has arrived and taken effect. It starts an election even in a healthy cluster, which
+ * a later check would blame on the leader.
+ */
+function awaitLateTransfers(world: DisturbedCluster): void {
+  const { electionTimeoutMsMax } = world.settings.replica;
+  const arrivalMs = Math.max(...world.nodes.map((node) => node.lastTimeoutNowMs));
+  const endMs = arrivalMs + electionTimeoutMsMax;
+  runUntil(world, endMs - world.nowMs, 'every TimeoutNow arrives', () => world.nowMs >= endMs);
 }
 
 /**

@@ -231,7 +231,7 @@ export class Driver {
   }
 
   #post(node: SimNode, message: Message): void {
-    const { network, nowMs, queue, trace } = this.#world;
+    const { network, nowMs, trace } = this.#world;
     const to = this.#world.nodeOf(message.to);
     if (!to) return;
     this.#maybeRepeatLate(node, to, message);
@@ -240,8 +240,13 @@ export class Driver {
       // If the node has just run a slow command, the message leaves only after that command has finished.
       const atMs = network.arrivalMs(node.index, to.index, nowMs + node.longTurnMs, message);
       trace?.add(nowMs, node.id, `-> ${messageText(message)}${atMs === null ? ' LOST' : ''}`);
-      if (atMs !== null) queue.add(atMs, 'message', to, node.index, message);
+      if (atMs !== null) this.#scheduleArrival(atMs, node, to, message);
     }
+  }
+
+  #scheduleArrival(atMs: number, from: SimNode, to: SimNode, message: Message): void {
+    if (message.type === 'TimeoutNow') to.lastTimeoutNowMs = Math.max(to.lastTimeoutNowMs, atMs);
+    this.#world.queue.add(atMs, 'message', to, from.index, message);
   }
 
   /**
@@ -249,12 +254,12 @@ export class Driver {
    * restart.
    */
   #maybeRepeatLate(node: SimNode, to: SimNode, message: Message): void {
-    const { nowMs, queue, prng } = this.#world;
+    const { nowMs, prng } = this.#world;
     const lateMsMax = this.#world.lateCopyMsMax(message);
     if (lateMsMax === 0) return;
     const atMs = this.#world.network.arrivalMs(node.index, to.index, nowMs, message);
     if (atMs === null) return;
-    queue.add(atMs + prng.next() * lateMsMax, 'message', to, node.index, message);
+    this.#scheduleArrival(atMs + prng.next() * lateMsMax, node, to, message);
   }
 
   #answer(node: SimNode, { answers, adminAnswers }: Effects): boolean {

@@ -41,6 +41,8 @@ export class SimNode extends VirtualNode {
   snapshotDrop: SnapshotDrop | null = null;
   /** When the last operation that its disk has begun will be complete. */
   diskBusyUntilMs = 0;
+  /** When the last TimeoutNow that has been sent to this node arrives, which may be in the future. */
+  lastTimeoutNowMs = -Infinity;
   /** True when the node will crash around its next install of a snapshot. */
   crashesAtInstall = false;
   readonly openOperations = new Set<Operation>();

@@ -199,6 +199,10 @@ const regressions: readonly Regression[] = [
     seed: 1233323498,
     reason: 'the time allowed for recovery left out slow commands that were not logged yet',
   },
+  {
+    seed: 881031497,
+    reason: 'a check blamed the leader for an election that a delayed TimeoutNow had started',
+  },
 ];
 
 for (const { seed, reason } of regressions) {
