@@ -47,6 +47,7 @@ export {
   encodeCommand,
   encodeInPieces,
   encodeTime,
+  peekCommand,
 } from './machine/codec.js';
 export { CommandParts, CommandSplitter, decodePart, encodePart } from './machine/command-parts.js';
 export { entryFailure } from './machine/entry-failure.js';

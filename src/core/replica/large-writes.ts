@@ -39,6 +39,8 @@ export class LargeWrites {
   #queuedBytes = 0;
   /** Splits the first queued write into log entries. Null until the first of them is appended. */
   #splitter: CommandSplitter | null = null;
+  /** True if that write was encoded without its session's user, for which the rule set was too old. */
+  #lacksOwner = false;
   /** The log indexes of the uncommitted pieces of split commands, in ascending order. */
   #inflight: LogIndex[] = [];
   #deadlineMs = Number.POSITIVE_INFINITY;
@@ -92,6 +94,9 @@ export class LargeWrites {
     const inflightBefore = this.#inflight.length;
     this.#inflight = this.#inflight.filter((index) => index > log.commitIndex);
     if (this.#inflight.length < inflightBefore) this.#deadlineMs = nowMs + this.#timeoutMs;
+    // If the rule set has switched since, the default user would get the saved reply. Starting over discards the old parts.
+    if (this.#lacksOwner && log.metadataOf(request).session?.owner !== undefined)
+      this.#splitter = null;
     while (this.#inflight.length < partsInflightMax && !log.isFull()) {
       this.#splitter ??= this.#split(request, log);
       const index = log.append(encodePart(this.#splitter.take(log.logTimeMs)));
@@ -108,6 +113,7 @@ export class LargeWrites {
 
   #split(request: Request, log: PartLog): CommandSplitter {
     const metadata = log.metadataOf(request);
+    this.#lacksOwner = metadata.session?.owner !== request.session?.owner;
     return new CommandSplitter(encodeInPieces(request.command, metadata), this.#partBytesMax);
   }
 

@@ -379,15 +379,20 @@ export class Replica {
     if (needsLimit && Number.isSafeInteger(usedBytesMax)) metadata = { ...metadata, usedBytesMax };
     const ruleSet = this.#ruleSets.next(this.#state, this.#machine, changesUsers(request.command));
     const { session } = metadata;
-    if (session?.owner !== undefined && !this.#rulesFrom(ruleSet).hasSessionOwners)
+    if (session?.owner !== undefined && !this.#mayNameOwner(ruleSet))
       metadata = { ...metadata, session: { id: session.id, serial: session.serial } };
     return ruleSet === null ? metadata : { ...metadata, ruleSet };
   }
 
-  /** Returns the rule set that applies to a new entry which switches to `ruleSet`, or to none. */
-  #rulesFrom(ruleSet: number | null) {
+  /**
+   * Whether a new entry that switches to `ruleSet`, or to none, may name its session's user. Older releases cannot read
+   * that field. But after the switch, an entry without it belongs to the default user.
+   */
+  #mayNameOwner(ruleSet: number | null): boolean {
     const { ruleSets, keyspace } = this.#machine;
-    return (ruleSet !== null && ruleSets[ruleSet - 1]) || keyspace.rules;
+    if (keyspace.rules.hasSessionOwners) return true;
+    const newest = Math.max(ruleSet ?? 0, this.#ruleSets.logged(this.#state, this.#machine));
+    return ruleSets[newest - 1]?.hasSessionOwners ?? false;
   }
 
   #awaitCommit(request: Request, index: LogIndex): void {

@@ -3,8 +3,15 @@
  * first write after all members have announced support carries the new version, so no extra entry is needed.
  */
 
-import { firstRuleSet, type StateMachine } from '../kv/index.js';
-import { type NodeId, peersOf, type RaftState } from '../raft/index.js';
+import { decodePart, firstRuleSet, peekCommand, type StateMachine } from '../kv/index.js';
+import {
+  beforeLog,
+  type LogIndex,
+  type NodeId,
+  noTerm,
+  peersOf,
+  type RaftState,
+} from '../raft/index.js';
 
 export class RuleSetAgreement {
   readonly #peersRunSameVersion: boolean;
@@ -12,6 +19,8 @@ export class RuleSetAgreement {
   readonly #announced = new Map<NodeId, number>();
   /** The same, but it keeps the peers that have disconnected. */
   readonly #lastAnnounced = new Map<NodeId, number>();
+  /** The result of `logged` for the log up to `index`, so that each entry is decoded once. */
+  #searched = { index: beforeLog, term: noTerm, ruleSet: 0 };
 
   constructor(peersRunSameVersion: boolean) {
     this.#peersRunSameVersion = peersRunSameVersion;
@@ -47,5 +56,23 @@ export class RuleSetAgreement {
     );
     const agreed = Math.min(own, ...supported);
     return agreed > current ? agreed : null;
+  }
+
+  /** Returns the newest rule set that the log switches to, even in an entry that is not applied yet. */
+  logged({ log, lastApplied }: Readonly<RaftState>, machine: StateMachine): number {
+    let { index, term, ruleSet } = this.#searched;
+    if (index <= lastApplied || !log.matches(index, term)) {
+      index = lastApplied;
+      ruleSet = peekCommand(machine.parts.unfinished[0])?.ruleSet ?? 0;
+    }
+    for (let next = index + 1; next <= log.lastIndex; next += 1) {
+      const entry = log.entryAt(next as LogIndex);
+      if (entry?.kind !== 'command') continue;
+      const part = decodePart(entry.data);
+      if (part && part.number > 0) continue;
+      ruleSet = Math.max(ruleSet, peekCommand(part?.bytes ?? entry.data)?.ruleSet ?? 0);
+    }
+    this.#searched = { index: log.lastIndex, term: log.lastTerm, ruleSet };
+    return Math.max(ruleSet, machine.keyspace.rules.number);
   }
 }

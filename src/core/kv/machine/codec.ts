@@ -3,7 +3,7 @@
  * never changes: a new one gets a new version byte. For snapshots see state-machine-snapshot.ts.
  */
 
-import { assert, type ByteString, encodeNumber, printable } from '../../base/index.js';
+import { assert, type ByteString, encodeNumber, LetoError, printable } from '../../base/index.js';
 import type { Command, CommandSpec } from '../command-spec/command.js';
 import { findCommand } from '../commands/table.js';
 import { type CommandReader, encodeBytes, isEncodable } from '../encoding/entry-fields.js';
@@ -206,6 +206,19 @@ export function decodeMetadata(data: ByteString, { spec, args }: Command): Comma
 /** Decodes a command's header and its first `argCountMax` arguments, without reading the rest. */
 export function decodeStart(data: ByteString, argCountMax: number): CommandStart {
   return readStart(data.charCodeAt(0), new EntryReader(data, formatVersion.length), argCountMax);
+}
+
+/**
+ * Decodes the header of a command that is not applied yet. Returns null if there is none, or if it is unreadable: such an
+ * entry stops the node when it is applied, with a message that says what to do.
+ */
+export function peekCommand(data: ByteString | undefined): CommandStart | null {
+  try {
+    return data === undefined || decodeTime(data) !== null ? null : decodeStart(data, 0);
+  } catch (error) {
+    if (error instanceof LetoError) return null;
+    throw error;
+  }
 }
 
 /** Decodes a command as `decodeCommand` does, from pieces that need not be joined in memory. */

@@ -1,11 +1,11 @@
 /** Works out what the ACL users will be once some log entries are applied, without applying the other commands. */
 
-import { type ByteString, LetoError } from '../../base/index.js';
+import type { ByteString } from '../../base/index.js';
 import { changedUserNames, changesUsers } from '../commands/users/user-commands.js';
 import { firstRuleSet } from '../rule-sets.js';
 import { Keyspace } from '../store/keyspace.js';
 import type { Users } from '../store/users.js';
-import { type CommandStart, decodePieces, decodeStart, decodeTime } from './codec.js';
+import { decodePieces, peekCommand } from './codec.js';
 import { CommandParts, decodePart } from './command-parts.js';
 import { Sessions } from './sessions.js';
 import { StateMachine } from './state-machine.js';
@@ -20,7 +20,7 @@ export class UsersPreview {
   constructor(source: StateMachine) {
     this.#source = source;
     const { unfinished } = source.parts;
-    if (changesUsers(startOf(unfinished[0]))) this.#machine = copyForUsers(source, unfinished);
+    if (changesUsers(peekCommand(unfinished[0]))) this.#machine = copyForUsers(source, unfinished);
   }
 
   /** The users after the entries taken so far. */
@@ -35,7 +35,7 @@ export class UsersPreview {
   take(data: ByteString): readonly ByteString[] {
     const part = decodePart(data);
     const isLaterPart = part !== null && part.number > 0;
-    const start = isLaterPart ? null : startOf(part?.bytes ?? data);
+    const start = isLaterPart ? null : peekCommand(part?.bytes ?? data);
     this.#ruleSet = Math.max(this.#ruleSet, start?.ruleSet ?? 0);
     if (part?.number === 0) this.#machine?.parts.clear();
     const earlierParts = (isLaterPart && this.#machine?.parts.unfinished) || [];
@@ -57,14 +57,4 @@ function copyForUsers(source: StateMachine, unfinished: readonly ByteString[]): 
   const sessions = new Sessions(source.sessions.countMax);
   for (const session of source.sessions.values()) sessions.recordUse(session);
   return new StateMachine(keyspace, sessions, new CommandParts(unfinished), source.ruleSets);
-}
-
-/** An unreadable entry is skipped here. It stops the node when it is applied, with a message that says what to do. */
-function startOf(data: ByteString | undefined): CommandStart | null {
-  try {
-    return data === undefined || decodeTime(data) !== null ? null : decodeStart(data, 0);
-  } catch (error) {
-    if (error instanceof LetoError) return null;
-    throw error;
-  }
 }
