@@ -1,6 +1,7 @@
 /** Warns when `loseNextReply` cannot hit, or has not hit, what a test probably meant. That test could pass untested. */
 
-import { type ClientAccess, leaderOf } from '../../core/control/index.js';
+import { type ClientAccess, isSupported, leaderOf } from '../../core/control/index.js';
+import { findCommand } from '../../core/kv/index.js';
 import {
   type Aim,
   type Board,
@@ -79,10 +80,17 @@ export class FaultWarnings {
     if (this.#kinds.get(name) === 'read') warn(place, `hit ${name}, which only reads; ${howToAim}`);
   }
 
-  /** Asks a node, because the commands of a real Redis depend on its version. A node that cannot answer is ignored. */
+  /**
+   * Asks a node only if it must, because a test may watch MONITOR. A real Redis is always asked, since its commands depend
+   * on its version. A node that cannot answer is ignored.
+   */
   async #learn(wanted: readonly string[]): Promise<void> {
-    const names = wanted.filter((name) => !this.#kinds.has(name));
     const { view, isClosing } = this.#board;
+    for (const name of wanted) {
+      const kind = isSupported(view, 'raft') && ownKindOf(name);
+      if (kind) this.#kinds.set(name, kind);
+    }
+    const names = wanted.filter((name) => !this.#kinds.has(name));
     const running = view.nodes.filter(({ state }) => state === 'running');
     // A follower is preferred, because a test may count the leader's connections or commands.
     const node = running.find((one) => one !== leaderOf(view)) ?? running[0];
@@ -93,6 +101,14 @@ export class FaultWarnings {
     if (!details) return;
     for (const [at, name] of names.entries()) this.#kinds.set(name, kindOf(name, details[at]));
   }
+}
+
+/** Knows our commands for data, transactions and publishing. The table of the others is loaded only in a node's thread. */
+function ownKindOf(name: string): CommandKind | null {
+  if (['multi', 'exec', 'publish', 'spublish'].includes(name)) return 'other';
+  const spec = findCommand(name);
+  if (!spec || spec.internalTo) return null;
+  return spec.kind === 'read' ? 'read' : 'other';
 }
 
 function kindOf(name: string, details: RespReply | undefined): CommandKind {

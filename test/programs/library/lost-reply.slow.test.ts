@@ -376,3 +376,19 @@ test('loseNextReply() throws on invalid options, and its promise rejects if the 
   await cluster.close();
   await assert.rejects(lost, { code: 'LETO_CLUSTER_GONE' });
 });
+
+test('loseNextReply() checks the names of writes without a COMMAND that MONITOR would show', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
+  const redis = cluster.client().on('error', () => {});
+  const direct = endWithTest(t, new Redis(cluster.node('n1').url));
+  const monitor = endWithTest(t, await direct.monitor());
+  const seen: string[] = [];
+  monitor.on('monitor', (_time, [name]) => seen.push(name.toLowerCase()));
+  await Promise.all([
+    cluster.loseNextReply({ command: ['incr', 'exec', 'publish'] }),
+    redis.incr('count'),
+  ]);
+  await redis.echo('end');
+  await until(() => seen.includes('echo'));
+  assert.ok(seen.includes('incr') && !seen.includes('command'), seen.join(' '));
+});
