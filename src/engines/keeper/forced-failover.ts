@@ -44,7 +44,14 @@ export async function forceFailover(target: RedisHost, context: FailoverContext)
   if (isMaster(target.id)) return;
   try {
     await until(() => setPriority(target, priorities.best));
-    await until(async () => isMaster(target.id) || (await startFailover(target, masterName)));
+    // Sentinel passes over a replica that it has not heard from lately. It is then asked again, in the new epoch.
+    let askedIn: number | null = null;
+    await until(async () => {
+      if (isMaster(target.id)) return true;
+      const epoch = Math.max(...hosts.map(({ id }) => termOf(id)));
+      if (epoch !== askedIn && (await startFailover(target, masterName))) askedIn = epoch;
+      return false;
+    });
     await until(() => reached().every(({ id }) => isMaster(id) === (id === target.id)));
   } finally {
     void setPriority(target, priorities.usual);
