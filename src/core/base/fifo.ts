@@ -38,6 +38,12 @@ export class Fifo<T extends object> {
     return item;
   }
 
+  /** Returns a function that says whether all the items that are queued now have left the queue. */
+  mark(): () => boolean {
+    const last = this.#items[this.#end - 1];
+    return () => last === undefined || !this.#items.includes(last);
+  }
+
   clear(): void {
     this.#items = [];
     this.#end = 0;

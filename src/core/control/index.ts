@@ -144,10 +144,12 @@ export {
   raftPortOffset,
   usualMasterName,
 } from './setup/options.js';
+export { type PresetName, presetNames } from './setup/presets.js';
 export { type ClockMemory, ClusterClock } from './shared/cluster-clock.js';
 export { ClusterCounters, type CountersMemory } from './shared/cluster-counters.js';
 export { ClusterRows, type RowsMemory } from './shared/cluster-rows.js';
 export { ringEntriesMax } from './shared/entry-ring.js';
+export { KeptConnections } from './shared/kept-connections.js';
 export { Ledger, type LedgerMemory, type ReplyKind } from './shared/ledger.js';
 export { ledgerEntriesMin, type MarkKind } from './shared/mark-ring.js';
 export { nodeBits } from './shared/node-bits.js';

@@ -50,7 +50,7 @@ export abstract class ClusterVerbs {
   }
 
   /**
-   * Pauses a node or `leader`, like a long garbage collection; resolves once it is paused.
+   * Pauses a node, `leader` or `all`, like a long garbage collection; resolves once it is paused.
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead or paused
    * @example await cluster.pause('leader');
    */
@@ -177,12 +177,12 @@ export abstract class ClusterVerbs {
   }
 
   /**
-   * Transfers leadership to a node (dissertation 3.10).
+   * Transfers leadership to a node (dissertation 3.10), or without `target` to any follower that can take over.
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it did not take over or there is no leader,
    * LETO_TIMED_OUT
-   * @example await cluster.transfer('n2');
+   * @example const { nodes: [next] } = await cluster.transfer();
    */
-  transfer(target: string): Promise<MetNodes> {
+  transfer(target = 'any'): Promise<MetNodes> {
     return this.carryOut({ type: 'transfer', target });
   }
 

@@ -14,6 +14,7 @@ export { connectToLeader, delay, findLeader } from './primary/leader-connection.
 export {
   type Aim,
   type FaultEnd,
+  fetchesItems,
   namesBlockingCommand,
   type Outcome,
   type ReplyFaults,

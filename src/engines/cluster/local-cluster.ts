@@ -68,7 +68,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   readonly #engine: ClusterEngine;
   readonly #planner: Planner;
   readonly #intentListeners = new Listeners<[intent: Intent, given: Intent]>();
-  #plan: Pick<ClusterPlan, 'password' | 'tls' | 'follower' | 'speed'> = clusterDefaults;
+  #plan: Pick<ClusterPlan, 'password' | 'tls' | 'follower' | 'speed' | 'preset'> = clusterDefaults;
   #primaryPort: PrimaryPort | null = null;
   #closing: Promise<void> | null = null;
   #isForced = false;
@@ -97,7 +97,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
       cluster = new LocalCluster(await engineStarts[plan.engine](plan, all));
       cluster.#plan = plan;
       cluster.#primaryPort = primaryPort;
-      await primaryPort?.open(cluster.board, plan);
+      await primaryPort?.open(cluster.board, plan, cluster.#engine.keptConnections);
       return cluster;
     } catch (error) {
       await (cluster?.close({ force: true }) ?? primaryPort?.close());
@@ -112,9 +112,10 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
 
   /** @internal */
   get clientSettings(): ClientSettings {
-    const { password, tls, follower } = this.#plan;
+    const { password, tls, follower, preset } = this.#plan;
     const access = { ...(password && { password }), ...(tls && { tls }) };
-    return { access, follower, faultAddress: this.#primaryPort?.faultAddress ?? null };
+    const { faultAddress = null, followingPort = null } = this.#primaryPort ?? {};
+    return { access, follower, faultAddress, followingPort, preset };
   }
 
   /** @internal */
@@ -219,6 +220,16 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   async restoreDefaultUser(): Promise<boolean> {
     this.board.checkOpen();
     return (await this.#engine.restoreDefaultUser?.()) ?? false;
+  }
+
+  /**
+   * @internal Waits for the commands that faults have held up, and closes the connections that the primary port has left
+   * on a former leader. Call it once all faults have ended.
+   */
+  async drainClients(): Promise<void> {
+    this.board.checkOpen();
+    await this.#primaryPort?.drain(this.board);
+    await this.#engine.drainClients?.();
   }
 
   /** @internal Counts the other processes and threads that are connected through `connectCluster`. */

@@ -53,6 +53,8 @@ export async function changeMembers(members: Members, intent: MemberIntent): Pro
     members.departures.retired.delete(retired.view.id);
     return [retired.view.id];
   }
+  // A target such as `leader` must not name the node that led before the previous change.
+  members.board.refreshRows();
   const targets = resolveTarget(members.board.view, intent);
   const isServing = (id: NodeId) => members.nodes.get(id)?.state === 'running';
   const ids = intent.target === 'all' ? targets.filter(isServing) : targets;

@@ -12,6 +12,7 @@ import {
   ClusterRows,
   diskEvent,
   faultyLinksWith,
+  KeptConnections,
   Ledger,
   type LifeState,
   leaderOf,
@@ -82,6 +83,7 @@ class Supervisor implements ClusterEngine {
   readonly dataDir: string;
   readonly isTemporary: boolean;
   readonly departures = new Departures();
+  readonly keptConnections: KeptConnections | undefined;
   readonly #plan: ClusterPlan;
   readonly #folder: ClusterFolder;
   readonly #pool: NodePool;
@@ -101,6 +103,7 @@ class Supervisor implements ClusterEngine {
 
   constructor(plan: ClusterPlan, folder: ClusterFolder, threads: Threads) {
     this.#plan = plan;
+    if (plan.keepConnections) this.keptConnections = new KeptConnections();
     this.#folder = folder;
     this.dataDir = folder.path;
     this.isTemporary = folder.isTemporary;
@@ -154,7 +157,11 @@ class Supervisor implements ClusterEngine {
       return disk;
     };
     const joinsClusterWithUsers = [...this.#nodes.values()].some(({ hasUsers }) => hasUsers);
-    const settings = { ...toNodeSettings(this.#plan, clusterId, view), joinsClusterWithUsers };
+    const settings = {
+      ...toNodeSettings(this.#plan, clusterId, view),
+      joinsClusterWithUsers,
+      keptConnectionsMemory: this.keptConnections?.memory,
+    };
     const resources = {
       pool: this.#pool.threads,
       worker: threads.node,
@@ -351,6 +358,10 @@ class Supervisor implements ClusterEngine {
   async restoreDefaultUser(): Promise<boolean> {
     const leader = leaderOf(this.board.view);
     return leader !== null && this.#node(leader.id).restoreDefaultUser();
+  }
+
+  async drainClients(): Promise<void> {
+    await Promise.all([...this.#nodes.values()].map((node) => node.drainClients()));
   }
 
   async answer(question: Question): Promise<Answers[Question['type']]> {

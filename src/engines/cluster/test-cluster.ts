@@ -7,6 +7,7 @@ import type {
   ClusterView,
   FollowerMode,
   Intent,
+  PresetName,
   Question,
   Telemetry,
 } from '../../core/control/index.js';
@@ -26,6 +27,9 @@ export interface ClientSettings {
   readonly follower: FollowerMode;
   /** Null without a primary port. */
   readonly faultAddress: FaultAddress | null;
+  /** The port through which `client()` connects, if it is not the primary port. Absent before 0.6.0, as is `preset`. */
+  readonly followingPort?: number | null;
+  readonly preset?: PresetName | null;
 }
 
 /** `LocalCluster` documents the members. */
@@ -39,6 +43,7 @@ export interface TestCluster {
   dispatchFault(intent: Intent): Promise<DispatchedIntent>;
   endFaults(): Promise<void>;
   restoreDefaultUser(): Promise<boolean>;
+  drainClients(): Promise<void>;
   countOtherUsers(): Promise<number>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   waitForReady(timeoutMs?: number): Promise<void>;

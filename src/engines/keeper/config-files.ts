@@ -68,11 +68,17 @@ export function serverConfig(
   ];
 }
 
+/**
+ * In a failover, Sentinel disconnects all clients with CLIENT KILL. With `keepConnections`, it sends this harmless command
+ * in place of CLIENT, and network.ts disconnects only the clients that do not come through the primary port.
+ */
+export const clientStandIn = 'EXISTS';
+
 /** Returns a Sentinel's config lines. They list all replicas and Sentinels, so startup need not wait for discovery. */
 export function sentinelConfig(
   own: RedisMember,
   [master = own, ...replicas]: readonly RedisMember[],
-  name: string,
+  { masterName: name, keepConnections }: KeeperPlan,
 ): string[] {
   const all = [master, ...replicas];
   const quorum = Math.floor(all.length / 2) + 1;
@@ -86,6 +92,7 @@ export function sentinelConfig(
     `parallel-syncs ${name} ${all.length}`,
     `config-epoch ${name} 1`,
     'current-epoch 1',
+    ...(keepConnections ? [`rename-command ${name} CLIENT ${clientStandIn}`] : []),
     ...replicas.map(({ port }) => `known-replica ${name} ${redisHost} ${port}`),
     ...all
       .filter((other) => other !== own)

@@ -84,7 +84,7 @@ export class Keeper {
     const master = assertPresent(hosts[0], 'a cluster has a node');
     for (const host of hosts) {
       await host.writeConfig('server', serverConfig(host.member, master.member, plan));
-      await host.writeConfig('sentinel', sentinelConfig(host.member, this.#members(), masterName));
+      await host.writeConfig('sentinel', sentinelConfig(host.member, this.#members(), plan));
     }
     await master.startPart('server');
     await Promise.all(hosts.slice(1).map((host) => this.#startReplica(host)));

@@ -10,15 +10,18 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { type FaultyLink, isLinkCut, type NodeId } from '../../core/control/index.js';
 import { listen, relay } from '../../node/platform/index.js';
-import { type RedisMember, redisHost, sentinelIdOf } from './config-files.js';
+import { clientStandIn, type RedisMember, redisHost, sentinelIdOf } from './config-files.js';
 
 /** How much of a connection's start is searched for the handshake that identifies a replica or a Sentinel. */
 const greetingBytesMax = 512;
-const sentinelGreeting = /^\*3\r\n\$6\r\nCLIENT\r\n\$7\r\nSETNAME\r\n\$\d+\r\nsentinel-(\w{8})-/;
+const sentinelGreeting = /^\*3\r\n\$\d+\r\n\w+\r\n\$7\r\nSETNAME\r\n\$\d+\r\nsentinel-(\w{8})-/;
 const replicaGreeting = /\r\nREPLCONF\r\n[\s\S]*\r\nlistening-port\r\n\$\d+\r\n(\d+)\r\n/;
+const disarmedKill = `\r\n${clientStandIn}\r\n$4\r\nKILL\r\n`;
 
 interface Call {
   readonly to: NodeId;
+  /** The path of the socket of that node's server or Sentinel. */
+  readonly path: string;
   readonly caller: Socket;
   readonly program: Socket;
   /** The connecting node. Null for a client, and until a node's handshake has identified it. */
@@ -55,7 +58,7 @@ export class RelayedNetwork {
   async open(to: NodeId, port: number, path: string): Promise<{ server: Server; port: number }> {
     const server = createServer({ noDelay: true, allowHalfOpen: true }, (caller) => {
       const program = connect({ path, allowHalfOpen: true });
-      this.#relay({ to, caller, program, from: null, isCut: false });
+      this.#relay({ to, path, caller, program, from: null, isCut: false });
     });
     return { server, port: await listen(server, { host: redisHost, port, flag: '--port' }) };
   }
@@ -72,6 +75,15 @@ export class RelayedNetwork {
     });
     caller.once('close', () => this.#calls.delete(call));
     relay(caller, program, () => !call.isCut);
+    caller.on('data', (chunk: Buffer) => {
+      if (call.from !== null && !call.isCut && chunk.includes(disarmedKill))
+        this.#killClients(call);
+    });
+  }
+
+  /** Does what a Sentinel's CLIENT KILL would have done, to the clients of this relay. See `clientStandIn`. */
+  #killClients({ path }: Call): void {
+    for (const call of this.#calls) if (call.path === path && call.from === null) hangUp(call);
   }
 
   #callerOf(greeting: string): NodeId | null {

@@ -88,7 +88,7 @@ class RemoteEngine implements ClusterEngine {
     );
     const ids = resolveTarget(this.board.view, order);
     if (order.type === 'transfer') {
-      await this.#transfer(order.target);
+      for (const id of ids) await this.#transfer(id);
       return ids;
     }
     const isAsked = (id: NodeId) =>

@@ -46,6 +46,7 @@ import {
 import {
   answerRequests,
   ClientService,
+  drainClients,
   type HttpModules,
   HttpServer,
   Metrics,
@@ -360,6 +361,11 @@ export class Node {
       case 'restoreDefaultUser':
         void restoreDefaultUser(this.#clients).then((isDone) =>
           this.#post({ type: 'defaultUserRestored', number: message.number, isDone }),
+        );
+        break;
+      case 'drainClients':
+        void drainClients(this.#clients.connections).then(() =>
+          this.#post({ type: 'clientsDrained', number: message.number }),
         );
         break;
       case 'clockChanged':

@@ -7,6 +7,7 @@ import type { Socket } from 'node:net';
 import {
   type Address,
   type ClusterClock,
+  KeptConnections,
   memoryBudget,
   type NodeSettings,
 } from '../../core/control/index.js';
@@ -140,13 +141,18 @@ export class ClientService implements NodeContext, ConnectionHandlers {
 
   /**
    * Call when this node stops being the leader. Disconnects clients in `readonly` mode, after sending the replies that
-   * are due, because Sentinel-style clients look for the new leader only when their connection closes.
+   * are due, because Sentinel-style clients look for the new leader only when their connection closes. The
+   * connections that the primary port keeps stay open.
    */
   leadershipLost(): void {
     this.waitingClients.tryAll();
+    const { id, keptConnectionsMemory } = this.settings;
+    const kept = keptConnectionsMemory && new KeptConnections(keptConnectionsMemory);
     setImmediate(() => {
       for (const connection of this.connections) {
-        if (connection.client.followerMode !== 'readonly' || isSentinelClient(connection)) continue;
+        const { followerMode, port } = connection.client;
+        if (followerMode !== 'readonly' || isSentinelClient(connection) || kept?.has(id, port))
+          continue;
         connection.closeSoon();
         connection.proceed();
       }

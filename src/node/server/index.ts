@@ -2,6 +2,7 @@
 export type { AccessControl } from './access/access-control.js';
 export type { Passwords } from './access/default-password.js';
 export { restoreDefaultUser } from './access/user-changes.js';
+export { drainClients } from './client/drain-clients.js';
 export { endThenDestroy } from './client/end-then-destroy.js';
 export { ClientService } from './client-service.js';
 export { healthCheckIntervalMs } from './forward/member-health.js';

@@ -63,6 +63,7 @@ export class Cluster extends DeprecatedMethods {
   readonly #cluster: TestCluster;
   readonly #replyFaults: ReplyFaults;
   readonly #isRelayOld: boolean;
+  readonly #assumesConsumer: boolean;
   readonly #faultWarnings: FaultWarnings;
   readonly #access: ClientAccess;
   readonly #clients: FollowingClients;
@@ -74,7 +75,7 @@ export class Cluster extends DeprecatedMethods {
   /** @internal */
   constructor(
     cluster: TestCluster,
-    { access, follower, faultAddress }: ClientSettings,
+    { access, follower, faultAddress, followingPort, preset }: ClientSettings,
     replyFaults: ReplyFaults,
   ) {
     super(cluster);
@@ -82,11 +83,15 @@ export class Cluster extends DeprecatedMethods {
     this.#access = access;
     this.#replyFaults = replyFaults;
     this.#isRelayOld = Boolean(faultAddress && !faultAddress.knowsConsumers);
+    this.#assumesConsumer = preset === 'managed-redis';
     this.#faultWarnings = new FaultWarnings(cluster.board, access);
     this.#clients = new FollowingClients(
       cluster.board,
       follower,
-      () => this.view().primaryPort || this.#leaderPort(),
+      {
+        advertised: () => followingPort ?? (this.view().primaryPort || this.#leaderPort()),
+        relay: () => followingPort ?? this.view().primaryPort,
+      },
       replyFaults instanceof ReplyLoss ? replyFaults : null,
       this.#faultWarnings,
     );
@@ -163,7 +168,8 @@ export class Cluster extends DeprecatedMethods {
   }
 
   /**
-   * One URL that follows the leader, as that of a managed Redis does. Its connections close when the leader changes.
+   * One URL that follows the leader. Its connections close when the leader changes, which spares a client the READONLY
+   * of a managed Redis. With the option `keepConnections` or the preset `managed-redis`, they stay where they are.
    * @throws {LetoError} LETO_BAD_OPTION without the option `primaryPort`
    * @example const client = new Redis(cluster.primaryUrl);
    */
@@ -206,7 +212,7 @@ export class Cluster extends DeprecatedMethods {
    * console.log(await lost); // [ 'incr', 'visits' ]
    */
   loseNextReply(options?: LoseReplyOptions): Promise<string[]> {
-    const aim = toAim(options ?? {});
+    const aim = toAim(options ?? {}, this.#assumesConsumer);
     const { primaryPort } = this.view();
     if (!primaryPort && !this.#clients.hasCreated)
       throw badOption(
@@ -239,7 +245,7 @@ export class Cluster extends DeprecatedMethods {
    * forget a `WATCH` or break a transaction. It also does not keep the process alive.
    *
    * If the library reads only `host` and `port` from those options, start the cluster with `primaryPort: 0`, so that
-   * the options name the primary port. Otherwise, the library keeps connecting to the node that was the leader when it
+   * the options name a port that follows the leader. Otherwise, the library keeps connecting to the node that was the leader when it
    * read the options.
    * @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed, or an option names an address
    * @example await cluster.client({ keyPrefix: 'shop:' }).set('greeting', 'hello');
@@ -341,7 +347,10 @@ export class Cluster extends DeprecatedMethods {
 
   /**
    * Prepares the cluster for the next test: ends all faults, restarts the dead nodes, deletes all keys, and waits until
-   * the cluster is ready. It also ends a CLIENT PAUSE, and restores all permissions of the default user. The members,
+   * the cluster is ready. Before it deletes the keys, it lets the nodes run the commands that a fault has held up, and
+   * closes the connections that `keepConnections` has left on a former leader.
+   *
+   * It also ends a CLIENT PAUSE, and restores all permissions of the default user. The members,
    * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node takes a snapshot, so that
    * a later restart does not replay earlier tests; `log()` still lists their recent entries. It warns if another
    * process is connected through `connectCluster`.

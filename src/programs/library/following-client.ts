@@ -47,32 +47,36 @@ const defaultOptions: RedisOptions = {
   reconnectOnError: resendIfRefused,
 };
 
+interface Ports {
+  /** Returns the best port for a client that connects by host and port. */
+  advertised(): number;
+  /** Returns the port of the relay that follows the leader, if the cluster has a primary port. */
+  relay(): number | null | undefined;
+}
+
 /** Makes the clients of one cluster. They end with it, and keep the process alive only to await a leader or a reply. */
 export class FollowingClients {
   readonly #board: Board;
   readonly #follower: FollowerMode;
-  readonly #port: () => number;
+  readonly #ports: Ports;
   readonly #replyLoss: ReplyLoss | null;
   readonly #warnings: FaultWarnings;
   hasCreated = false;
   /** The clients that have subscribed at some time. */
   readonly #subscribers = new Set<Redis>();
 
-  /**
-   * `port` returns the best port for a client that connects by host and port. `replyLoss` is null if the clients
-   * connect through the primary port, which then loses the replies.
-   */
+  /** `replyLoss` is null if the clients connect through the relay, which then loses the replies. */
   constructor(
     board: Board,
     follower: FollowerMode,
-    port: () => number,
+    ports: Ports,
     replyLoss: ReplyLoss | null,
     warnings: FaultWarnings,
   ) {
     this.#warnings = warnings;
     this.#board = board;
     this.#follower = follower;
-    this.#port = port;
+    this.#ports = ports;
     this.#replyLoss = replyLoss;
   }
 
@@ -94,6 +98,7 @@ export class FollowingClients {
         await Promise.all([interval, isSubscribed(client) || this.#untilResubscribed()]);
         interval = delay(reconnectIntervalMs);
       },
+      relayPort: this.#ports.relay,
       onRelayed: (localPort) => this.#warnings.addOwnPort(localPort),
       onClose: (stream) => {
         // A client that was made from a copy of this one's options shares the connector.
@@ -105,7 +110,11 @@ export class FollowingClients {
     });
     const client: Redis = new Client({ ...options, Connector } as object);
     // Without this, the options would name the default port of Redis, where the user's own server may listen.
-    Object.defineProperty(client.options, 'port', { get: this.#port, set() {}, enumerable: true });
+    Object.defineProperty(client.options, 'port', {
+      get: this.#ports.advertised,
+      set() {},
+      enumerable: true,
+    });
     this.#intercept(client, unanswered);
     resendOnlyOnce(client, unanswered);
     // Libraries duplicate a client for pub/sub and blocking commands.

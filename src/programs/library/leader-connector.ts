@@ -16,6 +16,8 @@ export const closedMessage = 'Connection is closed.';
 interface ConnectorHooks {
   /** Each attempt to connect waits for this. It is called after the client's constructor has returned. */
   beforeConnect(): Promise<unknown>;
+  /** Returns the port of the relay through which to connect, if the cluster has a primary port. */
+  relayPort(): number | null | undefined;
   /** Called with the local port of each new connection to the primary port. */
   onRelayed(localPort: number): void;
   /** Called when a connection has closed, before ioredis learns of it. */
@@ -60,7 +62,7 @@ export function leaderConnector(
 
     /** Goes through the primary port if there is one, so that a lost reply can hit this client like any other. */
     #open(leader: NodeView): Socket {
-      const port = board.view.primaryPort;
+      const port = hooks.relayPort();
       if (!port) return connectToLeader(board, leader, { wrap: (socket) => this.#secure(socket) });
       const tcp = connect({ host: leader.host, port, noDelay: true }).unref();
       return this.#secure(tcp.once('connect', () => hooks.onRelayed(tcp.localPort ?? 0)));

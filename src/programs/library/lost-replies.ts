@@ -8,6 +8,7 @@ import {
   type ClientSettings,
   connectToFaults,
   type FaultEnd,
+  fetchesItems,
   type ReplyFaults,
   ReplyLoss,
 } from '../../engines/cluster/index.js';
@@ -29,6 +30,9 @@ export interface LoseReplyOptions {
   /**
    * Loses the next item that `command` fetches: a blocking command such as BRPOP is hit even if it is already waiting,
    * and a reply that is null, an empty list or a stream without entries passes. It needs `command`.
+   *
+   * With the preset `managed-redis`, it is true by default for blocking commands, pops and reads of streams. It is not for
+   * scripts, because a script that writes may well return null.
    */
   readonly consumer?: boolean;
 }
@@ -62,15 +66,16 @@ export async function replyFaultsOf(cluster: {
   return faults;
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION */
-export function toAim(options: LoseReplyOptions): Aim {
+/** With `assumesConsumer`, a command such as BRPOP implies `consumer`. @throws {LetoError} LETO_BAD_OPTION */
+export function toAim(options: LoseReplyOptions, assumesConsumer = false): Aim {
   const result = v.safeParse(schema, options);
   if (!result.success) throw badOption(optionComplaint(result.issues[0], Object.keys(checks)));
-  const { command, key = null, consumer = false } = result.output;
+  const { command, key = null, consumer } = result.output;
   if (consumer && command === undefined)
     throw badOption("consumer needs command, as in { command: 'brpop', consumer: true }");
   const commands = command === undefined ? null : [command].flat().map((one) => one.toLowerCase());
-  return { commands, key, consumer };
+  const isImplied = assumesConsumer && (commands?.every(fetchesItems) ?? false);
+  return { commands, key, consumer: consumer ?? isImplied };
 }
 
 /** Arms a fault. The promise may be ignored, even if it rejects. */

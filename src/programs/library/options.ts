@@ -7,6 +7,7 @@ import {
   engineNames,
   followerModes,
   type LessonOption,
+  presetNames,
   readModes,
   type TlsSettings,
   transportKinds,
@@ -33,6 +34,7 @@ function oneOf<const T extends readonly string[]>(...names: T) {
 
 /** The schema of each option. Its message completes the sentence "<option> is <value>; it must be ...". */
 const checks = {
+  preset: oneOf(...presetNames),
   name: text,
   engine: oneOf(...engineNames),
   nodes: v.number('a number from 1 to 9'),
@@ -40,6 +42,7 @@ const checks = {
   raftPort: port,
   httpPort: v.nullable(port),
   primaryPort: v.nullable(port),
+  keepConnections: flag,
   transport: oneOf(...transportKinds),
   dataDir: v.nullable(text),
   flush: flag,

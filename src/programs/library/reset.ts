@@ -86,10 +86,16 @@ class Reset {
     );
     await this.#step((ms) => cluster.waitUntil(isReadyOrCrashed, ms, 'the cluster to be ready'));
     if (!isReady(cluster.board.view)) return false;
-    const isEmpty = await this.#onEachNode('has not been emptied', (node, ms) =>
-      this.#clear(node, ms),
-    );
-    if (!isEmpty || !isRestored) return false;
+    const problem = 'has not been emptied';
+    if (!(await this.#onEachNode(problem, (node) => this.#unpause(node)))) return false;
+    // Otherwise the writes that a fault has held up would run after FLUSHALL, and appear in the next test.
+    await this.#step(() => cluster.drainClients());
+    const leader = leaderOf(cluster.board.view);
+    const isEmpty = await this.#onEachNode(problem, async (node, ms) => {
+      if (node.id === leader?.id)
+        await withConnection(node, this.#access, ms, (ask) => ask('flushall'));
+    });
+    if (!leader || !isEmpty || !isRestored) return false;
     await this.#step((ms) => cluster.waitForReady(ms));
     if (!isSupported(cluster.board.view, 'snapshot')) return true;
     // Otherwise a node that a later test restarts would apply the commands of all earlier tests again.
@@ -131,9 +137,8 @@ class Reset {
     return results.every(Boolean);
   }
 
-  /** Ends the faults that a test injects with commands, and deletes the keys if the node leads. */
-  async #clear(node: NodeView, timeoutMs: number): Promise<void> {
-    const isLeader = node.id === leaderOf(this.#cluster.board.view)?.id;
+  /** Ends the faults that a test injects with commands. */
+  async #unpause(node: NodeView): Promise<void> {
     // Only a restart ends CLIENT PAUSE ALL, which holds CLIENT UNPAUSE too, or a script that Redis cannot finish.
     await withConnection(node, this.#access, answerMsMax, (ask) => ask('client', 'unpause')).catch(
       async (error) => {
@@ -142,10 +147,6 @@ class Reset {
         throw error;
       },
     );
-    if (isLeader)
-      await this.#step(() =>
-        withConnection(node, this.#access, timeoutMs, (ask) => ask('flushall')),
-      );
   }
 }
 

@@ -80,12 +80,12 @@ const refusals = [
     intent: disk({ type: 'ok' }, 'leader'),
     message: 'there is no node leader; the nodes are n1, n2, n3',
   },
-  ...[pause, isolate].map((verb) => ({
-    what: `\`${verb('all').type} all\``,
+  {
+    what: '`isolate all`',
     view,
-    intent: verb('all'),
+    intent: isolate('all'),
     message: 'there is no node all; the nodes are n1, n2, n3',
-  })),
+  },
 ];
 
 for (const { what, view: current, intent, message } of refusals) {

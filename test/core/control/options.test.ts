@@ -6,6 +6,7 @@ const mebibyte = 1024 ** 2;
 
 test('a cluster defaults to three nodes, port 5379 and linearizable reads', () => {
   assert.deepEqual(planCluster({}), {
+    preset: null,
     name: 'default',
     isSizeGiven: false,
     engine: 'raft',
@@ -16,6 +17,7 @@ test('a cluster defaults to three nodes, port 5379 and linearizable reads', () =
     raftPort: 0,
     httpPort: null,
     primaryPort: null,
+    keepConnections: false,
     transport: 'message-port',
     dataDir: null,
     flush: false,
@@ -65,6 +67,8 @@ test('cluster options passed to planCluster override the defaults', () => {
     record: 'run.jsonl',
   });
   assert.deepEqual(plan, {
+    preset: null,
+    keepConnections: false,
     name: 'My_cluster-2',
     isSizeGiven: true,
     engine: 'raft',
@@ -103,6 +107,35 @@ test('cluster options passed to planCluster override the defaults', () => {
 test('a cluster option set to undefined gets its default value', () => {
   const options = { nodes: undefined, port: undefined, dataDir: undefined };
   assert.deepEqual(planCluster(options as unknown as ClusterOptions), planCluster({}));
+});
+
+test('the preset managed-redis stands for five options on both engines, and a given option overrides it', () => {
+  const preset = 'managed-redis';
+  const spelledOut = {
+    primaryPort: 0,
+    keepConnections: true,
+    follower: 'readonly',
+    electionTimeoutMs: [1000, 2000],
+    failover: 'fast',
+  } as const;
+  const overrides = [
+    {},
+    { engine: 'sentinel' },
+    { keepConnections: false, follower: 'proxy' },
+  ] as const;
+  for (const given of overrides)
+    assert.deepEqual(planCluster({ preset, ...given }), {
+      ...planCluster({ ...spelledOut, ...given }),
+      preset,
+    });
+  assert.throws(() => planCluster({ preset: 'managed' as never }), /must be one of managed-redis/);
+});
+
+test('keepConnections needs a primary port, and makes readonly the default of follower', () => {
+  const options = { keepConnections: true, primaryPort: 0 };
+  assert.equal(planCluster(options).follower, 'readonly');
+  assert.equal(planCluster({ ...options, follower: 'error' }).follower, 'error');
+  assert.throws(() => planCluster({ keepConnections: true }), /add --primary-port/);
 });
 
 test('with the TCP transport, the Raft port defaults to the Redis port plus 10,000, or to 0 for Redis port 0', () => {

@@ -49,12 +49,13 @@ const plan = {
   masterName: 'main',
   notifyKeyspaceEvents: 'Ex',
   flush: true,
+  keepConnections: false,
   nodes: members,
 };
 
 test("a Sentinel's config names the master, a majority as the quorum, all replicas and the other Sentinels", () => {
   const [, own] = members;
-  const lines = sentinelConfig(own, members, 'main').filter((line) =>
+  const lines = sentinelConfig(own, members, plan).filter((line) =>
     /announce-port|monitor|down-after|known/.test(line),
   );
   assert.deepEqual(lines, [
@@ -67,9 +68,7 @@ test("a Sentinel's config names the master, a majority as the quorum, all replic
     ),
   ]);
   assert.ok(
-    sentinelConfig(own, members.slice(0, 3), 'main').includes(
-      'sentinel monitor main 127.0.0.1 1 2',
-    ),
+    sentinelConfig(own, members.slice(0, 3), plan).includes('sentinel monitor main 127.0.0.1 1 2'),
   );
 });
 
@@ -139,6 +138,8 @@ class FakeServers {
   readonly ports = new Map<string, number>();
   readonly children = new Map<string, EventEmitter & { stdout: PassThrough }>();
   isLocked = false;
+  /** The replica that the next failover promotes, whichever Sentinel is asked. */
+  nextMaster: NodeId | null = null;
   #master = n1;
   #epoch = 1;
 
@@ -161,7 +162,8 @@ class FakeServers {
     const replica = `role:slave master_port:${port} master_link_status:up slave_repl_offset:40`;
     const info = `${id === this.#master ? 'role:master' : replica} master_repl_offset:50 db0:keys=2 db10:keys=30 `;
     if (/^(ACL|CONFIG SET|SENTINEL FAILOVER)/.test(line)) this.log.push(`${id} ${line}`);
-    if (line === 'SENTINEL FAILOVER main') [this.#master, this.#epoch] = [id, this.#epoch + 1];
+    if (line === 'SENTINEL FAILOVER main')
+      [this.#master, this.#epoch, this.nextMaster] = [this.nextMaster ?? id, this.#epoch + 1, null];
     if (line.startsWith('ACL') && this.isLocked) return new Error('NOPERM');
     const replies: Record<string, unknown> = {
       'INFO replication keyspace': info.replaceAll(' ', '\r\n'),
@@ -284,6 +286,13 @@ test('a transfer prefers its target only for one failover, and needs a target th
   await assert.rejects(transfer(n3), /n3 is dead/);
   await keeper.carryOut({ type: 'links', links: [cutLink(n1, n2)] });
   await assert.rejects(transfer(n1), /n1 reaches no majority/);
+});
+
+test('a transfer asks for another failover if Sentinel has promoted the wrong replica', async (t) => {
+  const { redis, keeper, standings } = await startKeeper(t);
+  redis.nextMaster = n3;
+  await keeper.carryOut({ type: 'transfer', id: n2 });
+  assert.match(standings().join(), /^follower .*,leader 3 50 32,follower/);
 });
 
 test('a server is restarted without the rules of its default user only if it refuses to drop them', async (t) => {

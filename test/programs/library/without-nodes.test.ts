@@ -195,6 +195,7 @@ test('reset() starts over if a node crashes or the default user is not restored,
     board.change(n2, { state: attempt === 1 ? 'dead' : 'running' });
   });
   t.mock.method(inner, 'restoreDefaultUser', async () => attempt !== 2);
+  t.mock.method(inner, 'drainClients', async () => void steps.push('drain'));
   t.mock.method(inner, 'waitForReady', async () => void steps.push('wait'));
   t.mock.method(inner, 'dispatchFault', async (intent: object) => {
     steps.push(Object.values(intent).join(' '));
@@ -202,7 +203,7 @@ test('reset() starts over if a node crashes or the default user is not restored,
   await cluster.reset();
   assert.equal(
     steps.join(', '),
-    'attempt 1, attempt 2, flushall, attempt 3, flushall, wait, snapshot n1, snapshot n2',
+    'attempt 1, attempt 2, drain, flushall, attempt 3, drain, flushall, wait, snapshot n1, snapshot n2',
   );
   assert.equal(closes.callCount(), opens.callCount());
 });

@@ -14,7 +14,7 @@ export type NodeIntent =
   | { readonly type: 'stop'; readonly target: string }
   /** Starts a dead node again. `target` is a node id, or `all`, which skips running nodes. */
   | { readonly type: 'restart'; readonly target: string }
-  /** Freezes a node until it is resumed. `target` is a node id or `leader`. */
+  /** Freezes a node until it is resumed. `target` is a node id, `leader` or `all`. */
   | { readonly type: 'pause'; readonly target: string }
   /** Lets a paused node continue. `target` is a node id, or `all` for every paused node. */
   | { readonly type: 'resume'; readonly target: string };
@@ -58,7 +58,7 @@ export type MemberIntent =
   | { readonly type: 'promote'; readonly target: string; readonly force?: boolean }
   /** Removes `target` (a node id or `leader`) from the cluster. Its data stays on disk, so it can rejoin. */
   | { readonly type: 'remove'; readonly target: string; readonly force?: boolean }
-  /** Transfers leadership to `target`. */
+  /** Transfers leadership to `target`, which is a node id, or `any` for a follower that can take over. */
   | { readonly type: 'transfer'; readonly target: string }
   /** Takes a snapshot on `target`, which is a node id, `leader` or `all`. */
   | { readonly type: 'snapshot'; readonly target: string };

@@ -3,16 +3,17 @@
 import type { NodeId } from '../../raft/index.js';
 import type { Intent, NodeIntent, TargetIntent } from '../intents/intents.js';
 import { verbOfIntent } from '../verbs/verb-table.js';
+import { isLinkCut } from '../view/cut-links.js';
 import { exactName, idsIn, resolveLeader, resolveNode } from '../view/node-names.js';
-import type { ClusterView } from '../view/view.js';
-import { type LifeState, lifeError } from './refusals.js';
+import { type ClusterView, leaderOf, type NodeView } from '../view/view.js';
+import { type LifeState, lifeError, stateError } from './refusals.js';
 
-/** Returns the targets that a user action accepts besides a node id: `leader`, `all`, or both. */
+/** Returns the targets that a user action accepts besides a node id, such as `leader` and `all`. */
 function groupTargetsOf(intent: Intent): readonly string[] {
   return verbOfIntent(intent).fields.target?.kind.choices ?? [];
 }
 
-/** True if a user action can affect nodes that it does not name: `add`, `undo`, or a target of `leader` or `all`. */
+/** True if a user action can affect nodes that it does not name: `add`, `undo`, or a target such as `leader`. */
 export function mayLeaveNodesOpen(intent: Intent): boolean {
   return intent.type === 'add' || intent.type === 'undo' || groupTargetsOf(intent).length > 0;
 }
@@ -35,15 +36,33 @@ export function withExactNames(view: ClusterView, intent: Intent): Intent {
 const nodeFields = ['target', 'from', 'to', 'between', 'groups', 'event'];
 
 /**
- * Returns the ids of the nodes that a user action applies to, resolving the targets `leader` and `all`.
- * @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none
+ * Returns the ids of the nodes that a user action applies to, resolving the targets `leader`, `all` and `any`.
+ * @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none; LETO_NODE_STATE if no node fits `any`
  */
 export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[] {
   const { target } = intent;
   const groups = groupTargetsOf(intent);
   if (target === 'all' && groups.includes(target)) return idsIn(view);
   if (target === 'leader' && groups.includes(target)) return [resolveLeader(view)];
+  if (target === 'any' && groups.includes(target)) return [chooseSuccessor(view)];
   return [resolveNode(view, target)];
+}
+
+/** Returns the follower that is best placed to take over: one without a fault, and then the one with the longest log. */
+function chooseSuccessor(view: ClusterView): NodeId {
+  const leader = resolveLeader(view);
+  const hasDiskFault = ({ id }: NodeView) => view.faults.disks.some(({ node }) => node === id);
+  const logLength = ({ report }: NodeView) => report?.lastLogIndex ?? 0;
+  const voters = leaderOf(view)?.report?.voters ?? [];
+  const [best] = view.nodes
+    .filter(({ id, state }) => id !== leader && state === 'running' && voters.includes(id))
+    .filter(({ id }) => !isLinkCut(view, leader, id))
+    .sort(
+      (a, b) => Number(hasDiskFault(a)) - Number(hasDiskFault(b)) || logLength(b) - logLength(a),
+    );
+  if (best) return best.id;
+  const problem = `can't transfer: ${leader} reaches no other voter that is running`;
+  throw stateError(`${problem}; end the faults, or use more nodes`);
 }
 
 /**

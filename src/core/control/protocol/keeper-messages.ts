@@ -19,6 +19,8 @@ export interface KeeperPlan {
   readonly masterName: string;
   readonly notifyKeyspaceEvents: string;
   readonly flush: boolean;
+  /** If true, a failover leaves open the connections that go straight to a server's socket. */
+  readonly keepConnections: boolean;
   /** The first node starts as the master. Port 0 means any free port. */
   readonly nodes: readonly {
     readonly id: NodeId;

@@ -42,6 +42,8 @@ export type ToNode<Port> =
   | { readonly type: 'admin'; readonly number: number; readonly command: AdminCommand }
   /** Asks the leader to restore the login and permissions of the default user. `defaultUserRestored` is the answer. */
   | { readonly type: 'restoreDefaultUser'; readonly number: number }
+  /** Asks the node to answer with `clientsDrained` once it has run the commands that it has received so far. */
+  | { readonly type: 'drainClients'; readonly number: number }
   /** The cluster's clock changed speed. The node reschedules timers, and handles queued messages if time now runs. */
   | { readonly type: 'clockChanged' }
   /**
@@ -91,6 +93,7 @@ export type FromNode =
   | { readonly type: 'linkFaultsObeyed'; readonly number: number }
   | { readonly type: 'adminAnswered'; readonly number: number; readonly outcome: AdminOutcome }
   | { readonly type: 'defaultUserRestored'; readonly number: number; readonly isDone: boolean }
+  | { readonly type: 'clientsDrained'; readonly number: number }
   /** The node has caught up, and knows of ACL users. Sent once. */
   | { readonly type: 'hasUsers' }
   | { readonly type: 'stepReport'; readonly number: number; readonly report: StepReport }

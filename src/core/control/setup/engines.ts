@@ -10,10 +10,12 @@ export type EngineName = (typeof engineNames)[number];
 /** The options allowed with Redis Sentinel. That backend never shows values, and has one way to fail over. */
 const sentinelOptions = [
   'engine',
+  'preset',
   'name',
   'nodes',
   'port',
   'primaryPort',
+  'keepConnections',
   'masterName',
   'notifyKeyspaceEvents',
   'electionTimeoutMs',

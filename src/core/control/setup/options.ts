@@ -18,9 +18,16 @@ import {
   type TransportKind,
   transportKinds,
 } from './node-settings.js';
+import { expandPreset, type PresetName, presetNames } from './presets.js';
 
 /** The options of `up` and `startCluster`. Each has a default. */
 export interface ClusterOptions {
+  /**
+   * `managed-redis` is the set-up for testing an application that has one `REDIS_URL`. It stands for `primaryPort: 0`,
+   * `keepConnections: true`, `follower: 'readonly'`, `electionTimeoutMs: [1000, 2000]` and `failover: 'fast'`, each of
+   * which you can override. With it, `loseNextReply` defaults to `consumer: true` for commands such as BRPOP.
+   */
+  readonly preset?: PresetName;
   /** The name of the cluster: 1 to 64 letters, digits, `-` and `_`. Other processes find the cluster by it. */
   readonly name?: string;
   /**
@@ -38,6 +45,11 @@ export interface ClusterOptions {
   readonly httpPort?: number;
   /** One more port, which relays to whichever node leads. 0 uses a free port. If omitted, it is off. */
   readonly primaryPort?: number;
+  /**
+   * Makes the primary port move only new connections to a new leader, as a change in DNS does. An open connection stays
+   * on its node until that node dies. The default of `follower` is then `readonly`.
+   */
+  readonly keepConnections?: boolean;
   readonly transport?: TransportKind;
   /** The folder for the data. Without it, a temporary folder is used and deleted at the end. */
   readonly dataDir?: string;
@@ -99,12 +111,14 @@ const defaultPort = 5379;
 export const raftPortOffset = 10_000;
 
 export const clusterDefaults = {
+  preset: null,
   name: defaultClusterName,
   engine: 'raft',
   nodes: 3,
   port: defaultPort,
   httpPort: null,
   primaryPort: null,
+  keepConnections: false,
   transport: 'message-port',
   dataDir: null,
   flush: false,
@@ -138,13 +152,16 @@ const allDefaults = {
  * @throws {LetoError} LETO_BAD_OPTION, with the option's name and its allowed values
  */
 export function planCluster(options: ClusterOptions) {
-  const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  const all = { ...allDefaults, ...(Object.fromEntries(given) as ClusterOptions) };
+  const defined = Object.entries(options).filter(([, value]) => value !== undefined);
+  const given = expandPreset<ClusterOptions>(Object.fromEntries(defined));
+  const follower: FollowerMode = given.keepConnections ? 'readonly' : allDefaults.follower;
+  const all = { ...allDefaults, follower, ...given };
   const nodes = checkWholeNumber('nodes', all.nodes, 1, nodesMax);
   const [shortestMs, longestMs] = checkPair('election timeout', all.electionTimeoutMs);
   const plan = {
+    preset: all.preset === null ? null : checkOneOf('preset', all.preset, presetNames),
     name: all.name,
-    engine: checkEngine(all.engine, given),
+    engine: checkEngine(all.engine, Object.entries(given)),
     /** The nodes of a new cluster. An existing data folder has its own list. */
     ids: Array.from({ length: nodes }, (_, at) => nodeId(`n${at + 1}`)),
     /** True if the user specified the node count. A data folder with a different count is then rejected. */
@@ -154,6 +171,7 @@ export function planCluster(options: ClusterOptions) {
     /** Null when HTTP is off. */
     httpPort: all.httpPort === null ? null : checkPort('http port', all.httpPort, nodes),
     primaryPort: all.primaryPort === null ? null : checkPort('primary port', all.primaryPort, 1),
+    keepConnections: checkOneOf('keep-connections', all.keepConnections, [true, false]),
     transport: checkOneOf('transport', all.transport, transportKinds),
     dataDir: all.dataDir,
     flush: toFlush(options),
@@ -281,7 +299,10 @@ function checkTimeouts(plan: ClusterPlan): void {
   );
 }
 
-function checkPorts({ port, raftPort, httpPort, primaryPort, ids }: ClusterPlan): void {
+function checkPorts(plan: ClusterPlan): void {
+  const { port, raftPort, httpPort, primaryPort, ids } = plan;
+  if (plan.keepConnections && primaryPort === null)
+    throw badOption('--keep-connections is a setting of the primary port; add --primary-port');
   const owner = ids.find((_, at) =>
     [port, raftPort, httpPort].some((first) => first && first + at === primaryPort),
   );

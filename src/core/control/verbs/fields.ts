@@ -72,7 +72,7 @@ export function oneOf<T extends string>(choices: readonly T[]): ValueKind<T> {
 }
 
 /** A node name or one of `choices`. Whether the node exists is checked later, by the running cluster. */
-export function nodeOr(...choices: readonly ('leader' | 'all')[]): ValueKind<string> {
+export function nodeOr(...choices: readonly ('leader' | 'all' | 'any')[]): ValueKind<string> {
   return { ...anyWord, read: (word) => matchName(word, choices), choices, nodes: 'one' };
 }
 

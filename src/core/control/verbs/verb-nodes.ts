@@ -5,19 +5,19 @@ import type { VerbField } from './fields.js';
 import type { VerbValues } from './verb-forms.js';
 import { verbOfIntent } from './verb-table.js';
 
-/** Returns the node names that appear in an intent, including `leader` but not `all`. */
+/** Returns the node names that appear in an intent, including `leader` but not `all` or `any`. */
 export function nodeNamesOf(intent: Intent): string[] {
   const verb = verbOfIntent(intent);
   const values = verb.toValues(intent);
   return Object.entries(verb.fields).flatMap(([key, { kind }]) => {
     if (kind.nodes !== 'one' && kind.nodes !== 'list') return [];
     const names = [values[key] ?? []].flat(2) as string[];
-    return names.filter((name) => name !== 'all' || !kind.choices?.includes(name));
+    return names.filter((name) => name === 'leader' || !kind.choices?.includes(name));
   });
 }
 
 /**
- * Expands each node name with `nodesOf`, except `leader` and `all` where the verb accepts them. If the verb takes one
+ * Expands each node name with `nodesOf`, except words such as `leader` where the verb accepts them. If the verb takes one
  * node and a name expands to several, the result has one intent per node.
  * @throws {LetoError} LETO_BAD_OPTION, for example when both ends of a link are the same node
  */

@@ -101,8 +101,15 @@ const table = [
   intentVerb('transfer', {
     group: 'run',
     summary: 'transfers leadership to a node, with TimeoutNow',
-    fields: { target: required('node', 'a voter', nodeName) },
-    examples: ['transfer n2'],
+    fields: {
+      target: optional(
+        'node',
+        'a voter, or `any` follower that can take over',
+        nodeOr('any'),
+        'any',
+      ),
+    },
+    examples: ['transfer', 'transfer n2'],
   }),
   intentVerb('snapshot', {
     group: 'run',
@@ -152,8 +159,8 @@ const table = [
   intentVerb('pause', {
     group: 'break',
     summary: 'freezes a node, like a long garbage collection',
-    fields: { target: nodeOrLeader },
-    examples: ['pause leader', 'pause n2'],
+    fields: { target: anyNodes },
+    examples: ['pause leader', 'pause n2', 'pause all'],
   }),
   intentVerb('resume', {
     group: 'break',

@@ -41,7 +41,7 @@ export function resolveLeader(view: ClusterView): NodeId {
 /** Normalizes the case of a node name. In a Redis Sentinel cluster, also translates `master` to `leader`. */
 export function exactName(view: ClusterView, name: string): string {
   const shown = inEngineWords(view, 'leader');
-  const match = matchName(name, [...new Set([...idsIn(view), 'leader', shown, 'all'])]);
+  const match = matchName(name, [...new Set([...idsIn(view), 'leader', shown, 'all', 'any'])]);
   return match === shown ? 'leader' : match;
 }
 

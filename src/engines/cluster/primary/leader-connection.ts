@@ -36,6 +36,14 @@ function isReplaced(view: ClusterView, leader: NodeView): boolean {
   return rivals.some(({ report }) => report?.role === 'leader' && report.term > term);
 }
 
+/** Opens a connection that does not keep the process alive. */
+export function connectToNode(view: ClusterView, node: NodeView, takesShortcut: boolean): Socket {
+  const path = takesShortcut ? shortcutTo(view, node) : null;
+  return connect(
+    path ? { path } : { host: node.host, port: node.respPort ?? 0, noDelay: true },
+  ).unref();
+}
+
 /**
  * Connects to `leader`, and ends the connection when that node is replaced. `wrap` may add TLS.
  *
@@ -48,14 +56,11 @@ export function connectToLeader(
   leader: NodeView,
   { wrap = (socket: Socket) => socket, takesShortcut = false },
 ): Socket {
-  const path = takesShortcut ? shortcutTo(board.view, leader) : null;
-  const address = path
-    ? { path }
-    : { host: leader.host, port: leader.respPort ?? 0, noDelay: true };
-  const plain = connect(address).unref();
+  const plain = connectToNode(board.view, leader, takesShortcut);
   const socket = wrap(plain);
+  const isTcp = !(takesShortcut && shortcutTo(board.view, leader));
   const reset = () =>
-    path || plain.connecting || plain.destroyed ? socket.destroy() : plain.resetAndDestroy();
+    !isTcp || plain.connecting || plain.destroyed ? socket.destroy() : plain.resetAndDestroy();
   let timer: NodeJS.Timeout | undefined;
   const stop = board.onChange(() => {
     if (timer || !isReplaced(board.view, leader)) return;
@@ -73,7 +78,7 @@ export function connectToLeader(
  * Returns the Unix socket of a real Redis server, or null. Its TCP port is only a relay to that socket, which exists to
  * cut the links between nodes, and no fault cuts a client. `client()` stays on TCP, because programs read its ports.
  */
-function shortcutTo(view: ClusterView, { dataDir }: NodeView): string | null {
+export function shortcutTo(view: ClusterView, { dataDir }: NodeView): string | null {
   const path = join(dataDir, redisSocketName);
   return !isSupported(view, 'raft') && fitsSocket(path) ? path : null;
 }

@@ -4,18 +4,27 @@
  */
 
 import { Worker } from 'node:worker_threads';
-import { assertPresent, fromErrorData, LetoError } from '../../../core/base/index.js';
-import { type ClusterPlan, type NodeView, usualMasterName } from '../../../core/control/index.js';
+import { assertPresent, badOption, fromErrorData, LetoError } from '../../../core/base/index.js';
+import {
+  type ClusterPlan,
+  isSupported,
+  type KeptConnections,
+  type NodeView,
+  usualMasterName,
+} from '../../../core/control/index.js';
 import { threadOptions } from '../threads/node-options.js';
 import { PendingRequests } from '../threads/pending-requests.js';
 import type { Threads } from '../threads/threads.js';
 import type { Board } from '../watch/board.js';
 import type { FaultAddress } from './fault-socket.js';
+import { shortcutTo } from './leader-connection.js';
 import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.js';
 
 export class PrimaryPort {
   /** Where `connectToFaults` reaches the relay. Null until the port is open. */
   faultAddress: FaultAddress | null = null;
+  /** With `keepConnections`, a second port of the relay, whose connections still follow the leader. Otherwise null. */
+  followingPort: number | null = null;
   readonly #worker: Worker;
   readonly #requests = new PendingRequests<FromRelay>();
   /** Why the thread has ended. Null while it runs. */
@@ -38,13 +47,23 @@ export class PrimaryPort {
   }
 
   /** Listens, and shows the port in the view. @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION */
-  async open(board: Board, { primaryPort, masterName }: ClusterPlan): Promise<void> {
+  async open(board: Board, plan: ClusterPlan, kept?: KeptConnections): Promise<void> {
+    const { primaryPort, masterName, keepConnections } = plan;
     const port = assertPresent(primaryPort, 'only a cluster with a primary port has a relay');
     const { view, rowsMemory: rows } = board;
-    const order = { port, view, rows, masterName: masterName ?? usualMasterName };
-    const answer = await this.#order({ type: 'open', ...order });
+    if (
+      keepConnections &&
+      !isSupported(view, 'raft') &&
+      !view.nodes.every((node) => shortcutTo(view, node))
+    )
+      throw badOption(
+        'the path of the temporary folder is too long for --keep-connections on real Redis; set TMPDIR to a shorter one',
+      );
+    const order = { port, view, rows, masterName: masterName ?? usualMasterName, keepConnections };
+    const answer = await this.#order({ type: 'open', ...order, kept: kept?.memory });
     const opened = assertPresent(answer.opened, 'the relay says where it listens');
     this.faultAddress = opened.faults;
+    this.followingPort = opened.followingPort;
     board.showPrimaryPort(opened.port);
     board.onChange(() => this.#update(board));
     await this.settle(board);
@@ -57,6 +76,12 @@ export class PrimaryPort {
   async settle(board: Board): Promise<void> {
     this.#update(board);
     await this.#lastUpdate;
+  }
+
+  /** Passes on what waiting clients have sent, and closes the connections that were left on a former leader. */
+  async drain(board: Board): Promise<void> {
+    await this.settle(board);
+    await this.#order({ type: 'drain' });
   }
 
   async close(): Promise<void> {

@@ -1,6 +1,6 @@
 /** The messages between the primary port (primary-port.ts) and the thread that relays its connections. */
 
-import type { ErrorData } from '../../../core/base/index.js';
+import type { ErrorData, SharedMemory } from '../../../core/base/index.js';
 import type { ClusterView, NodeView, RowsMemory } from '../../../core/control/index.js';
 import type { FaultAddress } from './fault-socket.js';
 
@@ -12,9 +12,14 @@ export type RelayOrder =
       /** With the nodes' shared memory, the relay finds a new leader while the main thread is blocked. */
       readonly rows: RowsMemory;
       readonly masterName: string;
+      readonly keepConnections: boolean;
+      /** The memory of `KeptConnections`, if the nodes have one. */
+      readonly kept: SharedMemory | undefined;
     }
   /** Answered once the port accepts or refuses connections, as the states of these nodes demand. */
-  | { readonly type: 'nodes'; readonly nodes: readonly NodeView[] };
+  | { readonly type: 'nodes'; readonly nodes: readonly NodeView[] }
+  /** See `RelayServer.drain`. */
+  | { readonly type: 'drain' };
 
 export interface ToRelay {
   readonly number: number;
@@ -23,6 +28,10 @@ export interface ToRelay {
 
 export interface FromRelay {
   readonly number: number;
-  readonly opened?: { readonly port: number; readonly faults: FaultAddress };
+  readonly opened?: {
+    readonly port: number;
+    readonly followingPort: number | null;
+    readonly faults: FaultAddress;
+  };
   readonly error?: ErrorData;
 }

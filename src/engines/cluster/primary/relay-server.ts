@@ -1,14 +1,20 @@
 /** Listens on the primary port while any node runs, and connects each client to the leader. */
 
 import { once } from 'node:events';
-import { createServer, type Socket } from 'node:net';
-import { isSupported, type NodeView, servingLeaderOf } from '../../../core/control/index.js';
+import { createServer, type Server, type Socket } from 'node:net';
+import {
+  type ClusterView,
+  isSupported,
+  type NodeView,
+  servingLeaderOf,
+} from '../../../core/control/index.js';
 import { listen } from '../../../node/platform/index.js';
 import { loopback } from '../threads/node-settings.js';
 import type { Board } from '../watch/board.js';
 import { askSentinels } from './ask-sentinels.js';
+import type { LastingConnections } from './lasting-connections.js';
 import { connectToLeader, delay } from './leader-connection.js';
-import { relayConnection } from './relayed-connection.js';
+import { afterNextPoll, relayConnection } from './relayed-connection.js';
 import type { ReplyLoss } from './reply-loss.js';
 import { EncryptedTap, RespTap } from './taps.js';
 
@@ -20,6 +26,8 @@ const connectionsMax = 10_000;
 /** How often open connections look for a change of leader that a blocked main thread cannot report. */
 const refreshIntervalMs = 250;
 
+type Connect = (node: NodeView) => Socket;
+
 export class RelayServer {
   readonly #board: Board;
   readonly #loss: ReplyLoss;
@@ -27,17 +35,25 @@ export class RelayServer {
   #port = 0;
   /** All waiting clients share one question to the Sentinels. */
   #sentinelsAnswer: Promise<NodeView | null> | null = null;
-  readonly #server = createServer(
-    { noDelay: true, allowHalfOpen: true, pauseOnConnect: true },
-    (client) => void this.#serve(client),
-  );
+  readonly #server: Server;
+  readonly #lasting: LastingConnections | null;
+  /** One promise for each client that waits for a leader. */
+  readonly #dials = new Set<Promise<unknown>>();
 
-  /** `board` is this thread's copy of the cluster's view. */
-  constructor(board: Board, loss: ReplyLoss, masterName: string) {
+  /** `board` is this thread's copy of the cluster's view. `lasting` is null without the option `keepConnections`. */
+  constructor(
+    board: Board,
+    loss: ReplyLoss,
+    masterName: string,
+    lasting: LastingConnections | null,
+  ) {
     this.#board = board;
     this.#loss = loss;
     this.#masterName = masterName;
-    this.#server.maxConnections = connectionsMax;
+    this.#lasting = lasting;
+    this.#server = this.#createServer((node) =>
+      lasting ? lasting.connect(node) : connectToLeader(board, node, { takesShortcut: true }),
+    );
     setInterval(() => board.refreshRows(), refreshIntervalMs);
   }
 
@@ -46,6 +62,21 @@ export class RelayServer {
     this.#server.removeAllListeners('error');
     this.#port = await listen(this.#server, { host: loopback, port, flag: '--primary-port' });
     return this.#port;
+  }
+
+  /** Opens a second port, whose connections close when the leader changes. Returns null if the first one's do. */
+  async openFollowingPort(): Promise<number | null> {
+    if (!this.#lasting) return null;
+    const server = this.#createServer((node) => connectToLeader(this.#board, node, {}));
+    return listen(server, { host: loopback, port: 0, flag: '--primary-port' });
+  }
+
+  /** Passes on what waiting clients have sent, and closes the connections that were left on a former leader. */
+  async drain(): Promise<void> {
+    this.#board.refreshRows();
+    await Promise.all([...this.#dials, this.#lasting?.closeLeftBehind()]);
+    // A client's bytes are read in one poll, and relayed after the next.
+    await new Promise<void>(afterNextPoll).then(() => new Promise<void>(afterNextPoll));
   }
 
   /** @throws {LetoError} LETO_PORT_TAKEN if another program took the port during an outage */
@@ -69,27 +100,35 @@ export class RelayServer {
     return this.#board.view.nodes.some(({ state }) => state === 'running' || state === 'paused');
   }
 
-  async #serve(client: Socket): Promise<void> {
+  #createServer(connect: Connect): Server {
+    const options = { noDelay: true, allowHalfOpen: true, pauseOnConnect: true };
+    const server = createServer(options, (client) => void this.#serve(client, connect));
+    server.maxConnections = connectionsMax;
+    return server;
+  }
+
+  async #serve(client: Socket, connect: Connect): Promise<void> {
     client.on('error', () => {});
-    const leader = await this.#dial();
+    const dial = this.#dial(connect);
+    this.#dials.add(dial);
+    const leader = await dial;
+    this.#dials.delete(dial);
     if (!leader) return void client.destroy();
     const isEncrypted = this.#board.view.nodes.some(({ tls }) => tls);
     relayConnection(client, leader, new (isEncrypted ? EncryptedTap : RespTap)(this.#loss));
   }
 
-  async #dial(): Promise<Socket | null> {
+  async #dial(connect: Connect): Promise<Socket | null> {
     const deadlineMs = performance.now() + primaryWaitMsMax;
     while (this.#isAnyNodeUp() && performance.now() < deadlineMs) {
       const leader = await this.#findLeader();
-      if (leader) {
-        const socket = connectToLeader(this.#board, leader, { takesShortcut: true });
-        await Promise.race([once(socket, 'connect'), once(socket, 'close')]).catch(() => {});
-        // Otherwise the leader has died, and the view does not show it yet.
-        if (!socket.destroyed) return socket;
-      }
+      const socket = leader && (await untilConnected(connect(leader)));
+      if (socket) return socket;
       await delay(redialMs);
     }
-    return null;
+    // A name in DNS would still lead to the frozen Redis, so the client must find out by itself that it hangs.
+    const frozen = this.#lasting && pausedLeaderOf(this.#board.view);
+    return frozen && untilConnected(connect(frozen));
   }
 
   async #findLeader(): Promise<NodeView | null> {
@@ -104,4 +143,18 @@ export class RelayServer {
     });
     return this.#sentinelsAnswer;
   }
+}
+
+/** Resolves with null if the node has died, and the view does not show it yet. */
+async function untilConnected(socket: Socket): Promise<Socket | null> {
+  await Promise.race([once(socket, 'connect'), once(socket, 'close')]).catch(() => {});
+  return socket.destroyed ? null : socket;
+}
+
+function pausedLeaderOf({ nodes }: ClusterView): NodeView | null {
+  const termOf = ({ report }: NodeView) => report?.term ?? 0;
+  const leaders = nodes.filter(
+    ({ state, report }) => state === 'paused' && report?.role === 'leader',
+  );
+  return leaders.sort((a, b) => termOf(b) - termOf(a))[0] ?? null;
 }

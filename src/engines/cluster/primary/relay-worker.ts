@@ -2,9 +2,10 @@
 
 import { parentPort } from 'node:worker_threads';
 import { assertPresent, toErrorData } from '../../../core/base/index.js';
-import { ClusterRows } from '../../../core/control/index.js';
+import { ClusterRows, KeptConnections } from '../../../core/control/index.js';
 import { Board } from '../watch/board.js';
 import { serveFaults } from './fault-socket.js';
+import { LastingConnections } from './lasting-connections.js';
 import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.js';
 import { RelayServer } from './relay-server.js';
 import { ReplyLoss } from './reply-loss.js';
@@ -14,19 +15,26 @@ let server: RelayServer | undefined;
 let lastOrder = Promise.resolve();
 
 async function carryOut(order: RelayOrder): Promise<Pick<FromRelay, 'opened'>> {
-  if (order.type === 'nodes') {
-    await assertPresent(server, 'the port is opened first').follow(order.nodes);
+  if (order.type !== 'open') {
+    const opened = assertPresent(server, 'the port is opened first');
+    await (order.type === 'nodes' ? opened.follow(order.nodes) : opened.drain());
     return {};
   }
   const loss = new ReplyLoss();
   const board = new Board(order.view, undefined, new ClusterRows(order.rows));
-  server = new RelayServer(board, loss, order.masterName);
-  return { opened: { port: await server.open(order.port), faults: await serveFaults(loss) } };
+  const kept = order.kept ? new KeptConnections(order.kept) : null;
+  const lasting = order.keepConnections ? new LastingConnections(board, kept) : null;
+  server = new RelayServer(board, loss, order.masterName, lasting);
+  const port = await server.open(order.port);
+  const followingPort = await server.openFollowingPort();
+  return { opened: { port, followingPort, faults: await serveFaults(loss) } };
 }
 
 parent.on('message', ({ number, order }: ToRelay) => {
-  lastOrder = lastOrder
+  const done = lastOrder
     .then(() => carryOut(order))
     .catch((error) => ({ error: toErrorData(error) }))
     .then((result) => parent.postMessage({ number, ...result } satisfies FromRelay));
+  // A drain may wait for a leader, of which only a later order tells.
+  if (order.type !== 'drain') lastOrder = done;
 });

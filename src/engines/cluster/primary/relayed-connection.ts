@@ -65,6 +65,6 @@ async function finishPipeline(client: Socket, leader: Socket, tap: Tap): Promise
  * Runs `task` once the event loop has read what is waiting on all sockets. A test arms a fault and at once sends a
  * command, over two sockets, and the fault must be known first.
  */
-function afterNextPoll(task: () => void): void {
+export function afterNextPoll(task: () => void): void {
   setImmediate(() => setImmediate(task));
 }

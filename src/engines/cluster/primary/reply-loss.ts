@@ -165,6 +165,11 @@ export function namesBlockingCommand({ commands }: Aim): boolean {
   return commands?.some((name) => blocking.test(name)) ?? false;
 }
 
+/** True for a command with which a consumer gets its next item. */
+export function fetchesItems(name: string): boolean {
+  return blocking.test(name) || polling.test(name);
+}
+
 /** True for a command whose reply may have to wait for another client. */
 function mayWait({ name, args }: SentCommand): boolean {
   if (!blocking.test(name)) return false;
@@ -193,8 +198,7 @@ function hasFailedCondition({ command: { name, args }, outcome }: AnsweredComman
 }
 
 function hasFoundNothing(answered: AnsweredCommand): boolean {
-  const { name } = answered.command;
-  return (blocking.test(name) || polling.test(name)) && isEmpty(answered);
+  return fetchesItems(answered.command.name) && isEmpty(answered);
 }
 
 function isEmpty({ command: { name }, outcome }: AnsweredCommand): boolean {

@@ -25,6 +25,7 @@ import {
   publishLinks,
   type Question,
   resolveNode,
+  resolveTarget,
   type StateLookup,
   type Telemetry,
   usualMasterName,
@@ -93,8 +94,8 @@ function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
     askPeriodMs: askPeriodMsMin + at * askPeriodStepMs,
   }));
   const masterName = plan.masterName ?? usualMasterName;
-  const { notifyKeyspaceEvents, flush } = plan;
-  return { program, masterName, notifyKeyspaceEvents, flush, nodes };
+  const { notifyKeyspaceEvents, flush, keepConnections } = plan;
+  return { program, masterName, notifyKeyspaceEvents, flush, keepConnections, nodes };
 }
 
 class SentinelEngine implements ClusterEngine {
@@ -135,10 +136,10 @@ class SentinelEngine implements ClusterEngine {
 
   async carryOut(order: Order): Promise<readonly NodeId[]> {
     if (order.type === 'transfer') {
-      const id = resolveNode(this.board.view, order.target);
       await untilLeader(this.board);
-      await this.#keeper.order({ type: 'transfer', id });
-      return [id];
+      const ids = resolveTarget(this.board.view, order);
+      for (const id of ids) await this.#keeper.order({ type: 'transfer', id });
+      return ids;
     }
     await (order.type === 'links' ? this.#changeLinks(order.settings) : this.#changeNodes(order));
     return [];

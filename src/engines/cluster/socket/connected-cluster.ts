@@ -109,6 +109,13 @@ export class ConnectedCluster implements TestCluster {
     return this.#client.call(methods().restoreDefaultUser, null);
   }
 
+  /** A cluster before 0.6.0 cannot do this, and is reset without it. */
+  async drainClients(): Promise<void> {
+    await this.#client.call(methods().drainClients, null).catch((error) => {
+      if (error?.code !== 'LETO_DATA_FOREIGN') throw error;
+    });
+  }
+
   /** A cluster of 0.4.0 cannot tell, and one that has ended has no users. */
   countOtherUsers(): Promise<number> {
     return this.#client.call(methods().countOtherUsers, null).catch(() => 0);

@@ -72,6 +72,8 @@ function defineLibraryMethods() {
     endFaults: new RequestType<null, void, ErrorData>('endFaults'),
     /** A cluster of 0.4.0 lacks this method. */
     restoreDefaultUser: new RequestType<null, boolean, ErrorData>('restoreDefaultUser'),
+    /** A cluster before 0.6.0 lacks this method. */
+    drainClients: new RequestType<null, void, ErrorData>('drainClients'),
     untilReady: new RequestType<{ readonly timeoutMs?: number }, void, ErrorData>('untilReady'),
     nodeLines: new NotificationType<{ node: string; lines: readonly string[] }>('nodeLines'),
   };

@@ -46,6 +46,7 @@ export function answerLibraryRequests(
   answer(methods().untilReady, (cluster, { timeoutMs }) => cluster.waitForReady(timeoutMs));
   answer(methods().endFaults, (cluster) => cluster.endFaults());
   answer(methods().restoreDefaultUser, (cluster) => cluster.restoreDefaultUser());
+  answer(methods().drainClients, (cluster) => cluster.drainClients());
   answer(methods().undoFault, (_, fault) => undos.get(fault)?.());
   answer(methods().dispatchFault, async (cluster, intent) => {
     const { nodes, undo } = await cluster.dispatchFault(intent);

@@ -182,6 +182,11 @@ export class NodeHandle {
     return !this.isPaused && ((await this.#life?.restoreDefaultUser()) ?? false);
   }
 
+  /** Resolves once the node has run the commands that it holds, or cannot, because it is paused or dead. */
+  async drainClients(): Promise<void> {
+    if (!this.isPaused) await this.#life?.drainClients();
+  }
+
   /** Throws the error for a request that went unanswered because the node was paused or died, even briefly. */
   #failToAnswer(): never {
     this.checkAnswers();

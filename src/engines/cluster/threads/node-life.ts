@@ -74,6 +74,7 @@ export class NodeLife {
   readonly #adminRequests = new PendingRequests<AdminOutcome>();
   readonly #questions = new PendingRequests<NodeAnswer>();
   readonly #restorations = new PendingRequests<boolean>();
+  readonly #drains = new PendingRequests<true>();
   /** Link fault updates that the thread has not acknowledged yet. */
   readonly #linkFaults = new PendingRequests<true>();
   #lastPause = 0;
@@ -154,6 +155,10 @@ export class NodeLife {
   async restoreDefaultUser(): Promise<boolean> {
     const post = (number: number) => this.post({ type: 'restoreDefaultUser', number });
     return (await this.#restorations.send(post)) ?? false;
+  }
+
+  async drainClients(): Promise<void> {
+    await this.#drains.send((number) => this.post({ type: 'drainClients', number }));
   }
 
   /**
@@ -254,12 +259,20 @@ export class NodeLife {
       case 'defaultUserRestored':
         this.#restorations.settle(message.number, message.isDone);
         break;
+      case 'clientsDrained':
+        this.#drains.settle(message.number, true);
+        break;
       case 'linkFaultsObeyed':
         this.#linkFaults.settle(message.number, true);
         break;
       case 'paused':
         // Cancel pending requests: the pause may last indefinitely, and another node may be able to answer.
-        for (const requests of [this.#adminRequests, this.#questions, this.#restorations])
+        for (const requests of [
+          this.#adminRequests,
+          this.#questions,
+          this.#restorations,
+          this.#drains,
+        ])
           requests.end();
         this.#pauseEvents.emit(`paused ${message.number}`);
         break;
@@ -320,6 +333,7 @@ export class NodeLife {
       this.#adminRequests,
       this.#questions,
       this.#restorations,
+      this.#drains,
       this.#linkFaults,
     ])
       requests.end();

@@ -100,6 +100,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
       case 'adminAnswered':
       case 'questionAnswered':
       case 'defaultUserRestored':
+      case 'clientsDrained':
       case 'hasUsers':
       case 'ended':
         // These message types were already handled in threads/.

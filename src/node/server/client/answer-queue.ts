@@ -78,6 +78,11 @@ export class AnswerQueue {
     this.#replyBytes += slot.replyBytes;
   }
 
+  /** Returns a function that says whether the replies that are pending now have been sent. */
+  mark(): () => boolean {
+    return this.#slots.mark();
+  }
+
   /** Accounts for a reply that arrived after its slot was added. Call once `replyBytes` is set. */
   replyArrived({ replyBytes }: AnswerSlot): void {
     this.#replyBytes += replyBytes;

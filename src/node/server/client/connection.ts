@@ -273,6 +273,22 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     return this.isPostponed || (this.#isParked && this.#holding instanceof PendingCommand);
   }
 
+  /**
+   * Follows the commands that have arrived so far through each queue of this connection. The caller waits until one
+   * condition holds before it takes the next. Commands that arrive later do not prolong the wait.
+   */
+  *backlog(): Generator<() => boolean> {
+    yield this.#input.mark();
+    yield this.#requests.mark();
+    yield this.#answers.mark();
+  }
+
+  /** True if no write of this client can run until it, or another client, does something. */
+  get isStalled(): boolean {
+    const isBlocked = this.#isParked || this.isPostponed || this.socket.writableNeedDrain;
+    return this.isClosed || (isBlocked && this.writesPending === 0);
+  }
+
   get #hasUnserved(): boolean {
     return this.#requests.length > 0 || !this.#input.isEmpty;
   }

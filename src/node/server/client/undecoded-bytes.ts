@@ -19,6 +19,7 @@ export class UndecodedBytes {
   readonly #source: Source;
   #chunks: Buffer[] = [];
   #bytes = 0;
+  #addedBytes = 0;
   #isPaused = false;
 
   constructor(source: Source) {
@@ -32,6 +33,7 @@ export class UndecodedBytes {
   add(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
+    this.#addedBytes += chunk.length;
     if (this.#chunks.length > chunksMax) this.#chunks = [Buffer.concat(this.#chunks)];
     if (this.#bytes <= undecodedBytesMax) return;
     this.#isPaused = true;
@@ -47,6 +49,12 @@ export class UndecodedBytes {
     this.#bytes -= taken.length;
     this.#maybeResume();
     return taken;
+  }
+
+  /** Returns a function that says whether the bytes that wait now have been taken. */
+  mark(): () => boolean {
+    const addedBytes = this.#addedBytes;
+    return () => this.#addedBytes - this.#bytes >= addedBytes;
   }
 
   clear(): void {

@@ -8,6 +8,7 @@ import {
   followerModes,
   type LessonOption,
   nodesMax,
+  presetNames,
   raftPortOffset,
   readModes,
   sizeWarning,
@@ -153,10 +154,20 @@ function addRaftOptions(command: Command): void {
 function addAccessOptions(command: Command): void {
   command
     .optionsGroup('Clients:')
+    .addOption(
+      new Option(
+        '--preset <name>',
+        'the options for testing an application that has one REDIS_URL; other options override them',
+      ).choices(presetNames),
+    )
     .option(
       '--primary-port <port>',
       'one more port, which follows the leader; 0 takes a free port (default: off)',
       readNumber,
+    )
+    .option(
+      '--keep-connections',
+      'the primary port leaves open connections on a former leader; --follower then defaults to readonly',
     )
     .addOption(
       choice(
@@ -183,12 +194,14 @@ function addAccessOptions(command: Command): void {
 
 /** Maps each option of `startCluster` to its flag, except for options that are read from files or have no flag. */
 export const flagsByOption = {
+  preset: 'preset',
   engine: 'engine',
   nodes: 'nodes',
   port: 'port',
   raftPort: 'raftPort',
   httpPort: 'httpPort',
   primaryPort: 'primaryPort',
+  keepConnections: 'keepConnections',
   transport: 'transport',
   dataDir: 'dataDir',
   flush: 'flush',

@@ -1,0 +1,50 @@
+/** The connections of a primary port with `keepConnections`. Each stays on its node, whichever node leads. */
+
+import type { Socket } from 'node:net';
+import {
+  type KeptConnections,
+  leaderOf,
+  type NodeId,
+  type NodeView,
+} from '../../../core/control/index.js';
+import type { Board } from '../watch/board.js';
+import { connectToNode, delay, drainMsMax } from './leader-connection.js';
+
+export class LastingConnections {
+  readonly #board: Board;
+  readonly #kept: KeptConnections | null;
+  readonly #nodes = new Map<Socket, NodeId>();
+
+  /** `kept` is null for real Redis. There, Sentinel's CLIENT KILL spares the connections that take the shortcut. */
+  constructor(board: Board, kept: KeptConnections | null) {
+    this.#board = board;
+    this.#kept = kept;
+  }
+
+  connect(node: NodeView): Socket {
+    const socket = connectToNode(this.#board.view, node, true);
+    this.#nodes.set(socket, node.id);
+    socket.once('connect', () => {
+      const { localPort = 0 } = socket;
+      this.#kept?.add(node.id, localPort);
+      socket.once('close', () => this.#kept?.delete(node.id, localPort));
+    });
+    return socket.once('close', () => this.#nodes.delete(socket));
+  }
+
+  /**
+   * Closes the connections to nodes that no longer lead. Each node first answers what it has received, because a client
+   * would send an unanswered command again.
+   */
+  async closeLeftBehind(): Promise<void> {
+    const leader = leaderOf(this.#board.view);
+    const leftBehind = [...this.#nodes]
+      .filter(([, id]) => id !== leader?.id)
+      .map(([socket]) => socket);
+    const closed = leftBehind.map(
+      (socket) => new Promise((resolve) => socket.end().once('close', resolve)),
+    );
+    await Promise.race([Promise.all(closed), delay(drainMsMax)]);
+    for (const socket of leftBehind) socket.destroy();
+  }
+}

@@ -1,0 +1,132 @@
+/** Tests the primary port with `keepConnections`, which moves only new connections to a new leader. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type TestContext, test } from 'node:test';
+import {
+  type Cluster,
+  connectCluster,
+  type StartOptions,
+  startCluster,
+} from '../../../src/programs/library/index.js';
+import { until } from '../../helpers/leto.js';
+import { Program } from '../../helpers/program.js';
+import { atEnd, endWithTest, fileScope } from '../../helpers/resources.js';
+import { TestClient } from '../../node/server/test-client.js';
+import { skip } from '../sentinel/engine.js';
+
+const program = Program.create(fileScope());
+process.env.LETO_CLUSTER_HOME = String(program.env.LETO_CLUSTER_HOME);
+
+const start = (t: TestContext, options: StartOptions = {}) =>
+  endWithTest(t, startCluster({ preset: 'managed-redis', ...options }));
+const dial = (t: TestContext, url: string) => TestClient.connect(t, Number(new URL(url).port));
+
+async function application(t: TestContext, cluster: Cluster): Promise<TestClient> {
+  const client = await dial(t, cluster.primaryUrl);
+  await client.check(['set greeting hello', '+OK']);
+  return client;
+}
+
+for (const engine of ['raft', 'sentinel'] as const) {
+  const options = { skip: engine === 'sentinel' && skip };
+
+  test(
+    `on ${engine}, a transfer leaves only the clients of the primary port on the former leader, until reset()`,
+    options,
+    async (t) => {
+      const cluster = await start(t, { engine });
+      const [kept, subscriber] = [await application(t, cluster), await application(t, cluster)];
+      await subscriber.ask('subscribe news');
+      const direct = await dial(t, cluster.url);
+      await direct.check(['ping', '+PONG']);
+      const following = cluster.client();
+      await following.ping();
+
+      await cluster.transfer();
+      await until(() => direct.socket.destroyed);
+      await kept.check(['set greeting bye', /^-READONLY/]);
+      assert.equal(await following.incr('visits'), 1);
+      const fresh = await application(t, cluster);
+      await fresh.ask('publish news hello');
+      assert.deepEqual(await subscriber.value(), ['message', 'news', 'hello']);
+
+      await cluster.reset();
+      await until(() => kept.socket.destroyed && subscriber.socket.destroyed);
+      await fresh.check(['incr visits', 1]);
+    },
+  );
+
+  test(
+    `on ${engine}, a connection to a paused leader stays open and silent until that node dies`,
+    options,
+    async (t) => {
+      const cluster = await start(t, { engine });
+      const kept = await application(t, cluster);
+      const following = cluster.client();
+      await following.ping();
+      await cluster.waitForReady();
+      const old = await cluster.leader();
+
+      await old.pause();
+      kept.send('ping');
+      assert.equal(await following.incr('visits'), 1);
+      await application(t, cluster);
+      assert.deepEqual([kept.received, kept.socket.destroyed], ['', false]);
+
+      await Promise.all([once(kept.socket, 'close'), old.kill()]);
+    },
+  );
+}
+
+test('on real Redis, a blocked client gets UNBLOCKED after a transfer', { skip }, async (t) => {
+  const cluster = await start(t, { engine: 'sentinel' });
+  const consumer = await application(t, cluster);
+  const [reply] = await Promise.all([consumer.ask('brpop jobs 0'), cluster.transfer()]);
+  assert.match(String(reply), /^-UNBLOCKED/);
+});
+
+test('a new connection is not closed while all nodes are paused, but goes to the frozen leader', async (t) => {
+  const cluster = await start(t, { nodes: 1 });
+  await cluster.pause('all');
+  const waiting = await dial(t, cluster.primaryUrl);
+  // By the time that a port without the option gives up on a later connection, this one has decided too.
+  const other = await start(t, { nodes: 1, keepConnections: false });
+  await other.pause('all');
+  await once((await dial(t, other.primaryUrl)).socket, 'close');
+  await cluster.resume('all');
+  await waiting.check(['ping', '+PONG']);
+});
+
+test('each transfer without a target changes the leader', async (t) => {
+  const cluster = await start(t);
+  let leader = (await cluster.leader()).id;
+  for (let round = 0; round < 10; round += 1) {
+    const { nodes } = await cluster.transfer();
+    assert.notDeepEqual(nodes, [leader]);
+    leader = String(nodes);
+  }
+  assert.equal((await cluster.leader()).id, leader);
+});
+
+test('the preset of `up` reaches connectCluster, where it implies `consumer` for a pop but not for a script', async (t) => {
+  atEnd(t, () => program.run('down', '--name', 'managed'));
+  await program.run('up', '-d', '-p', '0', '--name', 'managed', '--preset', 'managed-redis');
+  const cluster = await endWithTest(t, connectCluster({ name: 'managed' }));
+  const consumer = await application(t, cluster);
+  const producer = cluster.client();
+  consumer.send('brpop jobs 0');
+  await until(async () => (await producer.info('clients')).includes('blocked_clients:1'));
+  const lostJob = cluster.loseNextReply({ command: 'brpop' });
+  await producer.lpush('jobs', 'one');
+  assert.deepEqual(await lostJob, ['brpop', 'jobs', '0']);
+
+  const lostNull = cluster.loseNextReply({ command: 'eval' });
+  await producer.eval('return nil', 0);
+  assert.deepEqual(await lostNull, ['eval', 'return nil', '0']);
+
+  const kept = await application(t, cluster);
+  assert.equal((await program.run('transfer', '--name', 'managed')).code, 0);
+  await kept.check(['set greeting bye', /^-READONLY/]);
+  await Promise.all([once(kept.socket, 'close'), cluster.reset()]);
+});
