@@ -1,12 +1,6 @@
 const { startCluster } = require('leto-cluster');
 
 module.exports = async () => {
-  globalThis.cluster = await startCluster({
-    name: 'shared',
-    primaryPort: 0,
-    follower: 'readonly',
-    electionTimeoutMs: [1000, 2000],
-    failover: 'fast',
-  });
+  globalThis.cluster = await startCluster({ name: 'shared', preset: 'managed-redis' });
   process.env.REDIS_URL = globalThis.cluster.primaryUrl;
 };

@@ -72,10 +72,30 @@ describe('the example projects, installed with the packed package', { skip: offl
     test(`the ${example} example passes its tests with the packed package`, async (t) =>
       installAndTest(await projectOf(t, example)));
 
-  test('two runs of the vitest-shared example pass at once, although they use the same name', async (t) => {
-    const cwd = await projectOf(t, 'vitest-shared');
+  test('each test of the failover-bugs example fails an assertion for the wrong application', async (t) => {
+    const cwd = await projectOf(t, 'failover-bugs');
     await install(cwd);
-    const outputs = await Promise.all([run(cwd, 'npm test'), run(cwd, 'npm test')]);
+    await assert.rejects(
+      run(cwd, 'npm run test:wrong -- --reporter json --outputFile report.json'),
+    );
+    const { testResults } = JSON.parse(readFileSync(join(cwd, 'report.json'), 'utf8'));
+    assert.equal(
+      testResults.length,
+      readdirSync(cwd).filter((name) => name.endsWith('.test.js')).length,
+    );
+    for (const { name, assertionResults } of testResults)
+      assert.match(
+        String(assertionResults[0].failureMessages),
+        /^AssertionError|Matcher did not succeed|instead of resolving/,
+        name,
+      );
+  });
+
+  test('two runs that share a cluster pass at once, although they use the same name', async (t) => {
+    const cwd = await projectOf(t, 'failover-bugs');
+    await install(cwd);
+    const line = 'npm test -- applied-twice demoted-primary error-as-answer gives-up';
+    const outputs = await Promise.all([run(cwd, line), run(cwd, line)]);
     assert.match(String(outputs), /another cluster has that name/);
     assert.doesNotMatch(String(outputs), /LetoWarning: (reset|loseNextReply)/);
   });
@@ -95,7 +115,7 @@ describe('the example projects, installed with the packed package', { skip: offl
     });
 
     test(`reset() warns in the output of ${runner} when parallel files share a cluster`, async (t) => {
-      const cwd = await projectOf(t, `${runner}-shared`);
+      const cwd = await projectOf(t, runner === 'jest' ? 'jest-shared' : 'failover-bugs');
       await install(cwd);
       const body = `const cluster = await require('leto-cluster').connectCluster({ name: 'shared' });
         await meet(1);

@@ -1,8 +1,0 @@
-export default {
-  test: {
-    globalSetup: './global-setup.js',
-    fileParallelism: false,
-    testTimeout: 30_000,
-    hookTimeout: 60_000,
-  },
-};
