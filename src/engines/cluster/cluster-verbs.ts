@@ -21,7 +21,8 @@ export abstract class ClusterVerbs {
   protected abstract carryOut(intent: Intent): Promise<MetNodes>;
 
   /**
-   * Kills a node, `leader` or `all`: ends the thread immediately, whatever it is doing.
+   * Kills a node, `leader` or `all`: ends the thread immediately, whatever it is doing. A write that its disk has already
+   * received is completed, without the delay of a slow disk. The call waits up to 5 seconds for that write.
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead
    * @example const { nodes: [old] } = await cluster.kill('leader');
    */

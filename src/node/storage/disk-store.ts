@@ -262,6 +262,11 @@ export class DiskStore implements LogStore {
     }
   }
 
+  /** Resolves once the background work of earlier writes, on spare segment files, has ended. */
+  untilIdle(): Promise<void> {
+    return this.#log.untilIdle();
+  }
+
   async close(): Promise<void> {
     await this.#log.close();
     this.#chunkFiles.close();

@@ -57,7 +57,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     await verifyFolder(join(dataDir, 'n1'));
   });
 
-  test(`a node restarts on an older copy of its folder, even if a write from before the kill fails (${how})`, async (t) => {
+  test(`a node restarts on an older copy of its folder, even if a slow write was in flight at the kill (${how})`, async (t) => {
     const { cluster, dataDir, copy } = await killedWithCopy(t);
     await cluster.restart('n1');
     await cluster.waitForReady();
@@ -69,7 +69,6 @@ for (const [how, replace] of Object.entries(replacements)) {
     await cluster.kill('n1');
     await unanswered;
     replace(join(copy, 'n1'), join(dataDir, 'n1'));
-    // Ending the delay releases the write, so it meets the copy after the restart has begun.
     await Promise.all([cluster.restart('n1'), cluster.disk('n1', { type: 'ok' })]);
     await cluster.waitForReady();
     assert.equal(await withClient(cluster, 'n1', (client) => client.get('key')), null);

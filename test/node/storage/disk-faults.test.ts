@@ -20,6 +20,7 @@ import {
   type DiskReport,
 } from '../../../src/node/storage/index.js';
 import type { Database } from '../../../src/node/storage/leveldb/database.js';
+import { SegmentSupply } from '../../../src/node/storage/log/segment-supply.js';
 import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
 import { skipPauses } from '../../engines/cluster/fakes.js';
 import { failCalls } from '../../helpers/failing-files.js';
@@ -28,6 +29,7 @@ import { persisted } from './disk.js';
 import {
   dataOptions,
   entries,
+  fileListing,
   hardState,
   logWrite,
   point,
@@ -64,6 +66,11 @@ class Disk {
     const { port1, port2 } = endWithTest(this.#t, new MessageChannel());
     this.#send({ type: 'attach', port: port2, clearsFailure });
     return new Incarnation(port1, port2, onFailed);
+  }
+
+  async nodeEnded(): Promise<void> {
+    this.#send({ type: 'nodeEnded' });
+    await this.reported('quiet');
   }
 
   async reported(type: DiskReport['type']): Promise<void> {
@@ -155,6 +162,44 @@ test('closing a slow disk does not wait for the injected delay', async (t) => {
   for (let turns = 0; turns < 10; turns += 1) await setImmediate();
   await disk.close();
   assert.deepEqual((await stateIn(options)).entries, entries(1, 1, 1));
+});
+
+for (const how of ['kill', 'end'] as const) {
+  for (const isAsleep of [true, false]) {
+    test(`a slow write that is ${isAsleep ? 'waiting' : 'still unread'} at the ${how} of its node does not delay the restart, and the disk stays slow`, async (t) => {
+      const disk = new Disk(t, dataOptions(temporaryFolder(t)));
+      const node = disk.begin(() => {});
+      await node.client.load();
+      disk.setFault({ type: 'slow', delayMs: hourMs });
+      node.client.persist(logWrite(hardState(1), entries(1, 1, 1)), () => {});
+      if (isAsleep) for (let turns = 0; turns < 10; turns += 1) await setImmediate();
+      const ended = node[how]();
+      const { client } = disk.begin(() => {});
+      await ended;
+      assert.deepEqual((await client.load()).entries, entries(1, 1, 1));
+      const delays = t.mock.method(FaultyDisk.prototype, 'wait').mock;
+      const write = persisted(client, logWrite(null, entries(2, 1, 1)));
+      while (delays.callCount() === 0) await setImmediate();
+      assert.equal(await Promise.race([delays.calls[0]?.result, setImmediate('held')]), 'held');
+      disk.setFault({ type: 'ok' });
+      await write;
+    });
+  }
+}
+
+test('a disk reports that it is quiet only after the last write, and the spare segment that it asked for', async (t) => {
+  const folder = temporaryFolder(t);
+  const disk = new Disk(t, dataOptions(folder));
+  const { client } = disk.begin(() => {});
+  await client.load();
+  const prepare = t.mock.method(SegmentSupply.prototype, 'prepare').mock;
+  client.persist(logWrite(hardState(1), entries(1, 20_000, 1)), () => {});
+  await disk.nodeEnded();
+  assert.equal(prepare.callCount(), 1);
+  const segments = () => fileListing(folder).filter((line) => line.includes('.segment '));
+  const whenQuiet = segments();
+  await disk.close();
+  assert.deepEqual(segments(), whenQuiet);
 });
 
 test('a simulated disk that fakes fsync writes out its cached writes once they exceed 64 MiB', async () => {
@@ -332,12 +377,12 @@ for (const when of ['before', 'after']) {
     const disk = new Disk(t, dataOptions(temporaryFolder(t)));
     const node = disk.begin();
     await persisted(node.client, logWrite(hardState(1), entries(1, 2, 1)));
-    disk.setFault(when === 'before' ? { type: 'failing' } : { type: 'slow', delayMs: hourMs });
+    disk.setFault({ type: 'failing' });
     node.client.persist(logWrite(null, entries(3, 1, 1)), () => assert.fail('it was confirmed'));
-    await node.kill();
+    const killed = node.kill();
     if (when === 'before') await disk.reported('failed');
     const { client } = disk.begin(unexpected, true);
-    disk.setFault({ type: 'failing' });
+    await killed;
     assert.deepEqual((await client.load()).entries, entries(1, 2, 1));
     disk.setFault({ type: 'ok' });
     await persisted(client, logWrite(null, entries(3, 1, 1)));

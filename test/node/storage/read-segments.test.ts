@@ -181,7 +181,7 @@ test('at most 16 spare segments are kept, and only those that have the full size
       writeFileSync(segmentPath(folder, number), 'x'.repeat(number));
     const supply = new SegmentSupply(folder, full(30), unused, () => {});
     supply.recycle([{ number: 2, bytes: mebibyte }, ...released]);
-    await supply.close();
+    await supply.untilIdle();
     const found = await listSegments(folder);
     assert.deepEqual(
       found,

@@ -10,10 +10,14 @@ import {
 import type { DiskFault } from '../../../core/control/index.js';
 import { type DiskOptions, DiskThread } from './disk-thread.js';
 
+/** How long a kill or a stop waits for the node's last writes. A real device that hangs must not hold it up for ever. */
+const quietMsMax = 5000;
+
 /** A message from the disk thread. It must match `DiskReport` in node/storage/thread/disk-messages.ts. */
 type FromDisk =
   | { readonly type: 'opened' }
   | { readonly type: 'faultObeyed' }
+  | { readonly type: 'quiet' }
   | { readonly type: 'failed'; readonly error: ErrorData }
   | { readonly type: 'closed' };
 
@@ -24,6 +28,8 @@ export class DiskHandle {
   readonly #closed: Promise<unknown>;
   /** Callbacks of `setFault` calls that the disk thread has not acknowledged yet, oldest first. */
   readonly #onFaultObeyed: (() => void)[] = [];
+  /** The same for `nodeEnded`. */
+  readonly #onQuiet: (() => void)[] = [];
   #hasFailed = false;
 
   constructor(url: URL, options: DiskOptions) {
@@ -71,6 +77,22 @@ export class DiskHandle {
     await Promise.race([obeyed, this.#closed]);
   }
 
+  /**
+   * Call when the node's thread has ended, before the next `attach`. Resolves once the disk has finished the work that
+   * the node left behind, or after `quietMsMax`.
+   * @internal
+   */
+  async nodeEnded(): Promise<void> {
+    this.#port.postMessage({ type: 'nodeEnded' });
+    let timer: NodeJS.Timeout | undefined;
+    const quiet = new Promise<void>((resolve) => {
+      this.#onQuiet.push(resolve);
+      timer = setTimeout(resolve, quietMsMax);
+    });
+    await Promise.race([quiet, this.#closed]);
+    clearTimeout(timer);
+  }
+
   /** Closes the disk after the write in flight; resolves when its data is closed. */
   async close(): Promise<void> {
     this.#port.postMessage({ type: 'close' });
@@ -92,6 +114,9 @@ export class DiskHandle {
             break;
           case 'faultObeyed':
             this.#onFaultObeyed.shift()?.();
+            break;
+          case 'quiet':
+            this.#onQuiet.shift()?.();
             break;
           case 'failed':
             fail(fromErrorData(message.error));

@@ -48,6 +48,8 @@ export class NodeHandle {
   #diskFault: DiskFault = { type: 'ok' };
   #diskFaultApplied: Promise<void> | undefined;
   #linkFaultsApplied: Promise<void> | undefined;
+  /** Resolves when the disk has finished the work of the latest incarnation that died. */
+  #diskQuiet: Promise<void> | undefined;
   #life: NodeLife | null = null;
   /** True if a disk failure caused the node's latest death, even if `#disk` has not reported the failure yet. */
   #wasEndedByDisk = false;
@@ -151,6 +153,7 @@ export class NodeHandle {
       this.#life = life;
       void life.death.then((death) => {
         this.#life = null;
+        this.#diskQuiet = this.#disk.nodeEnded();
         this.#wasEndedByDisk = death.type === 'crashed' && death.error.code === 'LETO_DISK_FAILED';
         this.ledger.mark('ended', 0, 0, sharedNowMs());
         this.#handlers.onDeath(this, death);
@@ -241,9 +244,13 @@ export class NodeHandle {
     await Promise.all([this.#linkFaultsApplied, this.#diskFaultApplied]);
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE when the node is dead already */
+  /**
+   * Resolves once the thread is gone and its last write has ended, so that the caller may copy or change the folder.
+   * @throws {LetoError} LETO_NODE_STATE when the node is dead already
+   */
   async kill(): Promise<void> {
     await this.#checked('kill')?.kill();
+    await this.#diskQuiet;
   }
 
   /**
@@ -253,6 +260,7 @@ export class NodeHandle {
    */
   async stop(): Promise<void> {
     await this.#checked('stop')?.stop({ handsOver: true, keepsData: this.#isDiskHealthy });
+    await this.#diskQuiet;
   }
 
   /** False during an injected disk fault. A stopping node then skips its last snapshot, which would fail or stall. */

@@ -119,9 +119,13 @@ export class SegmentLog {
     this.#supply.recycle(released);
   }
 
-  /** Waits until spare segment files are no longer being prepared, and closes all files. */
+  /** Waits until spare segment files are no longer being prepared. */
+  untilIdle(): Promise<void> {
+    return this.#supply.untilIdle();
+  }
+
   async close(): Promise<void> {
-    await this.#supply.close();
+    await this.untilIdle();
     for (const { file } of this.#segments) file.close();
   }
 

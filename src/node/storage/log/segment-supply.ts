@@ -68,8 +68,8 @@ export class SegmentSupply {
     });
   }
 
-  async close(): Promise<void> {
-    await this.#tasks;
+  untilIdle(): Promise<void> {
+    return this.#tasks;
   }
 
   #run(task: () => Promise<void>): Promise<void> {

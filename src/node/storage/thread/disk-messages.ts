@@ -34,12 +34,16 @@ export type DiskCommand =
   | { readonly type: 'attach'; readonly port: MessagePort; readonly clearsFailure?: boolean }
   /** Injects a disk fault from the next write on. Acknowledged by a `faultObeyed` message. */
   | { readonly type: 'fault'; readonly fault: DiskFault }
+  /** Says that the node has ended, in whatever way. Acknowledged by a `quiet` message. */
+  | { readonly type: 'nodeEnded' }
   | { readonly type: 'close' };
 
 /** A message from a disk to the supervisor. */
 export type DiskReport =
   | { readonly type: 'opened' }
   | { readonly type: 'faultObeyed' }
+  /** The disk has finished all the work that the ended node left behind. */
+  | { readonly type: 'quiet' }
   /** The disk has failed and accepts no more writes. Close it and open a new one. */
   | { readonly type: 'failed'; readonly error: ErrorData }
   /** The node's storage is closed and unlocked. This is the last message on the port. */

@@ -51,7 +51,7 @@ export class DiskServer {
   #use(data: DataFolder): void {
     this.#data = data;
     data.store.onShortage = () => this.#reportDelay();
-    data.store.setFault(this.#fault);
+    this.#applyFault();
   }
 
   /**
@@ -78,6 +78,11 @@ export class DiskServer {
         this.#setFault(command.fault);
         this.#report({ type: 'faultObeyed' });
         break;
+      case 'nodeEnded':
+        this.#endRun();
+        this.#enqueue(() => this.#data?.store.untilIdle());
+        this.#enqueue(() => this.#report({ type: 'quiet' }));
+        break;
       case 'close':
         this.#close();
         break;
@@ -87,11 +92,11 @@ export class DiskServer {
   }
 
   #attach(port: MessagePort, clearsFailure: boolean): void {
-    this.#handleUnread();
-    if (this.#port) this.#handleKill();
+    this.#endRun();
     this.#enqueue(async () => {
       const isRestart = this.#servedPort !== null;
       this.#servedPort = port;
+      this.#applyFault();
       if (isRestart && (clearsFailure || (this.#data && !this.#failure))) await this.#reopen();
     });
     this.#port = port;
@@ -102,6 +107,12 @@ export class DiskServer {
     port.on('close', () => {
       if (port === this.#port) this.#handleKill();
     });
+  }
+
+  /** Disconnects the node's latest run, which was killed unless it has sent `detach`. */
+  #endRun(): void {
+    this.#handleUnread();
+    if (this.#port) this.#handleKill();
   }
 
   /**
@@ -119,6 +130,7 @@ export class DiskServer {
   #detach(): void {
     this.#port?.close();
     this.#port = null;
+    this.#applyFault();
   }
 
   /** Disconnects a killed node. If an injected fault made the disk fake its fsyncs, the unsynced writes are lost. */
@@ -129,8 +141,14 @@ export class DiskServer {
 
   #setFault(fault: DiskFault): void {
     this.#fault = fault;
-    this.#data?.store.setFault(fault);
+    this.#applyFault();
     if (fault.type !== 'lying') this.#enqueue(async () => this.#data?.store.flush());
+  }
+
+  /** A slow disk does not delay the last write of a run that has ended, because that would only hold up the next run. */
+  #applyFault(): void {
+    const skipsDelay = this.#fault.type === 'slow' && this.#servedPort !== this.#port;
+    this.#data?.store.setFault(skipsDelay ? { type: 'ok' } : this.#fault);
   }
 
   #handleRequest(port: MessagePort, request: DiskRequest): void {
