@@ -224,7 +224,11 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     connection.client.lastActiveMs = this.turns.latestMs;
     const { observer } = this.#options;
     if (observer.wantsCommands) observer.observe(toCommandActivity(connection.client.id, request));
-    if (!this.monitors.isEmpty) this.monitors.show(connection, request, Date.now());
+    if (!this.monitors.isEmpty) {
+      // The previous command may have deleted a monitor's user.
+      this.access.update();
+      this.monitors.show(connection, request, Date.now());
+    }
     dispatch(this, connection, request, this.#submitCommand);
   }
 
@@ -244,15 +248,20 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.#options.warn(`closed a connection from ${from}: HTTP on the RESP port may be an attack`);
   }
 
+  stopPushes(connection: Connection): void {
+    this.monitors.delete(connection);
+    this.subscriptions.forget(connection);
+  }
+
   onClose(connection: Connection): void {
-    this.connections.delete(connection);
-    this.counters.closedInputBytes += connection.socket.bytesRead;
-    this.counters.closedOutputBytes += connection.socket.bytesWritten;
+    const wasListed = this.connections.delete(connection);
+    this.stopPushes(connection);
     this.waitingClients.remove(connection);
     this.replicaWaits.remove(connection);
-    this.monitors.delete(connection);
     connection.routes.close();
-    this.subscriptions.forget(connection);
+    if (!wasListed) return;
+    this.counters.closedInputBytes += connection.socket.bytesRead;
+    this.counters.closedOutputBytes += connection.socket.bytesWritten;
     this.#options.observer.observe({ type: 'clientDisconnected', client: connection.client.id });
   }
 

@@ -21,6 +21,8 @@ const tlsHandshakeByte = 0x16;
 export class RespServer extends ClientPort {
   readonly #service: ClientService;
   readonly #descriptorsMax = readDescriptorsMax();
+  /** The sockets of all admitted clients, including those that the node has ended and the client has not closed yet. */
+  readonly #sockets = new Set<Socket>();
   #isClosed = false;
 
   constructor(service: ClientService) {
@@ -65,7 +67,7 @@ export class RespServer extends ClientPort {
 
   override async close(): Promise<void> {
     this.#isClosed = true;
-    for (const { socket } of this.#service.connections) socket.destroy();
+    for (const socket of this.#sockets) socket.destroy();
     await super.close();
   }
 
@@ -83,6 +85,7 @@ export class RespServer extends ClientPort {
       return;
     }
     if (!settings.tls) socket.once('data', (chunk) => hangUpOnTls(socket, chunk));
+    this.#sockets.add(socket.once('close', () => this.#sockets.delete(socket)));
     this.#service.connect(socket);
   }
 

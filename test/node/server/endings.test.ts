@@ -160,12 +160,14 @@ test('a client that stays connected after QUIT is closed after 1 s', async (t) =
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
   const client = await node.connect(t, { allowHalfOpen: true });
+  await client.ask('ping');
+  const [{ socket } = assert.fail()] = node.service.connections;
   assert.equal(await client.ask('quit'), '+OK');
   await client.ended();
   client.write('ignored after QUIT\r\n');
-  assert.equal(node.service.connections.size, 1);
+  assert.equal(socket.destroyed, false);
   mock.timers.tick(1000);
-  await node.until(() => node.service.connections.size === 0);
+  await node.until(() => socket.destroyed);
 });
 
 test('closing the server disconnects every client without sending anything more', async (t) => {

@@ -52,7 +52,7 @@ export class OpenConnections {
       const user = currentUser(users, login);
       const at = client.isAuthenticated ? review(login, login.at, acceptsLogin) : login.at;
       if (!user || !at) this.#revoke(connection);
-      else if (!mayHearAll(user, client)) this.#forbidden.add(connection);
+      else if (!mayHearAll(user, client)) this.#forbid(connection);
       else if (at !== login.at) client.login = { ...login, at };
     }
   }
@@ -68,6 +68,11 @@ export class OpenConnections {
 
   #revoke(connection: Connection): void {
     connection.client.isAuthenticated = false;
+    this.#forbid(connection);
+  }
+
+  #forbid(connection: Connection): void {
+    connection.stopPushes();
     this.#forbidden.add(connection);
   }
 

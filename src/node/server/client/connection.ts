@@ -51,6 +51,12 @@ export interface ConnectionHandlers {
   readsState(request: RawRequest): boolean;
   /** Called for a request that a web page made a browser send (`POST`, `Host:`); it is not run. */
   onAttack(connection: Connection): void;
+  /** Ends the connection's subscriptions and its MONITOR. May be called more than once. */
+  stopPushes(connection: Connection): void;
+  /**
+   * Called as soon as the node is done with the connection, so that the very next command no longer meets it. Called
+   * again when the socket has closed, for anything that a command in progress has added since.
+   */
   onClose(connection: Connection): void;
 }
 
@@ -199,9 +205,15 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
 
   /** Closes the connection immediately, dropping the pending replies and freeing their memory. */
   closeNow(): void {
+    this.closeSoon();
     this.socket.destroy();
-    this.routes.close();
     this.#recordMemory(0);
+    this.#handlers.onClose(this);
+  }
+
+  /** Sends the client no more pub/sub messages, and no more commands for MONITOR. */
+  stopPushes(): void {
+    this.#handlers.stopPushes(this);
   }
 
   /** Stops reading requests, and closes the connection after the last pending reply. */
@@ -365,7 +377,13 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
 
   #write(): void {
     if (this.#answers.hasReady) this.#answers.writeTo(this.socket);
-    if (this.#isClosing && this.#answers.isEmpty) endThenDestroy(this.socket);
+    if (!this.#isClosing) return;
+    // New messages would keep a slow reader open for ever. But a client still hears of its own last writes.
+    if (this.writesPending === 0) this.stopPushes();
+    if (!this.#answers.isEmpty) return;
+    endThenDestroy(this.socket);
+    // While output is unsent, the client stays listed, so that its memory counts and it can be killed.
+    if (this.socket.writableLength === 0) this.#handlers.onClose(this);
   }
 }
 
