@@ -49,6 +49,15 @@ const mappedStacks = isForUsers
   ? {}
   : { inject: ['tools/map-stacks.ts'], plugins: [keepMapStacks] };
 
+/**
+ * Build options for code that runs in the user's tests, which may fake the clocks. Every use of a global that
+ * real-time.ts exports, and every import of node:timers/promises, is redirected to the real ones.
+ */
+const realTime = {
+  inject: ['tools/real-time.ts'],
+  alias: { 'node:timers/promises': './tools/real-time-promises.ts' },
+};
+
 const common = {
   bundle: true,
   metafile: true,
@@ -75,7 +84,12 @@ const shared = {
  * The lab module starts processes, so it must not share chunks with the modules that browsers load.
  */
 const labName = 'library/lab';
-const labModule = { ...shared, splitting: false, entryPoints: [`src/programs/${labName}.ts`] };
+const labModule = {
+  ...shared,
+  ...realTime,
+  splitting: false,
+  entryPoints: [`src/programs/${labName}.ts`],
+};
 
 /** These modules do no I/O, so they also run in a browser. */
 const modules = {
@@ -144,23 +158,14 @@ const threads = [
 ].map((thread) => ({ ...commonJs, ...thread }));
 
 /**
- * A cluster must keep running in real time even if a test mocks the timers and Date, or replaces
- * them with a browser's versions. So the library captures the real ones when it is loaded.
- */
-const realTimers = `
-const { clearImmediate, clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } = require('node:timers');
-const { performance } = require('node:perf_hooks');
-const { Date } = globalThis;
-const queueMicrotask = (task) => void Promise.resolve().then(task);`;
-
-/**
  * `import` and `require` both load this bundle, so that a process has only one `LetoError` class.
  */
 const library = {
   ...commonJs,
   entryPoints: ['src/programs/library/index.ts'],
   outfile: 'dist/app/library/library.cjs',
-  banner: { js: `${ownUrl}${realTimers}` },
+  banner: { js: ownUrl },
+  ...realTime,
 };
 
 /**

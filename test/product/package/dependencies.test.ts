@@ -58,9 +58,8 @@ test('the Node bundles contain no third-party code', () => {
   // esbuild writes the path of each source file into the bundle as a comment, so these comments show what was bundled.
   const sources = bundles(entries).flatMap((code) => code.match(/^\/\/ \S+\.\w+$/gm) ?? []);
   assert.ok(sources.length > 0);
-  const onlyInClone = ['// tools/map-stacks.ts', '// tools/source-places.ts'];
   assert.deepEqual(
-    sources.filter((source) => !source.startsWith('// src/') && !onlyInClone.includes(source)),
+    sources.filter((source) => !/^\/\/ (src|tools)\//.test(source)),
     [],
   );
 });

@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { temporaryFolder } from '../../helpers/resources.js';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
+const dayMs = 86_400_000;
 
 const program = `
   const { mock } = require('node:test');
@@ -36,3 +37,48 @@ test('a cluster, its client and its control socket work while node:test mocks al
   const { stdout } = await promisify(execFile)(process.execPath, ['-e', program], options);
   assert.equal(stdout, 'LETO_TIMED_OUT\nhello\nn1\n');
 });
+
+const load = `const { startCluster } = require('leto-cluster');`;
+
+/**
+ * The clocks jump by years in every millisecond, and no fake timer ever fires. `process.nextTick` stays real, because
+ * Node's own sockets need it.
+ */
+const fake = `
+  const repeat = setInterval;
+  Date.now = () => 0;
+  const clock = require('@sinonjs/fake-timers').install({ toNotFake: ['nextTick'] });
+  let jumps = 0;
+  repeat(() => {
+    clock.reset();
+    clock.tick(++jumps * 1e11);
+  }, 1).unref();`;
+
+/** The second start pauses between its attempts to lock the folder, and the election needs the nodes' clock to run. */
+const useClocks = `
+  (async () => {
+    const dataDir = process.argv[1];
+    const cluster = await startCluster({ dataDir });
+    await startCluster({ dataDir }).catch(({ code }) => console.log(code));
+    await cluster.speed(0.5);
+    await cluster.speed(1);
+    const events = cluster.events();
+    const old = await cluster.leader();
+    await old.kill();
+    await cluster.waitForLeader({ not: old });
+    await cluster.reset();
+    console.log((await events.next()).value.at);
+    await events.return();
+    await cluster.close();
+  })();`;
+
+for (const [when, setUp] of Object.entries({ before: fake + load, after: load + fake })) {
+  test(`a cluster keeps real time if Sinon fakes the clocks ${when} the library is loaded`, async (t) => {
+    const args = ['-e', setUp + useClocks, temporaryFolder(t)];
+    const options = { cwd: root, signal: t.signal };
+    const { stdout } = await promisify(execFile)(process.execPath, args, options);
+    const [code, at = ''] = stdout.split('\n');
+    assert.equal(code, 'LETO_DATA_LOCKED');
+    assert.ok(Math.abs(Date.parse(at) - Date.now()) < dayMs, at);
+  });
+}
