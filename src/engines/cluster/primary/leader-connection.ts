@@ -83,7 +83,7 @@ export function shortcutTo(view: ClusterView, { dataDir }: NodeView): string | n
   return !isSupported(view, 'raft') && fitsSocket(path) ? path : null;
 }
 
-/** Waits without keeping the process alive. Unlike node:timers/promises, a test's fake timers do not affect it. */
+/** Waits without keeping the process alive. */
 export function delay(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms).unref());
 }
