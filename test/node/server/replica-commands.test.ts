@@ -31,6 +31,10 @@ test("WAITAOF waits for the leader's own disk even after the followers have comm
   leader.resumeDisk();
   assert.deepEqual(await client.value(), [1, 2]);
   assert.match(String(await client.ask('waitaof 2 0 0')), /^-ERR value is out of range/);
+  await client.check(
+    ['waitaof 0 01 0', '-ERR value is out of range, must be positive'],
+    ['waitaof 0 0 9223372036854775807', '-ERR timeout is out of range'],
+  );
   other.send(
     'raft follower readonly',
     'waitaof 0 0 0',

@@ -36,6 +36,7 @@ import { passwordRules, sha256, withBothReadings } from '../access/default-passw
 import { deleteUsersCommand, setUserCommand } from '../access/user-changes.js';
 import { PendingCommand } from '../client/pending-command.js';
 import { namesMax } from '../server-limits.js';
+import { parsePaddedInteger } from './integers.js';
 import type { Args, CommandContext, CommandTable, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
 
@@ -194,8 +195,9 @@ function showCategory(commands: CommandTable, [category]: Args): Reply {
 }
 
 function makePassword(_context: CommandContext, [bits = '256']: Args): Reply {
-  const count = /^[0-9]{1,5}$/.test(bits) ? Number(bits) : 0;
-  if (count === 0 || count > passwordBitsMax) return badBits;
+  const count = parsePaddedInteger(bits);
+  if (count === null) return notAnIntegerReply;
+  if (count <= 0 || count > passwordBitsMax) return badBits;
   const digits = Math.ceil(count / 4);
   return bulkReply(
     randomBytes(Math.ceil(digits / 2))
@@ -212,9 +214,8 @@ function showLog(
     access.log.clear();
     return okReply;
   }
-  return /^-?[0-9]{1,9}$/.test(count)
-    ? access.log.toReply(Math.max(0, Number(count)))
-    : notAnIntegerReply;
+  const countMax = parsePaddedInteger(count);
+  return countMax === null ? notAnIntegerReply : access.log.toReply(Math.max(0, countMax));
 }
 
 function tryCommand(

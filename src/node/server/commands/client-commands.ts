@@ -12,12 +12,13 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../core/base/index.js';
-import { fieldsReply, parseInt64 } from '../../../core/kv/index.js';
+import { fieldsReply } from '../../../core/kv/index.js';
 import { describeClient } from '../client/client-list.js';
 import type { Connection } from '../client/connection.js';
 import { PendingReply } from '../client/pending-command.js';
 import type { NodeContext } from '../node-context.js';
 import { clientTextBytesMax } from '../server-limits.js';
+import { parseInteger } from './integers.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
 
@@ -66,8 +67,10 @@ type Filter = (connection: Connection) => boolean;
 
 function filterOf(word: string, value: ByteString, { access }: NodeContext): Filter | Reply {
   switch (word) {
-    case 'id':
-      return isId(value) ? ({ client }) => client.id === Number(value) : badClientId;
+    case 'id': {
+      const id = parseInteger(value) ?? 0;
+      return id > 0 ? ({ client }) => client.id === id : badClientId;
+    }
     case 'addr':
       return ({ address }) => value === address;
     case 'laddr':
@@ -80,10 +83,6 @@ function filterOf(word: string, value: ByteString, { access }: NodeContext): Fil
     default:
       return syntaxErrorReply;
   }
-}
-
-function isId(text: ByteString): boolean {
-  return /^[1-9][0-9]{0,14}$/.test(text);
 }
 
 /** Returns the TYPE filter of CLIENT LIST and KILL. `master` and `replica` match nothing: peers use another port. */
@@ -118,8 +117,8 @@ function listClients({ node }: CommandContext, [word = '', ...values]: Args) {
     return typeof filter === 'function' ? list(filter) : filter;
   }
   if (word.toLowerCase() !== 'id' || values.length === 0) return syntaxErrorReply;
-  if (!values.every(isId)) return errorReply('ERR Invalid client ID');
-  const ids = new Set(values.map(Number));
+  const ids = new Set(values.map(parseInteger));
+  if (ids.has(null)) return errorReply('ERR Invalid client ID');
   return list(({ client }) => ids.has(client.id));
 }
 
@@ -167,7 +166,7 @@ function unblockClient(
   const word = reason.toLowerCase();
   if (word !== 'timeout' && word !== 'error')
     return errorReply('ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR');
-  if (!isId(id)) return notAnIntegerReply;
+  if (parseInteger(id) === null) return notAnIntegerReply;
   const named = [...node.connections].find(({ client }) => client.id === Number(id));
   const isUnblocked =
     named &&
@@ -217,10 +216,10 @@ function pauseClients(
   const scope = word.toLowerCase();
   if (scope !== 'all' && scope !== 'write')
     return errorReply('ERR CLIENT PAUSE mode must be WRITE or ALL');
-  const durationMs = parseInt64(duration);
+  const durationMs = parseInteger(duration);
   if (durationMs === null) return errorReply('ERR timeout is not an integer or out of range');
   if (durationMs < 0) return errorReply('ERR timeout is negative');
-  clientPause.begin(scope, Number(durationMs));
+  clientPause.begin(scope, durationMs);
   if (isInExec) return okReply;
   clientPause.settleAfterWrites(new PendingReply(connection));
   return null;

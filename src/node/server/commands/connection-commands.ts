@@ -18,6 +18,7 @@ import type { ClientState } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
 import { clientCommand, refuseName } from './client-commands.js';
 import { modeOf, redisVersion } from './info.js';
+import { parseInteger } from './integers.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
 const pong: Reply = { type: 'simple', text: 'PONG' };
@@ -105,7 +106,7 @@ function hasPassword(helloArgs: Args): boolean {
 function greet(context: CommandContext, [version, ...words]: Args): Reply {
   const { connection } = context;
   if (version !== undefined && version !== '2' && version !== '3') {
-    return /^[0-9]+$/.test(version)
+    return parseInteger(version) !== null
       ? errorReply('NOPROTO unsupported protocol version')
       : errorReply('ERR Protocol version is not an integer or out of range');
   }

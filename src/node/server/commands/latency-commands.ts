@@ -12,6 +12,7 @@ import {
 import { fieldsReply } from '../../../core/kv/index.js';
 import type { CommandCounts } from '../statistics/command-statistics.js';
 import type { SlowCommand } from '../statistics/slow-log.js';
+import { parseInteger } from './integers.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
@@ -22,11 +23,11 @@ function showSlowCommands(
   { node: { statistics } }: CommandContext,
   [digits = String(slowCommandsDefault)]: Args,
 ): Reply {
-  if (!/^(-1|0|[1-9][0-9]{0,8})$/.test(digits))
+  const count = parseInteger(digits);
+  if (count === null || count < -1)
     return errorReply('ERR count should be greater than or equal to -1');
   const { commands } = statistics.slowLog;
-  const count = digits === '-1' ? commands.length : Number(digits);
-  return arrayReply(commands.slice(0, count).map(showSlowCommand));
+  return arrayReply(commands.slice(0, count === -1 ? undefined : count).map(showSlowCommand));
 }
 
 function showSlowCommand(command: SlowCommand): Reply {

@@ -13,6 +13,7 @@ import { fieldsReply, findCommand, keyAfterSubcommand } from '../../../core/kv/i
 import { noDatabaseReply } from '../client/client-state.js';
 import { PendingCommand } from '../client/pending-command.js';
 import { memoryOf } from './info.js';
+import { parsePaddedInteger } from './integers.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
@@ -25,8 +26,9 @@ function showUsage(
 ): Reply | null {
   if (word !== undefined) {
     if (word.toLowerCase() !== 'samples' || count === undefined) return syntaxErrorReply;
-    if (!/^-?[0-9]{1,15}$/.test(count)) return notAnIntegerReply;
-    if (Number(count) < 0) return syntaxErrorReply;
+    const samples = parsePaddedInteger(count);
+    if (samples === null) return notAnIntegerReply;
+    if (samples < 0) return syntaxErrorReply;
   }
   const { database } = connection.client;
   if (database === null) return noDatabaseReply;

@@ -10,6 +10,7 @@ import {
 import { timeReply } from '../../../core/kv/index.js';
 import { PendingReply } from '../client/pending-command.js';
 import { redisVersion } from './info.js';
+import { parsePaddedInteger } from './integers.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
@@ -35,7 +36,8 @@ const raft = [
 ];
 
 function lolwut(_context: CommandContext, [word = '', version = '0']: Args): Reply {
-  if (word.toLowerCase() === 'version' && !/^-?[0-9]{1,9}$/.test(version)) return notAnIntegerReply;
+  if (word.toLowerCase() === 'version' && parsePaddedInteger(version) === null)
+    return notAnIntegerReply;
   return bulkReply(`${raft.join('\n')}\n\nRedis ver. ${redisVersion}\n`);
 }
 

@@ -13,9 +13,8 @@ import type { Connection } from '../client/connection.js';
 import { PendingReply } from '../client/pending-command.js';
 import { notLeaderReply } from '../forward/redirection.js';
 import { knownLeader, type NodeContext } from '../node-context.js';
+import { parseInteger } from './integers.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
-
-const integerPattern = /^(0|-?[1-9][0-9]{0,15})$/;
 
 const onFollower = errorReply(
   'ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is ' +
@@ -31,10 +30,11 @@ const leadershipLostReply = errorReply(
 
 /** Followers acknowledge only fsynced entries, so WAITAOF is WAIT plus an optional check of the leader's disk. */
 function runWaitAof(context: CommandContext, [local = '', ...args]: Args): Reply | null {
-  if (!integerPattern.test(local)) return notAnIntegerReply;
+  if (parseInteger(local) === null) return notAnIntegerReply;
   if (local !== '0' && local !== '1')
     return errorReply('ERR value is out of range, value must between 0 and 1');
-  if (args[0]?.startsWith('-')) return errorReply('ERR value is out of range, must be positive');
+  if ((parseInteger(args[0] ?? '') ?? -1) < 0)
+    return errorReply('ERR value is out of range, must be positive');
   return runWait(context, args, Number(local));
 }
 
@@ -44,11 +44,11 @@ function runWait(
   [count = '', timeout = '']: Args,
   localMin: number | null = null,
 ): Reply | null {
-  if (!integerPattern.test(count)) return notAnIntegerReply;
-  if (!integerPattern.test(timeout))
-    return errorReply('ERR timeout is not an integer or out of range');
-  const [followersMin, timeoutMs] = [Number(count), Number(timeout)];
+  const [followersMin, timeoutMs] = [parseInteger(count), parseInteger(timeout)];
+  if (followersMin === null) return notAnIntegerReply;
+  if (timeoutMs === null) return errorReply('ERR timeout is not an integer or out of range');
   if (timeoutMs < 0) return errorReply('ERR timeout is negative');
+  if (Date.now() + timeoutMs >= 2 ** 63) return errorReply('ERR timeout is out of range');
   const { leadership, log } = node.replica.raftState;
   const { followerMode, lastWriteIndex } = connection.client;
   if (!leadership && followerMode !== 'proxy')

@@ -1,0 +1,15 @@
+/** Parses the integer arguments of server commands. Rounding beyond 2^53 is harmless for counts, IDs and timeouts. */
+
+import type { ByteString } from '../../../core/base/index.js';
+import { parseInt64 } from '../../../core/kv/index.js';
+
+/** Returns null unless the text is a 64-bit integer in the strict form that Redis demands. */
+export function parseInteger(text: ByteString): number | null {
+  const value = parseInt64(text);
+  return value === null ? null : Number(value);
+}
+
+/** Also accepts leading zeros and `-0`, for the arguments in which earlier releases did. */
+export function parsePaddedInteger(text: ByteString): number | null {
+  return /^-?[0-9]{1,15}$/.test(text) ? Number(text) : parseInteger(text);
+}
