@@ -68,6 +68,12 @@ export interface RuleSet {
    * @internal
    */
   readonly hasSessionOwners: boolean;
+  /**
+   * Whether numbers may have the rarer spellings that Redis inherits from C's library, such as the stream ID `5-01`, the
+   * cursor `+0` and the score `0x1.8p1`. If so, INCRBYFLOAT also has the exact range of a `long double`.
+   * @internal
+   */
+  readonly readsNumbersAsC: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -87,6 +93,7 @@ export const firstRuleSet: RuleSet = {
   followsStreamsOf72: false,
   keepsConfiguredPassword: false,
   hasSessionOwners: false,
+  readsNumbersAsC: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -118,12 +125,15 @@ const fifthRuleSet: RuleSet = {
   hasSessionOwners: true,
 };
 
+export const latestRuleSet: RuleSet = { ...fifthRuleSet, number: 6, readsNumbersAsC: true };
+
 export const allRuleSets: readonly RuleSet[] = [
   firstRuleSet,
   secondRuleSet,
   thirdRuleSet,
   fourthRuleSet,
   fifthRuleSet,
+  latestRuleSet,
 ];
 
 /**

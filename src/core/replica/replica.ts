@@ -366,7 +366,8 @@ export class Replica {
     const isCheckedLater = keyspace.rules.countsSizes && isScript(command);
     if (isFull && mayGrowMemory(command) && !isCheckedLater) return outOfMemory;
     if (this.#raft.isOverloaded || this.#largeWrites.isFull) return overloaded;
-    return command.spec.check?.(command.args) ?? null;
+    // Check under the latest rule set, because this very entry may switch to it.
+    return command.spec.check?.(command.args, this.#machine.ruleSets.at(-1)) ?? null;
   }
 
   #metadataOf(request: Request): CommandMetadata {

@@ -5,6 +5,7 @@
  */
 
 import { assertPresent } from '../../core/base/index.js';
+import { allRuleSets, type StateMachine } from '../../core/kv/index.js';
 import { bestTransferTarget } from '../../core/raft/index.js';
 import { defaultRequestPolicy, Replica, type RequestPolicy } from '../../core/replica/index.js';
 import { version4Policy, version5Policy } from './earlier-request-policies.js';
@@ -15,6 +16,7 @@ import { Version5Replica } from './version-5-replica.js';
 export interface Behaviour {
   readonly replicaClass: typeof Replica;
   readonly requestPolicy: RequestPolicy;
+  readonly ruleSets: StateMachine['ruleSets'];
   /** Chooses the node to which a leader hands over when it is stopped. */
   readonly transferTarget: typeof bestTransferTarget;
   /** Whether the end of a slow disk or link takes effect at once. If not, work waits for the delays that have begun. */
@@ -27,15 +29,17 @@ export interface Behaviour {
   readonly passesStoppedTime: boolean;
 }
 
-const version6: Behaviour = {
+const version7: Behaviour = {
   replicaClass: Replica,
   requestPolicy: defaultRequestPolicy,
+  ruleSets: allRuleSets,
   transferTarget: bestTransferTarget,
   endsDelays: true,
   reportsDiskWaits: true,
   checksChanges: true,
   passesStoppedTime: true,
 };
+const version6: Behaviour = { ...version7, ruleSets: allRuleSets.slice(0, 5) };
 const version5: Behaviour = {
   ...version6,
   replicaClass: Version5Replica,
@@ -52,7 +56,7 @@ const version3: Behaviour = { ...version4, reportsDiskWaits: false, checksChange
 const version2: Behaviour = { ...version3, passesStoppedTime: false };
 const version1: Behaviour = { ...version2, replicaClass: Version1Replica };
 
-const behaviours = [version1, version2, version3, version4, version5, version6];
+const behaviours = [version1, version2, version3, version4, version5, version6, version7];
 
 /** The format version of a new recipe. */
 export const recipeVersion = behaviours.length;

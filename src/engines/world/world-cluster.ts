@@ -2,6 +2,7 @@
 
 import { type ErrorData, toErrorData } from '../../core/base/index.js';
 import { type DiskFault, diskErrorTexts, diskFailedError } from '../../core/control/index.js';
+import { StateMachine } from '../../core/kv/index.js';
 import type { Message, NodeId, Persist, ReadMode } from '../../core/raft/index.js';
 import {
   type Effects,
@@ -105,7 +106,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
       own,
       node.disk.load(),
       this.nowMs,
-      machineOn(node.disk),
+      machineOn(node.disk, new StateMachine(undefined, undefined, undefined, behaviour.ruleSets)),
     );
     node.replica = replica;
     this.scheduleTick(node, replica);

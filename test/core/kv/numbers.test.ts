@@ -8,6 +8,7 @@ import {
   formatLongDouble,
   parseLongDouble,
 } from '../../../src/core/kv/numbers/long-doubles.js';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
 
 const scores: readonly (readonly [given: string, shown: string | null])[] = [
   ['0', '0'],
@@ -39,7 +40,7 @@ const scores: readonly (readonly [given: string, shown: string | null])[] = [
 
 for (const [given, shown] of scores) {
   test(`the score "${given}" is ${shown === null ? 'refused' : `shown as ${shown}`}`, () => {
-    const value = parseDouble(given);
+    const value = parseDouble(given, latestRuleSet);
     assert.equal(value === null ? null : formatDouble(value), shown);
   });
 }
@@ -57,9 +58,9 @@ const sums: readonly (readonly [a: string, b: string, sum: string])[] = [
 
 for (const [a, b, sum] of sums) {
   test(`${a} + ${b} is ${sum} in long double arithmetic`, () => {
-    const [one, other] = [parseLongDouble(a), parseLongDouble(b)];
+    const [one, other] = [parseLongDouble(a, latestRuleSet), parseLongDouble(b, latestRuleSet)];
     assert.ok(one && other);
-    const added = addLongDoubles(one, other);
+    const added = addLongDoubles(one, other, latestRuleSet);
     assert.equal(added && formatLongDouble(added), sum);
   });
 }

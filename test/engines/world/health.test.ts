@@ -5,6 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { integerReply } from '../../../src/core/base/index.js';
 import { type Intent, toStatus } from '../../../src/core/control/index.js';
 import {
   createWorld,
@@ -184,6 +185,15 @@ test('replaying an old saved simulation (format 4) still performs a node removal
   world.act({ type: 'remove', target: 'n2' });
   world.advance(1500);
   assert.deepEqual(votersOf(replayWorld({ ...world.recipe, version: 4 })), ['n1', 'n3']);
+});
+
+test('replaying an old saved simulation (format 6) still refuses a stream ID with a leading zero', () => {
+  const world = worldLedByN1();
+  ask(world, 'n1', 'XADD s 5-01 k v', 100);
+  const lengths = [6, 7].map(
+    (version) => ask(replayWorld({ ...world.recipe, version }), 'n1', 'XLEN s', 100).reply,
+  );
+  assert.deepEqual(lengths, [integerReply(0), integerReply(1)]);
 });
 
 test('a restarted follower on a slow link can serve a read during continuous writes', () => {

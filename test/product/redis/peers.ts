@@ -9,7 +9,7 @@ import { encodeReply } from '../../../src/node/resp/index.js';
 import { MachineClient } from '../../core/kv/transcript.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
-import { type ReplyTree, splitReplies } from './reply-text.js';
+import { type ReplyTree, sentText, splitReplies } from './reply-text.js';
 
 type Words = readonly string[];
 
@@ -62,6 +62,11 @@ export class RedisPeer {
   /** Sends the commands as a pipeline, and returns one reply for each. */
   ask(commands: readonly Words[]): Promise<ReplyTree[]> {
     return this.#converse(commands, (replies) => replies.length >= commands.length);
+  }
+
+  /** Sends one command, and returns the bytes of its reply. */
+  async askText(words: Words): Promise<string> {
+    return (await this.ask([words])).map(sentText).join('');
   }
 
   /**

@@ -113,9 +113,9 @@ export const subfolders = {
   kv: [
     'encoding',
     'hashing',
+    'rule-sets',
     'numbers',
     'replies',
-    'rule-sets',
     'values',
     'arguments',
     'store',

@@ -3,6 +3,7 @@
 import type { ByteString, Reply } from '../../base/index.js';
 import { parseInt64 } from '../numbers/integers.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
+import { latestRuleSet, type RuleSet } from '../rule-sets.js';
 
 /** The arguments of a command, without its name. */
 export type Args = readonly ByteString[];
@@ -77,9 +78,9 @@ export function readOptions<R extends OptionReaders>(
 }
 
 /** Turns an argument parser into a command's `check`, so that invalid arguments never reach the Raft log. */
-export function checkBy(read: (args: Args) => unknown) {
-  return (args: Args): Reply | null => {
-    read(args);
+export function checkBy(read: (args: Args, rules: RuleSet) => unknown) {
+  return (args: Args, rules = latestRuleSet): Reply | null => {
+    read(args, rules);
     return null;
   };
 }

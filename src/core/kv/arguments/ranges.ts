@@ -3,6 +3,7 @@
 import type { ByteString } from '../../base/index.js';
 import { toDouble } from '../numbers/doubles.js';
 import { refuseCommand } from '../replies/refusal.js';
+import type { RuleSet } from '../rule-sets.js';
 import type { Scored, SortedSet } from '../values/sorted-set.js';
 import { numberOf } from './arguments.js';
 
@@ -12,11 +13,11 @@ export type RangeKind = 'rank' | 'score' | 'member';
 export type Range = (set: SortedSet) => { readonly from: number; readonly to: number };
 
 /** Parses a range from its lower and upper bounds. */
-export function rangeOf(kind: RangeKind, min = '', max = ''): Range {
+export function rangeOf(kind: RangeKind, rules: RuleSet, min = '', max = ''): Range {
   if (kind === 'rank') return ranksOf(min, max);
   const borderOf = kind === 'score' ? scoreBorderOf : memberBorderOf;
-  const isBefore = borderOf(min, false);
-  const isWithin = borderOf(max, true);
+  const isBefore = borderOf(min, false, rules);
+  const isWithin = borderOf(max, true, rules);
   return (set) => ({ from: set.countBefore(isBefore), to: set.countBefore(isWithin) });
 }
 
@@ -34,11 +35,13 @@ export function ranksOf(first = '', last = '') {
  * Parses a score bound into a predicate that is true for the members below it. Members exactly at the bound count as
  * below an inclusive upper bound or an exclusive lower bound.
  */
-function scoreBorderOf(text: ByteString, isUpper: boolean): (entry: Scored) => boolean {
+function scoreBorderOf(
+  text: ByteString,
+  isUpper: boolean,
+  rules: RuleSet,
+): (entry: Scored) => boolean {
   const isExclusive = text.startsWith('(');
-  const digits = isExclusive ? text.slice(1) : text;
-  // As in Redis, an empty string parses as 0.
-  const score = digits === '' ? 0 : toDouble(digits);
+  const score = toDouble(isExclusive ? text.slice(1) : text, rules);
   if (score === null) return refuseCommand('ERR min or max is not a float');
   return isExclusive === isUpper ? ({ value }) => value < score : ({ value }) => value <= score;
 }

@@ -213,9 +213,9 @@ export interface CommandSpec extends AccessFacts {
   readonly checkSubcommand?: (args: readonly ByteString[]) => Reply | null;
   /**
    * Returns an error reply when the arguments are invalid whatever the store holds, so that such a
-   * command is refused before it is logged. Null when they may be valid.
+   * command is refused before it is logged. Null when they may be valid. `rules` is the latest rule set by default.
    */
-  readonly check?: (args: readonly ByteString[]) => Reply | null;
+  readonly check?: (args: readonly ByteString[], rules?: RuleSet) => Reply | null;
   /** Runs the command. `nowMs` is read from the cluster's clock; for a write, it is the log entry's timestamp. */
   readonly run: (store: Store, args: readonly ByteString[], nowMs: number) => Reply;
 }

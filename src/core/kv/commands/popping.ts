@@ -75,9 +75,9 @@ export function blockingMultiPop<End extends string>(from: Popping<End>) {
     categories: ['blocking'],
     timeout: () => ({ at: 0, unitMs: 1000 }),
     event: ([, ...args]) => from.event(readPop(from, args).end),
-    check: checkBy(([timeout, ...args]) => [timeoutOf(timeout), readPop(from, args)]),
+    check: checkBy(([timeout, ...args], rules) => [timeoutOf(timeout, rules), readPop(from, args)]),
     run: (store, args) => {
-      const timeoutMs = timeoutOf(args[0]);
+      const timeoutMs = timeoutOf(args[0], store.owner.rules);
       const pop = readPop(from, args.slice(1));
       const popped = popFirst(from, store, pop);
       return popped ?? waitReply(store, from.type, { keys: pop.keys, timeoutMs, args });
@@ -94,7 +94,7 @@ export function blockingPop<End extends string>(from: Popping<End>, end: End) {
     access: 'RW access delete',
     event: from.event(end),
     run: (store, args) => {
-      const timeoutMs = timeoutOf(args.at(-1));
+      const timeoutMs = timeoutOf(args.at(-1), store.owner.rules);
       const keys = args.slice(0, -1);
       const popped = popFirst(from, store, { keys, end, count: null });
       return popped ?? waitReply(store, from.type, { keys, timeoutMs, args });

@@ -5,7 +5,10 @@ import { type Args, numberOf, readOptions } from '../arguments/arguments.js';
 import type { CommandCost } from '../command-spec/command-cost.js';
 import { upToOption } from '../costs/element-estimates.js';
 import { repeatedOptions } from '../costs/size-estimates.js';
+import { beforeNul } from '../numbers/c-text.js';
+import { parseUint64 } from '../numbers/integers.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
+import type { RuleSet } from '../rule-sets.js';
 import { globMatcher } from '../store/glob.js';
 import type { Store } from '../store/store.js';
 import { WorkMeter } from '../store/work-meter.js';
@@ -24,12 +27,21 @@ interface ScanOptions {
   readonly matches: (name: ByteString) => boolean;
 }
 
+/** Rounding beyond 2^53 is harmless, because every such cursor is past the end. */
+function parseCursor(given: ByteString, rules: RuleSet): number | null {
+  if (cursorPattern.test(given)) return Number(given);
+  if (!rules.readsNumbersAsC) return null;
+  // As in Redis, an empty cursor begins a scan.
+  const cursor = parseUint64(beforeNul(given) || '0');
+  return cursor === null ? null : Number(cursor);
+}
+
 export function scanOptionsOf(
   store: Store,
-  [cursor = '', ...words]: Args,
+  [digits = '', ...words]: Args,
   hasType = false,
 ): ScanOptions {
-  if (!cursorPattern.test(cursor)) refuseCommand('ERR invalid cursor');
+  const cursor = parseCursor(digits, store.owner.rules) ?? refuseCommand('ERR invalid cursor');
   const given = readOptions(words, {
     match: (next) => next(),
     type: hasType && ((next) => next().toLowerCase()),
@@ -37,7 +49,7 @@ export function scanOptionsOf(
   });
   const { match: pattern = '*', type = null, count = countDefault } = given;
   const matches = pattern === '*' ? () => true : globMatcher(pattern, new WorkMeter(store));
-  return { cursor: Number(cursor), count: Math.min(count, countMax), type, matches };
+  return { cursor, count: Math.min(count, countMax), type, matches };
 }
 
 export function scanReply(next: number, found: readonly ByteString[]): Reply {

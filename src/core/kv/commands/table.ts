@@ -1,7 +1,6 @@
 /** The table of all commands of the state machine. */
 
 import { assertPresent, type Reply } from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
 import type { Command, CommandSpec } from '../command-spec/command.js';
 import { replyOfRefusal } from '../replies/refusal.js';
 import { bitCommands } from './bitmaps/bit-commands.js';
@@ -136,10 +135,10 @@ function withRefusals(spec: CommandSpec): CommandSpec {
   };
 }
 
-function guarded(check: (args: Args) => Reply | null) {
-  return (args: Args): Reply | null => {
+function guarded(check: NonNullable<CommandSpec['check']>): typeof check {
+  return (args, rules) => {
     try {
-      return check(args);
+      return check(args, rules);
     } catch (error) {
       return replyOfRefusal(error);
     }

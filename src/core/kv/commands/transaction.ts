@@ -157,7 +157,9 @@ function runTransaction(store: Store, decoded: Transaction | Reply, nowMs: numbe
   const replies = commands.map((command) => {
     const { spec, args, database = 0 } = command;
     const own = store.owner.database(database);
-    const reply = spec.check?.(args) ?? visits.run(command, own, () => spec.run(own, args, nowMs));
+    const reply =
+      spec.check?.(args, store.owner.rules) ??
+      visits.run(command, own, () => spec.run(own, args, nowMs));
     if (bytesLeft < 0) return replyDropped;
     bytesLeft -= contentBytes(reply, bytesLeft);
     return reply;

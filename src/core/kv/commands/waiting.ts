@@ -14,14 +14,17 @@ import { checkBy } from '../arguments/arguments.js';
 import type { Command, CommandSpec } from '../command-spec/command.js';
 import { parseDouble } from '../numbers/doubles.js';
 import { refuseCommand } from '../replies/refusal.js';
+import { latestRuleSet, type RuleSet } from '../rule-sets.js';
 import type { Store } from '../store/store.js';
 import type { CollectionType } from '../values/collection.js';
 
 /** Parses a timeout in seconds, and returns it in whole ms; 0 means forever. */
-export function timeoutOf(text = ''): number {
-  const seconds = parseDouble(text);
+export function timeoutOf(text: ByteString | undefined, rules: RuleSet): number {
+  const seconds = parseDouble(text ?? '', rules);
   if (seconds === null || !Number.isFinite(seconds))
     return refuseCommand('ERR timeout is not a float or out of range');
+  // Redis rounds up to whole ms before it looks at the sign.
+  if (rules.readsNumbersAsC && seconds < 0 && seconds >= -0.001) return 0;
   return seconds < 0 ? refuseCommand('ERR timeout is negative') : Math.ceil(seconds * 1000);
 }
 
@@ -31,7 +34,7 @@ export const withLastTimeout = {
   isRefusedInScripts: true,
   cost: { elements: null },
   timeout: (args) => ({ at: args.length - 1, unitMs: 1000 }),
-  check: checkBy((args) => timeoutOf(args.at(-1))),
+  check: checkBy((args, rules) => timeoutOf(args.at(-1), rules)),
 } satisfies Partial<CommandSpec>;
 
 /** Returns whether a command may block, as BLPOP does. */
@@ -43,7 +46,10 @@ export function mayWait({ spec, args }: Command): boolean {
 export function argsAfterWait({ spec, args }: Command, waitedMs: number): readonly ByteString[] {
   const place = spec.timeout?.(args);
   if (!place) return args;
-  const timeoutMs = Math.ceil(Number(args[place.at]) * place.unitMs);
+  const text = args[place.at] ?? '';
+  const timeoutMs = Math.ceil(
+    (Number(text) || (parseDouble(text, latestRuleSet) ?? 0)) * place.unitMs,
+  );
   // Leave an infinite (0) or malformed timeout unchanged.
   if (!(timeoutMs > 0)) return args;
   const leftMs = Math.max(1, Math.ceil(timeoutMs - waitedMs));

@@ -8,6 +8,7 @@ import type { Args } from '../arguments/arguments.js';
 import { type RangeKind, rangeOf } from '../arguments/ranges.js';
 import type { Estimate } from '../command-spec/command-cost.js';
 import { shardCount } from '../hashing/shards.js';
+import type { RuleSet } from '../rule-sets.js';
 import type { Store } from '../store/store.js';
 import type { Value } from '../store/store-snapshot.js';
 import { SortedSet } from '../values/sorted-set.js';
@@ -31,12 +32,12 @@ export function sizeOf(value: Value | undefined): number {
 }
 
 /** Estimates how many elements of its first key a command touches. `estimate` is used only for large values. */
-function ofOne(estimate: (value: Value, args: Args) => number): Estimate {
+function ofOne(estimate: (value: Value, args: Args, rules: RuleSet) => number): Estimate {
   return (store, args) => {
     const value = store.value(args[0] ?? '');
     const size = sizeOf(value);
     if (value === undefined || size <= wholeSizeMax) return size;
-    return Math.min(size, estimate(value, args));
+    return Math.min(size, estimate(value, args, store.owner.rules));
   };
 }
 
@@ -82,14 +83,16 @@ export const outsideRankRange = ofOne((value, [, first, last]) => {
 
 /** Builds an estimate of the members in a score or lexicographical range, whose bounds may be in either order. */
 function ranged(kind: RangeKind): Estimate {
-  return ofOne((set, args) => {
+  return ofOne((set, args, rules) => {
     const [, first, last] = args;
     if (!(set instanceof SortedSet)) return 0;
     const limit = Number(afterWord(args, 'limit', 2) ?? -1);
-    const lengths = [rangeOf(kind, first, last), rangeOf(kind, last, first)].map((range) => {
-      const { from, to } = range(set);
-      return to - from;
-    });
+    const lengths = [rangeOf(kind, rules, first, last), rangeOf(kind, rules, last, first)].map(
+      (range) => {
+        const { from, to } = range(set);
+        return to - from;
+      },
+    );
     return Math.min(Math.max(...lengths), limit < 0 ? Number.POSITIVE_INFINITY : limit);
   });
 }

@@ -7,6 +7,7 @@ import type { ByteString } from '../../base/index.js';
 import type { Args } from '../arguments/arguments.js';
 import type { Estimate } from '../command-spec/command-cost.js';
 import { shardCount } from '../hashing/shards.js';
+import type { RuleSet } from '../rule-sets.js';
 import type { Value } from '../store/store-snapshot.js';
 import { textLengthOf, wholeBytesMax } from '../values/chunked-string.js';
 import { Hash } from '../values/hash.js';
@@ -112,10 +113,16 @@ export const bitsCombined: Estimate = (store, [, , ...keys]) =>
   (keys.length * keys.reduce((max, key) => Math.max(max, textLengthOf(store.value(key))), 0)) /
   scannedBytes;
 
+/** More zeros than an exponent can add to a valid number. */
+const zerosMax = 9999;
+
 /** Estimates the time that INCRBYFLOAT spends on a number, from its length when written without an exponent. */
-function digits(text: Value | undefined): number {
+function digits(text: Value | undefined, rules: RuleSet): number {
   if (typeof text !== 'string' || text.length > 2 * joinedBytes) return 0;
-  return (text.length + Number(/e[+-]?(\d{1,4})\d?$/i.exec(text)?.[1] ?? 0)) / 12;
+  const pattern = rules.readsNumbersAsC ? /[ep][+-]?0*(\d{1,5})$/i : /e[+-]?(\d{1,4})\d?$/i;
+  // A binary exponent is charged like a decimal one, which errs on the high side.
+  const zeros = Number(pattern.exec(text)?.[1] ?? 0);
+  return (text.length + Math.min(zeros, zerosMax)) / 12;
 }
 
 /** The cost of SDIFF or ZDIFF, which looks up each member of the set at `args[at]` in all the other sets. */
@@ -158,11 +165,12 @@ export const hashedArguments = ofArguments(scannedBytes / 2);
 export const encodedPlaces: Estimate = (_, { length }) => Math.max(0, length - 16);
 
 export const addedDigits: Estimate = (store, [key = '', delta]) =>
-  digits(store.value(key)) + digits(delta);
+  digits(store.value(key), store.owner.rules) + digits(delta, store.owner.rules);
 
 export const addedFieldDigits: Estimate = (store, [key = '', name = '', delta]) => {
   const hash = store.value(key);
-  return digits(hash instanceof Hash ? hash.get(name) : undefined) + digits(delta);
+  const { rules } = store.owner;
+  return digits(hash instanceof Hash ? hash.get(name) : undefined, rules) + digits(delta, rules);
 };
 
 export const oneCounter: Estimate = () => registersVisits;

@@ -2,6 +2,8 @@
 
 import type { ByteString } from '../../base/index.js';
 import { formatGeneral } from '../../lua/index.js';
+import type { RuleSet } from '../rule-sets.js';
+import { afterBlanks, beforeNul, parseHex, roundBinary } from './c-text.js';
 
 /** The number of significant digits needed to distinguish any two doubles. */
 const digitsMax = 17;
@@ -12,28 +14,48 @@ const numberPattern =
   /^[+-]?(?:(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:e[+-]?[0-9]+)?|0x[0-9a-f]+|inf|infinity)$/i;
 /** Matches a short integer, as most scores are. It needs no further checks. */
 const plainPattern = /^-?[0-9]{1,20}$/;
-const zeroPattern = /^[+-]?(0x)?[0.]*(e|$)/i;
+const zeroPattern = /^[+-]?(?:[0.]*(?:e|$)|0x[0.]*(?:p|$))/i;
+const mantissaBits = 53;
+/** The exponent of the smallest subnormal number. */
+const exponentMin = -1074;
 
 /** Parses a double. Returns null if the text is not a number, or if it overflows or underflows. */
-export function parseDouble(text: ByteString): number | null {
+export function parseDouble(text: ByteString, rules: RuleSet): number | null {
   if (plainPattern.test(text)) return Number(text);
-  const value = /^\s/.test(text) ? null : toDouble(text);
+  const value = nearestDouble(text, rules);
   const isTooLarge = value !== null && !Number.isFinite(value) && !/inf/i.test(text);
   const isTooSmall = value === 0 && !zeroPattern.test(text);
   return isTooLarge || isTooSmall ? null : value;
 }
 
 /**
- * Returns the nearest number, also when the text is out of range or begins with blanks, as C's `strtod`
+ * Returns the nearest number, also when the text is out of range, begins with blanks or is empty, as C's `strtod`
  * does. Null when it is not a number.
  */
-export function toDouble(given: ByteString): number | null {
+export function toDouble(given: ByteString, rules: RuleSet): number | null {
   if (plainPattern.test(given)) return Number(given);
-  const text = given.replace(/^[ \t-\r]+/, '');
-  if (!numberPattern.test(text)) return null;
+  const text = rules.readsNumbersAsC ? beforeNul(given) : given;
+  return text === '' ? 0 : nearestDouble(afterBlanks(text), rules);
+}
+
+function nearestDouble(text: ByteString, rules: RuleSet): number | null {
   const magnitude = text.replace(/^[+-]/, '');
-  const value = /^inf/i.test(magnitude) ? Infinity : Number(magnitude);
+  let value: number;
+  if (numberPattern.test(text)) value = /^inf/i.test(magnitude) ? Infinity : Number(magnitude);
+  else {
+    const hex = rules.readsNumbersAsC ? parseHex(text) : null;
+    if (hex === null) return null;
+    const { mantissa, exponent } = roundBinary(hex, mantissaBits, exponentMin);
+    value = Math.abs(Number(mantissa)) * powerOfTwo(exponent);
+  }
   return text.startsWith('-') ? -value : value;
+}
+
+/** Avoids `**`, whose precision the language leaves to the engine, because all nodes must get the same number. */
+function powerOfTwo(exponent: number): number {
+  if (exponent >= 0) return Number(1n << BigInt(Math.min(exponent, -exponentMin)));
+  const half = exponent >> 1;
+  return 1 / powerOfTwo(-half) / powerOfTwo(half - exponent);
 }
 
 /** Writes a number as C's `%.17g` does. */

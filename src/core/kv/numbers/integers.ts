@@ -4,6 +4,7 @@ import type { ByteString } from '../../base/index.js';
 
 const int64Max = 2n ** 63n - 1n;
 export const int64Min = -(2n ** 63n);
+const uint64Max = 2n ** 64n - 1n;
 const charsMax = 20;
 /** An integer of at most this many characters is exact as a double. */
 const safeCharsMax = 15;
@@ -20,6 +21,15 @@ export function parseInt64(bytes: ByteString): bigint | null {
   if (bytes.length <= safeCharsMax) return BigInt(Number(bytes));
   const value = BigInt(bytes);
   return isInt64(value) ? value : null;
+}
+
+/** Parses an unsigned 64-bit integer as C's `strtoull` does: it may have a sign, and a negative number wraps around. */
+export function parseUint64(text: ByteString): bigint | null {
+  if (!/^[+-]?[0-9]+$/.test(text)) return null;
+  const digits = text.replace(/^[+-]?0*/, '');
+  const magnitude = digits.length > charsMax ? null : BigInt(digits);
+  if (magnitude === null || magnitude > uint64Max) return null;
+  return text.startsWith('-') ? BigInt.asUintN(64, -magnitude) : magnitude;
 }
 
 export function isInt64(value: bigint): boolean {

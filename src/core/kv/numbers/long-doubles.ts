@@ -4,42 +4,71 @@
  */
 
 import type { ByteString } from '../../base/index.js';
+import type { RuleSet } from '../rule-sets.js';
+import { type Binary, bitsOf, halfEven, parseHex, roundBinary } from './c-text.js';
 
-/** The number mantissa * 2^exponent. */
-interface LongDouble {
-  readonly mantissa: bigint;
-  readonly exponent: number;
-}
+type LongDouble = Binary;
 
 const mantissaBits = 64;
-const numberPattern = /^([+-]?)([0-9]*)(?:\.([0-9]*))?(?:e([+-]?[0-9]{1,5}))?$/i;
-/** The largest decimal exponent, and the longest input, that Redis accepts. */
-const powerOfTenMax = 4932;
+/** The exponent of the smallest subnormal number, and the number of bits before the point in the largest number. */
+const exponentMin = -16_445;
+const wholeBitsMax = 16_384;
+const decimalPattern = /^([+-]?)([0-9]*)(?:\.([0-9]*))?(?:e([+-]?)([0-9]+))?$/i;
+/** The longest input that Redis accepts. */
 const charsMax = 5 * 1024 - 1;
+/** Every rule set accepts an exponent of this many digits, if the point is at most so far from the first digit. */
+const usualPowerDigitsMax = 5;
+const usualPlacesMax = 4932;
+/** A number whose first significant digit is farther from the point is out of range, and too slow to compute. */
+const placesMax = 4951;
 const decimalPlaces = 17;
 
+const zero: LongDouble = { mantissa: 0n, exponent: 0 };
 /** Represents both infinities, because no caller needs the sign. */
 const infinite: LongDouble = { mantissa: 0n, exponent: Number.POSITIVE_INFINITY };
 
-/** Parses a decimal number or `inf`. Returns null if the text is malformed, too long or out of range. */
-export function parseLongDouble(text: ByteString): LongDouble | null {
+/** Parses a number or `inf`. Returns null if the text is malformed, too long or out of range. */
+export function parseLongDouble(text: ByteString, rules: RuleSet): LongDouble | null {
   if (text.length > charsMax) return null;
   if (/^[+-]?inf(inity)?$/i.test(text)) return infinite;
-  const match = numberPattern.exec(text);
-  const [, sign, whole = '', fraction = '', power = '0'] = match ?? [];
-  if (whole + fraction === '') return null;
-  const digits = BigInt(whole + fraction) * (sign === '-' ? -1n : 1n);
-  const powerOfTen = Number(power) - fraction.length;
-  if (digits === 0n) return { mantissa: 0n, exponent: 0 };
-  if (Math.abs(powerOfTen + (whole + fraction).length) > powerOfTenMax) return null;
-  if (powerOfTen >= 0) return rounded(digits * 10n ** BigInt(powerOfTen), 0);
+  const match = decimalPattern.exec(text);
+  if (!match) return rules.readsNumbersAsC ? inRange(parseHex(text)) : null;
+  const [, sign, whole = '', fraction = '', powerSign = '', power = '0'] = match;
+  const written = whole + fraction;
+  const hasUsualPower = power.length <= usualPowerDigitsMax;
+  if (written === '' || !(hasUsualPower || rules.readsNumbersAsC)) return null;
+  const digits = BigInt(written) * (sign === '-' ? -1n : 1n);
+  if (digits === 0n) return zero;
+  const powerOfTen = Number(powerSign + power) - fraction.length;
+  if (hasUsualPower && Math.abs(powerOfTen + written.length) <= usualPlacesMax)
+    return roundBinary(binaryOf(digits, powerOfTen), mantissaBits);
+  const places = Math.abs(powerOfTen + written.replace(/^0+/, '').length);
+  return rules.readsNumbersAsC && places <= placesMax
+    ? inRange(binaryOf(digits, powerOfTen))
+    : null;
+}
+
+/** Returns digits * 10^powerOfTen, precisely enough to round it. */
+function binaryOf(digits: bigint, powerOfTen: number): Binary {
+  if (powerOfTen >= 0) return { mantissa: digits * 10n ** BigInt(powerOfTen), exponent: 0 };
   const divisor = 10n ** BigInt(-powerOfTen);
   // Compute two guard bits and a sticky bit beyond the mantissa, to round correctly.
   const shift = Math.max(0, mantissaBits + 2 + bitsOf(divisor) - bitsOf(digits));
   const scaled = digits << BigInt(shift);
   const rest = scaled % divisor;
   const sticky = rest === 0n ? 0n : digits < 0n ? -1n : 1n;
-  return rounded((scaled / divisor) * 2n + sticky, -shift - 1);
+  return { mantissa: (scaled / divisor) * 2n + sticky, exponent: -shift - 1 };
+}
+
+/** Rounds a number. Returns null if it overflows, or underflows to zero. */
+function inRange(number: Binary | null): LongDouble | null {
+  if (number === null || number.mantissa === 0n) return number;
+  const value = roundBinary(number, mantissaBits, exponentMin);
+  return value.mantissa === 0n || overflows(value) ? null : value;
+}
+
+function overflows({ mantissa, exponent }: LongDouble): boolean {
+  return mantissa !== 0n && bitsOf(mantissa) + exponent > wholeBitsMax;
 }
 
 /** Converts a finite double to a LongDouble exactly. */
@@ -53,12 +82,13 @@ export function isInfinite({ exponent }: LongDouble): boolean {
   return exponent === infinite.exponent;
 }
 
-/** Returns the rounded sum, or null if either operand is infinite. */
-export function addLongDoubles(a: LongDouble, b: LongDouble): LongDouble | null {
+/** Returns the rounded sum, or null if it or either operand is infinite. */
+export function addLongDoubles(a: LongDouble, b: LongDouble, rules: RuleSet): LongDouble | null {
   if (isInfinite(a) || isInfinite(b)) return null;
   const exponent = Math.min(a.exponent, b.exponent);
   const scaled = (value: LongDouble) => value.mantissa << BigInt(value.exponent - exponent);
-  return rounded(scaled(a) + scaled(b), exponent);
+  const sum = roundBinary({ mantissa: scaled(a) + scaled(b), exponent }, mantissaBits);
+  return rules.readsNumbersAsC && overflows(sum) ? null : sum;
 }
 
 /** Writes a number with at most 17 decimal places, and without zeros at the end. */
@@ -70,26 +100,4 @@ export function formatLongDouble({ mantissa, exponent }: LongDouble): ByteString
   const fraction = digits.slice(-decimalPlaces).replace(/0+$/, '');
   const text = digits.slice(0, -decimalPlaces) + (fraction === '' ? '' : `.${fraction}`);
   return isNegative && text !== '0' ? `-${text}` : text;
-}
-
-/** Rounds value * 2^exponent to a 64-bit mantissa. */
-function rounded(value: bigint, exponent: number): LongDouble {
-  const surplus = bitsOf(value) - mantissaBits;
-  if (surplus <= 0) return { mantissa: value, exponent };
-  const mantissa = value < 0n ? -halfEven(-value, surplus) : halfEven(value, surplus);
-  return { mantissa, exponent: exponent + surplus };
-}
-
-/** Divides a positive number by 2^bits, rounding half to even. */
-function halfEven(value: bigint, bits: number): bigint {
-  const quotient = value >> BigInt(bits);
-  const twice = (value - (quotient << BigInt(bits))) << 1n;
-  const unit = 1n << BigInt(bits);
-  const isUp = twice > unit || (twice === unit && (quotient & 1n) === 1n);
-  return isUp ? quotient + 1n : quotient;
-}
-
-function bitsOf(value: bigint): number {
-  const digits = (value < 0n ? -value : value).toString(16);
-  return 4 * digits.length - Math.clz32(Number.parseInt(digits[0] ?? '0', 16)) + 28;
 }

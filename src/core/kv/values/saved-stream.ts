@@ -1,6 +1,7 @@
 /** The snapshot encoding of a stream: a series of parts, each a list of byte strings that starts with a type tag. */
 
 import type { ByteString } from '../../base/index.js';
+import { firstRuleSet } from '../rule-sets.js';
 import { ConsumerGroup } from './consumer-group.js';
 import { formatId, parseId } from './stream-id.js';
 
@@ -76,7 +77,7 @@ class PartFields {
   }
 
   id(): bigint {
-    return this.#known(parseId(this.text())) ?? 0n;
+    return this.#known(parseId(this.text(), firstRuleSet)) ?? 0n;
   }
 
   integer(): bigint {

@@ -3,6 +3,7 @@
 import type { ByteString } from '../../base/index.js';
 import { combine, digestOfNumber } from '../hashing/digest.js';
 import { formatDouble, parseDouble } from '../numbers/doubles.js';
+import { firstRuleSet } from '../rule-sets.js';
 import { bytesOfPart, Collection, compactPartBytesMax } from './collection.js';
 import { Dictionary, type DictionaryEntry, withValue } from './dictionary.js';
 import { Sequence } from './sequence.js';
@@ -131,7 +132,8 @@ export class SortedSet extends Collection {
     for (let at = 0; at + 1 < fields.length; at += 2) {
       const [member = '', digits = ''] = [fields[at], fields[at + 1]];
       // Older versions could store NaN as the GEO distance between antipodal points. Load it as infinity.
-      const score = digits === '-nan' ? Number.POSITIVE_INFINITY : parseDouble(digits);
+      const score =
+        digits === '-nan' ? Number.POSITIVE_INFINITY : parseDouble(digits, firstRuleSet);
       if (score === null || this.scoreOf(member) !== undefined) return false;
       this.set(member, score);
     }

@@ -10,13 +10,14 @@ import {
 import { parseDouble } from '../../numbers/doubles.js';
 import { formatLongDouble, longDoubleOf } from '../../numbers/long-doubles.js';
 import { refuseCommand } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import { latitudeMax, longitudeMax, type Place } from './geohash.js';
 
 const metersPerUnit: Readonly<Record<string, number>> = { m: 1, km: 1000, ft: 0.3048, mi: 1609.34 };
 
-export function readPlace(longitudeText = '', latitudeText = ''): Place {
+export function readPlace(rules: RuleSet, longitudeText = '', latitudeText = ''): Place {
   const [longitude, latitude] = [longitudeText, latitudeText].map(
-    (text) => parseDouble(text) ?? refuseCommand('ERR value is not a valid float'),
+    (text) => parseDouble(text, rules) ?? refuseCommand('ERR value is not a valid float'),
   ) as [number, number];
   if (Math.abs(longitude) > longitudeMax || Math.abs(latitude) > latitudeMax)
     refuseCommand(
@@ -33,8 +34,8 @@ export function readUnit(text = ''): number {
 }
 
 /** Parses a radius, width or height. `what` names it in the error for a non-numeric argument. */
-export function readLength(text: ByteString, what: string): number {
-  return parseDouble(text) ?? refuseCommand(`ERR need numeric ${what}`);
+export function readLength(text: ByteString, what: string, rules: RuleSet): number {
+  return parseDouble(text, rules) ?? refuseCommand(`ERR need numeric ${what}`);
 }
 
 /** Formats a distance with four decimals, rounding half to even. */

@@ -12,6 +12,7 @@ import { type Args, checkBy } from '../../arguments/arguments.js';
 import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { comparedArguments, encodedPlaces } from '../../costs/size-estimates.js';
 import { refuseSyntax } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { addTo, readAddition } from '../sorted-sets/add-command.js';
@@ -21,8 +22,8 @@ import { distanceM } from './search-area.js';
 
 const { read, write } = basesOf('geo');
 
-/** Translates the arguments of GEOADD into those of the equivalent ZADD. */
-function asAddition([key = '', ...words]: Args): ByteString[] {
+/** Parses the arguments of GEOADD as the equivalent ZADD. */
+function readGeoAddition([key = '', ...words]: Args, rules: RuleSet) {
   const isOption = (word: ByteString) => ['nx', 'xx', 'ch'].includes(word.toLowerCase());
   const optionCount = words.findIndex((word) => !isOption(word));
   const [options, places] = [words.slice(0, optionCount), words.slice(optionCount)];
@@ -30,10 +31,10 @@ function asAddition([key = '', ...words]: Args): ByteString[] {
   if (places.length % 3 !== 0 || (names.includes('nx') && names.includes('xx'))) refuseSyntax();
   const pairs: ByteString[] = [];
   for (let at = 0; at < places.length; at += 3) {
-    const cell = cellOf(readPlace(places[at], places[at + 1]), stepMax);
+    const cell = cellOf(readPlace(rules, places[at], places[at + 1]), stepMax);
     pairs.push(String(scoresIn(cell)[0]), places[at + 2] ?? '');
   }
-  return [key, ...options, ...pairs];
+  return readAddition([key, ...options, ...pairs], rules);
 }
 
 function runGeoDist(store: Store, [key = '', one = '', other = '', unit, ...rest]: Args): Reply {
@@ -85,8 +86,8 @@ export const geoCommands: readonly CommandSpec[] = [
       sizes: [encodedPlaces, comparedArguments],
       inScripts: ['tree', 'searching', 'slow'],
     },
-    check: checkBy((args) => readAddition(asAddition(args))),
-    run: (store, args) => addTo(store, args[0] ?? '', readAddition(asAddition(args))),
+    check: checkBy(readGeoAddition),
+    run: (store, args) => addTo(store, args[0] ?? '', readGeoAddition(args, store.owner.rules)),
   },
   {
     ...read,

@@ -12,6 +12,7 @@ import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.j
 import { longElementsOfKey, longElementsOfKeys } from '../../costs/size-estimates.js';
 import { int64Min } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { keyAndDestinations } from '../users/key-access.js';
@@ -28,6 +29,7 @@ interface Form extends Required<Pick<CommandSpec, 'name' | 'arity' | 'since' | '
 }
 
 interface Search {
+  readonly rules: RuleSet;
   center: Place | 'missing' | null;
   shape: Area['shape'] | null;
   /** The length in metres of the unit used for distances in the reply. */
@@ -51,22 +53,26 @@ function placeOfMember(set: SortedSet | undefined, member: ByteString): Place | 
 }
 
 function setRadius(search: Search, radius: ByteString, unit: ByteString): void {
-  const length = readLength(radius, 'radius');
+  const length = readLength(radius, 'radius', search.rules);
   if (length < 0) refuseCommand('ERR radius cannot be negative');
   search.unitM = readUnit(unit);
   search.shape = { type: 'circle', radiusM: length * search.unitM };
 }
 
 function setBox(search: Search, width: ByteString, height: ByteString, unit: ByteString): void {
-  const [across, up] = [readLength(width, 'width'), readLength(height, 'height')];
+  const [across, up] = [
+    readLength(width, 'width', search.rules),
+    readLength(height, 'height', search.rules),
+  ];
   if (across < 0 || up < 0) refuseCommand('ERR height or width cannot be negative');
   search.unitM = readUnit(unit);
   const [widthM, heightM] = [across * search.unitM, up * search.unitM];
   search.shape = { type: 'box', widthM, heightM };
 }
 
-function readSearch(words: Args, form: Form, set: SortedSet | undefined): Search {
+function readSearch(words: Args, form: Form, set: SortedSet | undefined, rules: RuleSet): Search {
   const search: Search = {
+    rules,
     center: null,
     shape: null,
     unitM: 1,
@@ -80,7 +86,7 @@ function readSearch(words: Args, form: Form, set: SortedSet | undefined): Search
   const { center, stores } = form;
   let options = words;
   if (center === 'place') {
-    search.center = readPlace(words[0], words[1]);
+    search.center = readPlace(search.rules, words[0], words[1]);
     setRadius(search, words[2] ?? '', words[3] ?? '');
     options = words.slice(4);
   } else if (center === 'member') {
@@ -130,7 +136,7 @@ function areaReaders(search: Search, set: SortedSet | undefined): OptionReaders 
     fromlonlat: (next) => {
       const [longitude, latitude] = [next(), next()];
       centerOption = choose(centerOption, 'place');
-      search.center = readPlace(longitude, latitude);
+      search.center = readPlace(search.rules, longitude, latitude);
     },
     byradius: (next) => {
       const [radius, unit] = [next(), next()];
@@ -196,7 +202,7 @@ function describe({ key, value, place, distanceM }: Found, { shown, unitM }: Sea
 function prepare(store: Store, args: Args, form: Form) {
   const [key = '', ...words] = form.stores === 'always' ? args.slice(1) : args;
   const set = store.read(key, SortedSet);
-  return { set, search: readSearch(words, form, set) };
+  return { set, search: readSearch(words, form, set, store.owner.rules) };
 }
 
 /** The estimated time, in microseconds, to check that one member is in the search area and to format it. */

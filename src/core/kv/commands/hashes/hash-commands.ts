@@ -24,6 +24,7 @@ import {
 import { wrongArity } from '../../replies/command-errors.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import { bulkOrNull } from '../../replies/reply-forms.js';
+import type { RuleSet } from '../../rule-sets.js';
 import { drawPositions, readDraw } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { type Field, Hash } from '../../values/hash.js';
@@ -63,16 +64,21 @@ function runHincrBy(store: Store, args: Args): Reply {
   return integerReply(after);
 }
 
-function changeOf([, , delta = '']: Args) {
-  const change = parseLongDouble(delta) ?? refuseCommand('ERR value is not a valid float');
+function changeOf([, , delta = '']: Args, rules: RuleSet) {
+  const change = parseLongDouble(delta, rules) ?? refuseCommand('ERR value is not a valid float');
   return isInfinite(change) ? refuseCommand('ERR value is NaN or Infinity') : change;
 }
 
 function runHincrByFloat(store: Store, args: Args): Reply {
   const [key = '', name = ''] = args;
-  const change = changeOf(args);
-  const before = parseLongDouble(store.read(key, Hash)?.get(name) ?? '0');
-  const sum = addLongDoubles(before ?? refuseCommand('ERR hash value is not a float'), change);
+  const { rules } = store.owner;
+  const change = changeOf(args, rules);
+  const before = parseLongDouble(store.read(key, Hash)?.get(name) ?? '0', rules);
+  const sum = addLongDoubles(
+    before ?? refuseCommand('ERR hash value is not a float'),
+    change,
+    rules,
+  );
   const after = formatLongDouble(
     sum ?? refuseCommand('ERR increment would produce NaN or Infinity'),
   );

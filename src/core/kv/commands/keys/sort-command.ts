@@ -122,7 +122,7 @@ function weigh(sorting: Sorting, part: ByteString, { by, isAlphabetic }: SortOpt
   const weight = by === null ? part : lookUp(sorting, by, part);
   sorting.work.spend(Math.max(part.length, weight?.length ?? 0) / weighedBytesPerVisit);
   if (isAlphabetic) return { part, weight };
-  const score = weight === undefined || weight === '' ? 0 : toDouble(weight);
+  const score = toDouble(weight ?? '', sorting.store.owner.rules);
   return {
     part,
     weight: score ?? refuseCommand("ERR One or more scores can't be converted into double"),

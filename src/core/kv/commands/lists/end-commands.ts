@@ -108,7 +108,7 @@ function moveElement(store: Store, from: ByteString, to: ByteString, ends: reado
 }
 
 function moveOrWait(store: Store, args: Args, ends: readonly [End, End]): Reply {
-  const timeoutMs = timeoutOf(args.at(-1));
+  const timeoutMs = timeoutOf(args.at(-1), store.owner.rules);
   const [from = '', to = ''] = args;
   if (store.read(from, List)) return move(store, from, to, ends);
   return waitReply(store, 'list', { keys: [from], timeoutMs, args }, nullReply);
@@ -179,7 +179,11 @@ export const listEndCommands: readonly CommandSpec[] = [
     arity: 6,
     since: '6.2.0',
     summary: 'Like LMOVE, but waits up to a timeout while the source is empty.',
-    check: checkBy(([, , from, to, timeout]) => [endOf(from), endOf(to), timeoutOf(timeout)]),
+    check: checkBy(([, , from, to, timeout], rules) => [
+      endOf(from),
+      endOf(to),
+      timeoutOf(timeout, rules),
+    ]),
     run: (store, args) => moveOrWait(store, args, [endOf(args[2]), endOf(args[3])]),
   },
   {

@@ -254,7 +254,7 @@ function runCommand(scope: ScriptScope, callee: Callee, spelling: ByteString, ar
   }
   if (callee.readsStreams && hasBlockOption(args))
     return errorReply(`ERR ${spelling} command is not allowed with BLOCK option from scripts`);
-  const reply = spec.check?.(args) ?? spec.run(store, args, scope.nowMs);
+  const reply = spec.check?.(args, rules) ?? spec.run(store, args, scope.nowMs);
   if (reply.type === 'error' && isLimitReply(reply) && rules.undoesEndedScripts)
     throw new ScriptLimitError(
       `the script was ended at a limit: ${reply.text.replace(/^ERR /, '')}`,

@@ -22,6 +22,7 @@ import {
   textOfCodes,
 } from '../../../lua/index.js';
 import { formatDouble, toDouble } from '../../numbers/doubles.js';
+import { firstRuleSet } from '../../rule-sets.js';
 
 /** The RESP version set by redis.setresp. Under RESP2, maps reach Lua as flat arrays and null as `false`. */
 export type ScriptProtocol = 2 | 3;
@@ -55,7 +56,7 @@ export function toLua(engine: Engine, reply: Reply, protocol: ScriptProtocol): L
     case 'bulk':
       engine.interpreter.meter.spendBytes(reply.bytes.length);
       return reply.resp3 === 'double' && protocol === 3
-        ? field(engine, 'double', toDouble(reply.bytes) ?? 0)
+        ? field(engine, 'double', toDouble(reply.bytes, firstRuleSet) ?? 0)
         : reply.bytes;
     case 'null':
       return protocol === 3 ? undefined : false;

@@ -6,6 +6,7 @@ import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { comparedArguments } from '../../costs/size-estimates.js';
 import { parseDouble } from '../../numbers/doubles.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { scoreReply } from './scored-reply.js';
@@ -23,8 +24,8 @@ interface Addition {
 
 const { write } = basesOf('sorted-set');
 
-function scoreOf(text: ByteString): number {
-  return parseDouble(text) ?? refuseCommand('ERR value is not a valid float');
+function scoreOf(text: ByteString, rules: RuleSet): number {
+  return parseDouble(text, rules) ?? refuseCommand('ERR value is not a valid float');
 }
 
 /** Returns the position of the first score among the arguments. The options are between the key and it. */
@@ -34,14 +35,14 @@ function scoresAt(args: Args): number {
   return at;
 }
 
-export function readAddition(args: Args): Addition {
+export function readAddition(args: Args, rules: RuleSet): Addition {
   const start = scoresAt(args);
   const pairCount = (args.length - start) / 2;
   if (pairCount < 1 || !Number.isInteger(pairCount)) refuseSyntax();
   const options = start === 1 ? noOptions : readFlags(args.slice(1, start), pairCount);
   const members = [];
   for (let at = start; at < args.length; at += 2)
-    members.push({ member: args[at + 1] ?? '', score: scoreOf(args[at] ?? '') });
+    members.push({ member: args[at + 1] ?? '', score: scoreOf(args[at] ?? '', rules) });
   return { options, members };
 }
 
@@ -94,7 +95,7 @@ export const addCommands: readonly CommandSpec[] = [
     event: (args) => (hasIncrement(args) ? 'zincr' : 'zadd'),
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree', 'searching'] },
     check: checkBy(readAddition),
-    run: (store, args) => addTo(store, args[0] ?? '', readAddition(args)),
+    run: (store, args) => addTo(store, args[0] ?? '', readAddition(args, store.owner.rules)),
   },
   {
     ...write,
@@ -106,11 +107,11 @@ export const addCommands: readonly CommandSpec[] = [
     access: 'RW access update',
     event: 'zincr',
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree'] },
-    check: checkBy(([, score = '']) => scoreOf(score)),
+    check: checkBy(([, score = ''], rules) => scoreOf(score, rules)),
     run: (store, [key = '', score = '', member = '']) =>
       addTo(store, key, {
         options: { ...noOptions, incr: true },
-        members: [{ member, score: scoreOf(score) }],
+        members: [{ member, score: scoreOf(score, store.owner.rules) }],
       }),
   },
 ];

@@ -8,6 +8,7 @@ import type { CommandCost } from '../../command-spec/command-cost.js';
 import { inChosenRange, inRangeOf } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { type Scored, SortedSet } from '../../values/sorted-set.js';
 import { scoredReply } from './scored-reply.js';
@@ -30,7 +31,7 @@ interface Selection {
   readonly count: number;
 }
 
-function readSelection(args: Args, form: Form): Selection {
+function readSelection(args: Args, form: Form, rules: RuleSet): Selection {
   const start = args[1];
   const end = args[2];
   const chosen = { ...form };
@@ -46,7 +47,7 @@ function readSelection(args: Args, form: Form): Selection {
   const hasScores = given.withscores ?? false;
   checkSelection(kind, count, hasScores);
   const isSwapped = isReverse && kind !== 'rank';
-  const range = isSwapped ? rangeOf(kind, end, start) : rangeOf(kind, start, end);
+  const range = isSwapped ? rangeOf(kind, rules, end, start) : rangeOf(kind, rules, start, end);
   return {
     range: isReverse && !isSwapped ? fromTheEnd(range) : range,
     isReverse,
@@ -106,7 +107,7 @@ function rangeCommand(name: string, since: string, summary: string, form: Form =
     summary,
     cost,
     run: (store, args) => {
-      const selection = readSelection(args, form);
+      const selection = readSelection(args, form, store.owner.rules);
       const found = select(store.read(args[0] ?? '', SortedSet), selection);
       return scoredReply(found, selection.hasScores);
     },
@@ -114,7 +115,7 @@ function rangeCommand(name: string, since: string, summary: string, form: Form =
 }
 
 function runRangeStore(store: Store, [to = '', ...args]: Args) {
-  const selection = readSelection(args, { isStored: true });
+  const selection = readSelection(args, { isStored: true }, store.owner.rules);
   const result = SortedSet.of(select(store.read(args[0] ?? '', SortedSet), selection));
   store.put(to, result);
   return integerReply(result.size);
@@ -130,7 +131,7 @@ function countCommand(name: string, kind: RangeKind, since: string, summary: str
     categories: ['fast'],
     cost: { elements: null, inScripts: ['quick', 'tree'] },
     run: (store, [key = '', min, max]) => {
-      const range = rangeOf(kind, min, max);
+      const range = rangeOf(kind, store.owner.rules, min, max);
       const set = store.read(key, SortedSet);
       if (!set) return integerReply(0);
       const { from, to } = range(set);
@@ -148,11 +149,11 @@ function removeCommand(name: string, kind: RangeKind, since: string, bounds: str
     summary: `Deletes the members of a sorted set that lie between two ${bounds}, and returns how many.`,
     access: 'RW delete',
     cost: { elements: inRangeOf[kind], inScripts: ['tree'] },
-    check: checkBy(([, min, max]) => rangeOf(kind, min, max)),
+    check: checkBy(([, min, max], rules) => rangeOf(kind, rules, min, max)),
     run: (store, [key = '', min, max]) =>
       integerReply(
         store.update(key, SortedSet, (set) => {
-          const { from, to } = rangeOf(kind, min, max)(set);
+          const { from, to } = rangeOf(kind, store.owner.rules, min, max)(set);
           return set.remove(from, Math.max(0, to - from)).length;
         }),
       ),
@@ -224,7 +225,7 @@ export const rangeCommands: readonly CommandSpec[] = [
       multiplies: true,
       inScripts: ['thorough', 'tree', 'slow'],
     },
-    check: checkBy(([, ...args]) => readSelection(args, { isStored: true })),
+    check: checkBy(([, ...args], rules) => readSelection(args, { isStored: true }, rules)),
     run: runRangeStore,
   },
   countCommand(

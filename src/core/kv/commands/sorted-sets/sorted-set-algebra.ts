@@ -7,6 +7,7 @@ import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
 import { parseDouble } from '../../numbers/doubles.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { joinEntries, withValue } from '../../values/dictionary.js';
 import { MemberSet } from '../../values/member-set.js';
@@ -46,7 +47,7 @@ const aggregates: ReadonlyMap<string, Aggregate> = new Map([
   ['max', (a, b) => (b > a ? b : a)],
 ] as const);
 
-function readCombination([keyCount, ...rest]: Args, form: Form): Combination {
+function readCombination([keyCount, ...rest]: Args, form: Form, rules: RuleSet): Combination {
   const count = numberOf(keyCount);
   if (count < 1) refuseCommand(`ERR at least 1 input key is needed for '${form.name}' command`);
   if (count > rest.length) refuseSyntax();
@@ -54,7 +55,7 @@ function readCombination([keyCount, ...rest]: Args, form: Form): Combination {
   const isWeighted = form.operation !== 'diff' && !form.isCounted;
   let countMax = Number.POSITIVE_INFINITY;
   const given = readOptions(rest.slice(count), {
-    weights: isWeighted && ((next) => keys.map(next).map(weightOf)),
+    weights: isWeighted && ((next) => keys.map(next).map((text) => weightOf(text, rules))),
     aggregate: isWeighted && ((next) => aggregates.get(next().toLowerCase()) ?? refuseSyntax()),
     withscores: !form.isStored && !form.isCounted,
     limit:
@@ -67,8 +68,8 @@ function readCombination([keyCount, ...rest]: Args, form: Form): Combination {
   return { keys, weights, aggregate, hasScores: given.withscores ?? false, countMax };
 }
 
-function weightOf(text: ByteString): number {
-  return parseDouble(text) ?? refuseCommand('ERR weight value is not a float');
+function weightOf(text: ByteString, rules: RuleSet): number {
+  return parseDouble(text, rules) ?? refuseCommand('ERR weight value is not a float');
 }
 
 function sourcesOf(store: Store, { keys, weights }: Combination): (Source | null)[] {
@@ -172,7 +173,7 @@ function combineCommand(operation: Operation, which: string): CommandSpec {
       inScripts: ['thorough', 'tree', 'slow'],
     },
     run: (store, args) => {
-      const combination = readCombination(args, form);
+      const combination = readCombination(args, form, store.owner.rules);
       const result = SortedSet.of(combine(store, operation, combination));
       return scoredReply(result.slice(), combination.hasScores);
     },
@@ -198,7 +199,9 @@ function storeCommand(operation: Operation, since: string): CommandSpec {
       inScripts: ['thorough', 'tree', 'slow'],
     },
     run: (store, [to = '', ...args]) => {
-      const result = SortedSet.of(combine(store, operation, readCombination(args, form)));
+      const result = SortedSet.of(
+        combine(store, operation, readCombination(args, form, store.owner.rules)),
+      );
       store.put(to, result);
       return integerReply(result.size);
     },
@@ -226,8 +229,10 @@ export const sortedSetAlgebraCommands: readonly CommandSpec[] = [
       sizes: [longElementsOfKeys],
       inScripts: ['thorough', 'tree', 'slow'],
     },
-    check: checkBy((args) => readCombination(args, counted)),
+    check: checkBy((args, rules) => readCombination(args, counted, rules)),
     run: (store, args) =>
-      integerReply(combine(store, 'inter', readCombination(args, counted)).length),
+      integerReply(
+        combine(store, 'inter', readCombination(args, counted, store.owner.rules)).length,
+      ),
   },
 ];

@@ -11,6 +11,7 @@ import {
 import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { membersOfKey, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup } from '../../values/consumer-group.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
@@ -63,10 +64,10 @@ function claim(
   return returnsIds ? idReply(entry.id) : entryReply(entry);
 }
 
-/** Parses XCLAIM's arguments. `aheadMs` is how far Unix time, which the TIME option uses, is ahead of `nowMs`. */
-function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, aheadMs: number) {
+function readClaim({ owner }: Store, [, , consumer = '', idle, ...words]: Args, nowMs: number) {
+  const { rules } = owner;
   const idleMsMin = Math.max(0, numberOf(idle, 'ERR Invalid min-idle-time argument for XCLAIM'));
-  const end = words.findIndex((word) => parseId(word) === null);
+  const end = words.findIndex((word) => parseId(word, rules) === null);
   const idCount = end < 0 ? words.length : end;
   let deliveredMs = nowMs;
   const optionOf = (word: ByteString, name: string) =>
@@ -78,16 +79,17 @@ function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, ahe
       deliveredMs = nowMs - optionOf(next(), 'IDLE');
     },
     time: (next) => {
-      deliveredMs = optionOf(next(), 'TIME') - aheadMs;
+      // TIME is a Unix time, which is ahead of `nowMs`.
+      deliveredMs = optionOf(next(), 'TIME') - (owner.dateAheadMs ?? 0);
     },
     retrycount: (next) => optionOf(next(), 'RETRYCOUNT'),
-    lastid: (next) => readId(next()),
+    lastid: (next) => readId(next(), rules),
   } satisfies OptionReaders;
   const refuse = (word: ByteString) => refuseCommand(`ERR Unrecognized XCLAIM option '${word}'`);
   const { retrycount = -1, ...given } = readOptions(words.slice(idCount), readers, refuse);
   const deliveries = retrycount < 0 ? null : Math.min(retrycount, deliveriesMax);
   if (deliveredMs < 0 || deliveredMs > nowMs) deliveredMs = nowMs;
-  const ids = words.slice(0, idCount).map((word) => readId(word));
+  const ids = words.slice(0, idCount).map((word) => readId(word, rules));
   const claim = { consumer, idleMsMin, deliveredMs, deliveries, returnsIds: given.justid ?? false };
   return { ids, claim, isForced: given.force ?? false, lastId: given.lastid ?? 0n };
 }
@@ -95,8 +97,7 @@ function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, ahe
 function runXclaim(store: Store, args: Args, nowMs: number): Reply {
   const [key = '', name = '', consumer = ''] = args;
   checkGroup(store, key, name, consumer);
-  const aheadMs = store.owner.dateAheadMs ?? 0;
-  const { ids, claim: given, isForced, lastId } = readClaim(args, nowMs, aheadMs);
+  const { ids, claim: given, isForced, lastId } = readClaim(store, args, nowMs);
   meetConsumer(store, key, name, consumer, nowMs);
   return changeGroup(store, key, name, (group, stream) => {
     if (lastId > group.lastId) group.lastId = lastId;
@@ -111,10 +112,14 @@ function runXclaim(store: Store, args: Args, nowMs: number): Reply {
   });
 }
 
-function readAutoClaim([, , consumer = '', idle, start, ...words]: Args, nowMs: number) {
+function readAutoClaim(
+  [, , consumer = '', idle, start, ...words]: Args,
+  nowMs: number,
+  rules: RuleSet,
+) {
   const error = 'ERR Invalid min-idle-time argument for XAUTOCLAIM';
   const idleMsMin = Math.max(0, numberOf(idle, error));
-  const from = readRangeStart(start);
+  const from = readRangeStart(start, rules);
   const { count: countMax = autoClaimedDefault, justid: returnsIds = false } = readOptions(words, {
     count: (next) => {
       const mustBePositive = 'ERR COUNT must be > 0';
@@ -128,7 +133,7 @@ function readAutoClaim([, , consumer = '', idle, start, ...words]: Args, nowMs: 
 }
 
 function runXautoClaim(store: Store, args: Args, nowMs: number): Reply {
-  const { from, countMax, claim: given } = readAutoClaim(args, nowMs);
+  const { from, countMax, claim: given } = readAutoClaim(args, nowMs, store.owner.rules);
   const [key = '', name = '', consumer = ''] = args;
   checkGroup(store, key, name, consumer);
   meetConsumer(store, key, name, consumer, nowMs);

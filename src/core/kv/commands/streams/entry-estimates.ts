@@ -3,7 +3,6 @@
  * in the command. For other data types see costs/element-estimates.ts.
  */
 
-import type { ByteString } from '../../../base/index.js';
 import type { Args } from '../../arguments/arguments.js';
 import type { Estimate } from '../../command-spec/command-cost.js';
 import type { Store } from '../../store/store.js';
@@ -19,7 +18,7 @@ export const autoClaimedDefault = 100;
 
 /** Returns how many entries XADD or XTRIM may trim. Parsing stops at the first non-option, XADD's entry ID. */
 function trimmed(stream: Stream, [, ...words]: Args, { owner }: Store): number {
-  const reader = new TrimmingReader();
+  const reader = new TrimmingReader(owner.rules);
   for (let at = 0, taken = 1; taken > 0; at += taken) {
     const isOther = words[at]?.toLowerCase() === 'nomkstream';
     taken = isOther ? 1 : reader.take(words, at);
@@ -28,8 +27,11 @@ function trimmed(stream: Stream, [, ...words]: Args, { owner }: Store): number {
   return trimming ? trimmedMax(stream, trimming, owner.rules) : 0;
 }
 
-function inRange(stream: Stream, start: ByteString | undefined, end: ByteString | undefined) {
-  return stream.countBefore(readRangeEnd(end) + 1n) - stream.countBefore(readRangeStart(start));
+function inRange(stream: Stream, { owner: { rules } }: Store, start = '', end = '') {
+  return (
+    stream.countBefore(readRangeEnd(end, rules) + 1n) -
+    stream.countBefore(readRangeStart(start, rules))
+  );
 }
 
 /** Returns the value of the COUNT option, or `usual` if there is none. */
@@ -50,7 +52,7 @@ function readable(store: Store, args: Args, isGroup: boolean): number {
     if (!stream || from === '$') return sum;
     const read = group ? stream.group(group.name) : undefined;
     const isHistory = read !== undefined && from !== '>';
-    const after = read && !isHistory ? read.lastId : readId(from);
+    const after = read && !isHistory ? read.lastId : readId(from, store.owner.rules);
     const count = isHistory ? read.pendingCount : stream.size - stream.countBefore(after + 1n);
     return sum + Math.min(count, countMax);
   }, 0);
@@ -79,12 +81,12 @@ function onStream(at: number, estimate: (stream: Stream, args: Args, store: Stor
 export const trimmedEntries = onStream(0, trimmed);
 export const describedEntries = onStream(1, described);
 
-export const entriesInRange = onStream(0, (stream, [, start, end, ...options]) =>
-  Math.min(inRange(stream, start, end), countIn(options)),
+export const entriesInRange = onStream(0, (stream, [, start, end, ...options], store) =>
+  Math.min(inRange(stream, store, start, end), countIn(options)),
 );
 
-export const entriesInReverseRange = onStream(0, (stream, [, end, start, ...options]) =>
-  Math.min(inRange(stream, start, end), countIn(options)),
+export const entriesInReverseRange = onStream(0, (stream, [, end, start, ...options], store) =>
+  Math.min(inRange(stream, store, start, end), countIn(options)),
 );
 
 export function readableEntries(isGroup: boolean): Estimate {

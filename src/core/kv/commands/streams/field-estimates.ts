@@ -9,6 +9,7 @@ import type { Args } from '../../arguments/arguments.js';
 import type { FieldCount } from '../../command-spec/command-cost.js';
 import { fieldsPerVisit } from '../../costs/size-estimates.js';
 import { refusalIn } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { Stream, wideFieldsOf } from '../../values/stream.js';
@@ -34,8 +35,8 @@ function countIn(options: Args, usual: number): number {
 
 function inRange(isReverse: boolean): Find {
   return (store, [key = '', first, last, ...options]) => {
-    const start = readRangeStart(isReverse ? last : first);
-    const end = readRangeEnd(isReverse ? first : last);
+    const start = readRangeStart(isReverse ? last : first, store.owner.rules);
+    const end = readRangeEnd(isReverse ? first : last, store.owner.rules);
     const countMax = countIn(options, Number.POSITIVE_INFINITY);
     return [wideStream(store, key)?.range(start, end, countMax, isReverse) ?? []];
   };
@@ -45,12 +46,13 @@ function readFrom(
   stream: Stream,
   from: ByteString,
   { countMax, group: reader }: Reading,
+  rules: RuleSet,
 ): Returned {
   const group = reader ? stream.group(reader.name) : undefined;
   if (!group || from === '>')
-    return stream.range((group?.lastId ?? readId(from)) + 1n, idMax, countMax);
+    return stream.range((group?.lastId ?? readId(from, rules)) + 1n, idMax, countMax);
   const ids = group.consumer(reader?.consumer ?? '')?.ids;
-  const after = readId(from);
+  const after = readId(from, rules);
   const start = ids?.countBefore((id) => id <= after) ?? 0;
   return ids?.slice(start, start + countMax).map((id) => stream.find(id)) ?? [];
 }
@@ -64,7 +66,7 @@ function* read(store: Store, args: Args, isGroup: boolean): Iterable<Returned> {
     // If XREADGROUP lists a stream twice, the first read changes what the second returns, so use an upper bound.
     if (delivering.has(key))
       yield stream.wideFields + fieldsPerVisit * Math.min(stream.size, reading.countMax);
-    else if (stream.wideFields > 0) yield readFrom(stream, from, reading);
+    else if (stream.wideFields > 0) yield readFrom(stream, from, reading, store.owner.rules);
     if (from === '>') delivering.add(key);
   }
 }
@@ -72,13 +74,14 @@ function* read(store: Store, args: Args, isGroup: boolean): Iterable<Returned> {
 const claimed: Find = (store, [key = '', , , , ...words]) => {
   const stream = wideStream(store, key);
   if (!stream || words.some((word) => word.toLowerCase() === 'justid')) return [];
-  return [words.map((word) => stream.find(parseId(word) ?? 0n))];
+  return [words.map((word) => stream.find(parseId(word, store.owner.rules) ?? 0n))];
 };
 
 const autoClaimed: Find = (store, [key = '', name = '', , , start, ...options]) => {
   const stream = wideStream(store, key);
   const attemptsMax = attemptsPerEntry * countIn(options, autoClaimedDefault);
-  const ids = stream?.group(name)?.pendingIds(readRangeStart(start), attemptsMax) ?? [];
+  const ids =
+    stream?.group(name)?.pendingIds(readRangeStart(start, store.owner.rules), attemptsMax) ?? [];
   return [ids.map((id) => stream?.find(id))];
 };
 

@@ -20,6 +20,7 @@ import {
 } from '../../command-spec/command.js';
 import { membersOfKey, summedMembers } from '../../costs/size-estimates.js';
 import { refuseAtLimit, refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { ConsumerGroup } from '../../values/consumer-group.js';
 import { Stream } from '../../values/stream.js';
@@ -180,7 +181,7 @@ export function checkNewName({ owner }: Store, name: ByteString): void {
 function createGroup(store: Store, { key, name, rest: [id, ...words] }: GroupCall): Reply {
   const { isCreated, entriesRead } = readGroupOptions(words, true);
   const stream = isCreated ? store.read(key, Stream) : streamOf(store, key);
-  const lastId = id === '$' ? (stream?.lastId ?? 0n) : readId(id);
+  const lastId = id === '$' ? (stream?.lastId ?? 0n) : readId(id, store.owner.rules);
   if (stream?.group(name)) refuseCommand('BUSYGROUP Consumer Group name already exists');
   checkNewName(store, name);
   store.update(key, Stream, (changed) =>
@@ -192,7 +193,7 @@ function createGroup(store: Store, { key, name, rest: [id, ...words] }: GroupCal
 function setGroupId(store: Store, { key, name, rest: [id, ...words] }: GroupCall): Reply {
   const { entriesRead } = readGroupOptions(words, false);
   groupOf(store, key, name);
-  const lastId = id === '$' ? streamOf(store, key).lastId : readIdOrEnd(id);
+  const lastId = id === '$' ? streamOf(store, key).lastId : readIdOrEnd(id, store.owner.rules);
   changeGroup(store, key, name, (group) => {
     group.lastId = lastId;
     group.entriesRead = entriesRead;
@@ -208,13 +209,13 @@ function runXgroup(store: Store, [word = '', ...args]: Args, nowMs: number): Rep
 
 function runXack(store: Store, [key = '', name = '', ...words]: Args): Reply {
   if (!store.read(key, Stream)?.group(name)) return integerReply(0);
-  const ids = words.map((word) => readId(word));
+  const ids = words.map((word) => readId(word, store.owner.rules));
   return integerReply(
     changeGroup(store, key, name, (group) => ids.filter((id) => group.acknowledge(id)).length),
   );
 }
 
-function readPending([, , ...words]: Args) {
+function readPending([, , ...words]: Args, rules: RuleSet) {
   if (words.length === 0) return null;
   if (words.length < 3 || words.length > 6) refuseSyntax();
   const hasIdle = words[0]?.toLowerCase() === 'idle';
@@ -222,11 +223,17 @@ function readPending([, , ...words]: Args) {
   if (hasIdle && words.length < 5) refuseSyntax();
   const [start, end, count, consumer] = hasIdle ? words.slice(2) : words;
   const countMax = Math.max(0, numberOf(count));
-  return { idleMsMin, start: readRangeStart(start), end: readRangeEnd(end), countMax, consumer };
+  return {
+    idleMsMin,
+    start: readRangeStart(start, rules),
+    end: readRangeEnd(end, rules),
+    countMax,
+    consumer,
+  };
 }
 
 function runXpending(store: Store, args: Args, nowMs: number): Reply {
-  const range = readPending(args);
+  const range = readPending(args, store.owner.rules);
   const [key = '', name = ''] = args;
   const group =
     store.read(key, Stream)?.group(name) ??

@@ -60,7 +60,7 @@ function positionOf(store: Store, key: ByteString, from: ByteString): bigint {
     refuseCommand(
       'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
     );
-  return readId(from);
+  return readId(from, store.owner.rules);
 }
 
 function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
@@ -79,7 +79,14 @@ function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
       group.see(consumer, nowMs);
       return from === '>'
         ? deliverNew(changed, group, consumer, reading, nowMs)
-        : deliverAgain(changed, group, consumer, readId(from), reading.countMax, nowMs);
+        : deliverAgain(
+            changed,
+            group,
+            consumer,
+            readId(from, store.owner.rules),
+            reading.countMax,
+            nowMs,
+          );
     });
     found.push([key, arrayReply(entries)]);
   }
@@ -100,7 +107,7 @@ function checkGroupSource(store: Store, key: ByteString, name: ByteString, from:
         'consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return ' +
         'an empty result set.',
     );
-  if (from !== '>') readId(from);
+  if (from !== '>') readId(from, store.owner.rules);
 }
 
 /** Serves XREADGROUP with the ID `>`: delivers the entries that the consumer group has not read yet. */

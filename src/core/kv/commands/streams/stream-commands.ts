@@ -13,9 +13,18 @@ import { type Args, checkBy, integerOf, numberOf, readOptions } from '../../argu
 import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { Stream } from '../../values/stream.js';
-import { idMax, idOf, msOf, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
+import {
+  idMax,
+  idOf,
+  idTextOf,
+  msOf,
+  readId,
+  readRangeEnd,
+  readRangeStart,
+} from '../../values/stream-id.js';
 import { counting } from '../collections.js';
 import { entriesInRange, entriesInReverseRange, trimmedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
@@ -24,22 +33,28 @@ import { type Trimming, TrimmingReader, trim, trimmedMax } from './trimming.js';
 
 const { read, write, removal } = basesOf('stream');
 
-/** Matches the `-*` of an ID such as `5-*`, whose sequence number is generated automatically. */
-const openSerial = /(?<=^[0-9]+)-\*$/;
-
-/** The maximum length of a stream ID. Check it before using the `openSerial` regex, which takes quadratic time. */
-const idCharsMax = 41;
+/** The ID that XADD was given. If `hasSerial` is false, as in `5-*`, the sequence number is generated. */
+interface GivenId {
+  readonly id: bigint;
+  readonly hasSerial: boolean;
+}
 
 interface Addition {
   readonly trimming: Trimming | null;
   readonly mayCreate: boolean;
-  /** The unparsed ID argument: `*`, `<ms>-*`, or an explicit ID. */
-  readonly id: ByteString;
+  /** Null for `*`. */
+  readonly given: GivenId | null;
   readonly fields: readonly ByteString[];
 }
 
-function readAddition(args: Args): Addition {
-  const reader = new TrimmingReader();
+function readGivenId(word: ByteString, rules: RuleSet): GivenId {
+  const text = idTextOf(word, rules);
+  const hasSerial = !/^[^-]*-\*$/.test(text);
+  return { id: readId(hasSerial ? text : `${text.slice(0, -1)}0`, rules), hasSerial };
+}
+
+function readAddition(args: Args, rules: RuleSet): Addition {
+  const reader = new TrimmingReader(rules);
   let at = 1;
   let mayCreate = true;
   for (; at < args.length && args[at] !== '*'; at += 1) {
@@ -48,27 +63,25 @@ function readAddition(args: Args): Addition {
     else if (args[at]?.toLowerCase() === 'nomkstream') mayCreate = false;
     else break;
   }
-  const id = args[at] ?? '';
+  const given = args[at] === '*' ? null : readGivenId(args[at] ?? '', rules);
   const fields = args.slice(at + 1);
-  if (id !== '*') readId(id.length > idCharsMax ? id : id.replace(openSerial, ''));
   const trimming = reader.finish();
   if (fields.length === 0 || fields.length % 2 === 1)
     refuseCommand("ERR wrong number of arguments for 'xadd' command");
-  if (id === '0' || id === '0-0')
+  if (given?.hasSerial && given.id === 0n)
     refuseCommand('ERR The ID specified in XADD must be greater than 0-0');
-  return { trimming, mayCreate, id, fields };
+  return { trimming, mayCreate, given, fields };
 }
 
 /** Returns the ID of the next entry. `dateMs` is in ms since 1970. */
-function nextId(lastId: bigint, given: ByteString, dateMs: number): bigint {
+function nextId(lastId: bigint, given: GivenId | null, dateMs: number): bigint {
   if (lastId === idMax)
     refuseCommand('ERR The stream has exhausted the last possible ID, unable to add more items');
-  if (given === '*') {
+  if (given === null) {
     const id = idOf(BigInt(dateMs), 0n);
     return id > lastId ? id : lastId + 1n;
   }
-  const hasSerial = !openSerial.test(given);
-  const id = readId(given.replace(openSerial, ''));
+  const { id, hasSerial } = given;
   const isSameMs = !hasSerial && msOf(id) === msOf(lastId);
   const next = isSameMs ? lastId + 1n : id;
   return next > lastId && (!isSameMs || msOf(next) === msOf(id))
@@ -79,7 +92,7 @@ function nextId(lastId: bigint, given: ByteString, dateMs: number): bigint {
 }
 
 function runXadd(store: Store, args: Args, nowMs: number): Reply {
-  const { trimming, mayCreate, id: given, fields } = readAddition(args);
+  const { trimming, mayCreate, given, fields } = readAddition(args, store.owner.rules);
   const key = args[0] ?? '';
   const stream = store.read(key, Stream);
   if (!stream && !mayCreate) return nullReply;
@@ -96,8 +109,8 @@ function runXadd(store: Store, args: Args, nowMs: number): Reply {
   return idReply(id);
 }
 
-function readTrimming(args: Args): Trimming {
-  const reader = new TrimmingReader();
+function readTrimming(args: Args, rules: RuleSet): Trimming {
+  const reader = new TrimmingReader(rules);
   for (let at = 1; at < args.length; ) at += reader.take(args, at) || refuseSyntax();
   return (
     reader.finish() ??
@@ -109,8 +122,8 @@ function runXtrim(store: Store, args: Args): Reply {
   const key = args[0] ?? '';
   const stream = store.read(key, Stream);
   if (!stream) return integerReply(0);
-  const trimming = readTrimming(args);
   const { rules } = store.owner;
+  const trimming = readTrimming(args, rules);
   // Most calls remove nothing, and `update` would copy the stream for a script.
   if (trimmedMax(stream, trimming, rules) === 0) return integerReply(0);
   return integerReply(store.update(key, Stream, (changed) => trim(changed, trimming, rules)));
@@ -118,15 +131,15 @@ function runXtrim(store: Store, args: Args): Reply {
 
 function runXdel(store: Store, [key = '', ...words]: Args): Reply {
   if (!store.read(key, Stream)) return integerReply(0);
-  const ids = words.map((word) => readId(word));
+  const ids = words.map((word) => readId(word, store.owner.rules));
   return integerReply(
     store.update(key, Stream, (stream) => ids.filter((id) => stream.delete(id)).length),
   );
 }
 
 function runRange(store: Store, [key = '', start, end, ...words]: Args, isReverse: boolean): Reply {
-  const from = readRangeStart(isReverse ? end : start);
-  const to = readRangeEnd(isReverse ? start : end);
+  const from = readRangeStart(isReverse ? end : start, store.owner.rules);
+  const to = readRangeEnd(isReverse ? start : end, store.owner.rules);
   const { count = Number.POSITIVE_INFINITY } = readOptions(words, {
     count: (next) => Math.max(0, numberOf(next())),
   });
@@ -153,15 +166,15 @@ function rangeCommand(name: string, isReverse: boolean): CommandSpec {
   };
 }
 
-function readSetId([, id, ...words]: Args) {
-  const given = { lastId: readId(id), addedCount: null as bigint | null, deletedIdMax: 0n };
+function readSetId([, id, ...words]: Args, rules: RuleSet) {
+  const given = { lastId: readId(id, rules), addedCount: null as bigint | null, deletedIdMax: 0n };
   readOptions(words, {
     entriesadded: (next) => {
       given.addedCount = integerOf(next());
       if (given.addedCount < 0n) refuseCommand('ERR entries_added must be positive');
     },
     maxdeletedid: (next) => {
-      given.deletedIdMax = readId(next());
+      given.deletedIdMax = readId(next(), rules);
       if (given.lastId < given.deletedIdMax)
         refuseCommand(
           'ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id',
@@ -172,7 +185,7 @@ function readSetId([, id, ...words]: Args) {
 }
 
 function runXsetId(store: Store, args: Args): Reply {
-  const { lastId, addedCount, deletedIdMax } = readSetId(args);
+  const { lastId, addedCount, deletedIdMax } = readSetId(args, store.owner.rules);
   const [key = ''] = args;
   const stream = store.read(key, Stream) ?? refuseCommand('ERR no such key');
   if (lastId < stream.deletedIdMax && store.owner.rules.followsStreamsOf72)

@@ -22,8 +22,13 @@ export interface Trimming {
 
 /** Parses MAXLEN, MINID and LIMIT, which may be mixed with other options. */
 export class TrimmingReader {
+  readonly #rules: RuleSet;
   #trimming: Omit<Trimming, 'limit'> | null = null;
   #limit: number | null = null;
+
+  constructor(rules: RuleSet) {
+    this.#rules = rules;
+  }
 
   /** Parses MAXLEN, MINID or LIMIT at `words[at]`. Returns the number of words consumed, or 0 for any other word. */
   take(words: Args, at: number): number {
@@ -44,7 +49,7 @@ export class TrimmingReader {
     const bound = hasSign ? words[at + 2] : next;
     this.#trimming = {
       kind: word,
-      bound: word === 'maxlen' ? lengthOf(bound) : readId(bound),
+      bound: word === 'maxlen' ? lengthOf(bound) : readId(bound, this.#rules),
       isApproximate: hasSign && next === '~',
     };
     return hasSign ? 3 : 2;

@@ -41,9 +41,11 @@ function checkDecrement([, delta]: Args): Reply | null {
 }
 
 function runIncrByFloat(store: Store, [key = '', delta = '']: Args): Reply {
-  const [before, change] = [parseLongDouble(store.get(key) ?? '0'), parseLongDouble(delta)];
+  const { rules } = store.owner;
+  const before = parseLongDouble(store.get(key) ?? '0', rules);
+  const change = parseLongDouble(delta, rules);
   if (before === null || change === null) return notAFloat;
-  const sum = addLongDoubles(before, change);
+  const sum = addLongDoubles(before, change, rules);
   if (sum === null) return notFinite;
   const after = formatLongDouble(sum);
   store.set(key, after, store.deadlineMs(key));

@@ -8,12 +8,13 @@ import {
   integerReply,
   type Reply,
 } from '../../../base/index.js';
-import { type Args, notAnInteger, readOptions } from '../../arguments/arguments.js';
+import { type Args, notAnInteger, numberOf, readOptions } from '../../arguments/arguments.js';
 import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
 import { bytesPerVisit, sizeOf } from '../../costs/element-estimates.js';
 import { readTexts } from '../../costs/size-estimates.js';
 import { limitReply, refuseCommand } from '../../replies/refusal.js';
 import { fieldsReply } from '../../replies/reply-forms.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { textOf } from '../../values/chunked-string.js';
 
@@ -39,14 +40,16 @@ interface Match {
   readonly b: readonly [first: number, last: number];
 }
 
-function readLcs(words: Args) {
+function readLcs(words: Args, rules: RuleSet) {
   const options = readOptions(words, {
     len: true,
     idx: true,
     withmatchlen: true,
     minmatchlen: (next) => {
       const digits = next();
-      return /^-?[0-9]{1,15}$/.test(digits) ? Number(digits) : refuseCommand(notAnInteger);
+      // Redis refuses leading zeros here, but programs written for earlier releases may send them.
+      if (/^-?[0-9]{1,15}$/.test(digits)) return Number(digits);
+      return rules.readsNumbersAsC ? numberOf(digits) : refuseCommand(notAnInteger);
     },
   });
   if (options.len && options.idx)
@@ -120,7 +123,7 @@ export const lcsCommand: CommandSpec = {
     scriptSteps: (_store, _args, usualSteps) => usualSteps ** 2,
   },
   run: (store, [one = '', other = '', ...words]) => {
-    const options = readLcs(words);
+    const options = readLcs(words, store.owner.rules);
     const [a, b] = [textOf(store.value(one) ?? ''), textOf(store.value(other) ?? '')];
     if (a === undefined || b === undefined) return notStrings;
     if ((a.length + 1) * (b.length + 1) > cellsMax) return tooLong;

@@ -131,9 +131,9 @@ export function behalfCommands(find: FindCommand): readonly CommandSpec[] {
         return spec?.kind === kind && (spec.runsScript?.(args) ?? false);
       },
       cost: { elements: null, multiplies: kind === 'write' },
-      check: (args) => {
+      check: (args, rules) => {
         const command = decode(args);
-        return command ? (command.spec.check?.(command.args) ?? null) : malformed;
+        return command ? (command.spec.check?.(command.args, rules) ?? null) : malformed;
       },
       run: (store, args, nowMs) => runOnBehalf(store, args[0] ?? '', decode(args), nowMs),
     };
