@@ -48,7 +48,11 @@ const cluster: readonly Row[] = [
     time(requestTimeoutMs),
     'A write is answered `UNCERTAIN`, a read `not leader`.',
   ],
-  ['Wait for a leader on the primary port', time(limits.primaryWaitMsMax), closed],
+  [
+    'Wait for a leader on the primary port',
+    time(limits.primaryWaitMsMax),
+    `${closed} With \`keepConnections\`, it goes to a paused leader instead.`,
+  ],
   ['Uncommitted entries on the leader', bytes(uncommittedBytesMax), 'Writes are answered `BUSY`.'],
   [
     'Wait for a membership change or a transfer',

@@ -6,7 +6,7 @@
 
 import type {
   Answers,
-  KeptConnections,
+  ConnectionMarks,
   NodeId,
   Order,
   Question,
@@ -36,7 +36,7 @@ export interface ClusterEngine {
   /** Only an engine that stops the nodes that have left the cluster has this. */
   readonly departures?: Departures;
   /** Where the primary port notes the connections that it keeps, if the nodes need to know. */
-  readonly keptConnections?: KeptConnections | undefined;
+  readonly connectionMarks?: ConnectionMarks | undefined;
   /** Waits until `board` reflects all earlier `carryOut` calls. Engines that update it at once omit this method. */
   settle?(): Promise<void>;
   /** Waits until `board` shows a node's state as of this call or later. Only engines that poll need it. */
@@ -47,7 +47,7 @@ export interface ClusterEngine {
   onLines?(node: NodeId, listener: (lines: readonly string[]) => void): () => void;
   /** See `LocalCluster.restoreDefaultUser`. Only an engine that owns its nodes has this. */
   restoreDefaultUser?(): Promise<boolean>;
-  /** Waits until the nodes have run the commands that they hold. An engine whose nodes hold none omits this. */
+  /** Waits until the nodes have run the commands that they hold. Only an engine that owns its nodes has this. */
   drainClients?(): Promise<void>;
   /** Advances the stopped clock by at most `ms`. Omitted if the engine cannot stop time. */
   passTime?(ms: number): Promise<void>;

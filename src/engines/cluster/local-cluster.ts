@@ -97,7 +97,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
       cluster = new LocalCluster(await engineStarts[plan.engine](plan, all));
       cluster.#plan = plan;
       cluster.#primaryPort = primaryPort;
-      await primaryPort?.open(cluster.board, plan, cluster.#engine.keptConnections);
+      await primaryPort?.open(cluster.board, plan, cluster.#engine.connectionMarks);
       return cluster;
     } catch (error) {
       await (cluster?.close({ force: true }) ?? primaryPort?.close());

@@ -10,9 +10,9 @@ import {
   ClusterCounters,
   type ClusterPlan,
   ClusterRows,
+  ConnectionMarks,
   diskEvent,
   faultyLinksWith,
-  KeptConnections,
   Ledger,
   type LifeState,
   leaderOf,
@@ -83,7 +83,7 @@ class Supervisor implements ClusterEngine {
   readonly dataDir: string;
   readonly isTemporary: boolean;
   readonly departures = new Departures();
-  readonly keptConnections: KeptConnections | undefined;
+  readonly connectionMarks: ConnectionMarks | undefined;
   readonly #plan: ClusterPlan;
   readonly #folder: ClusterFolder;
   readonly #pool: NodePool;
@@ -103,7 +103,7 @@ class Supervisor implements ClusterEngine {
 
   constructor(plan: ClusterPlan, folder: ClusterFolder, threads: Threads) {
     this.#plan = plan;
-    if (plan.keepConnections) this.keptConnections = new KeptConnections();
+    if (plan.keepConnections) this.connectionMarks = new ConnectionMarks();
     this.#folder = folder;
     this.dataDir = folder.path;
     this.isTemporary = folder.isTemporary;
@@ -160,7 +160,7 @@ class Supervisor implements ClusterEngine {
     const settings = {
       ...toNodeSettings(this.#plan, clusterId, view),
       joinsClusterWithUsers,
-      keptConnectionsMemory: this.keptConnections?.memory,
+      connectionMarksMemory: this.connectionMarks?.memory,
     };
     const resources = {
       pool: this.#pool.threads,

@@ -44,13 +44,11 @@ export async function forceFailover(target: RedisHost, context: FailoverContext)
   if (isMaster(target.id)) return;
   try {
     await until(() => setPriority(target, priorities.best));
-    // Sentinel passes over a replica that it has not heard from lately. It is then asked again, in the new epoch.
-    let askedIn: number | null = null;
+    // Sentinel passes over a replica that it has not heard from lately, and then promotes another one or gives up. So keep
+    // asking. It refuses while its failover is in progress, and afterwards no longer lists the target as a replica.
     await until(async () => {
-      if (isMaster(target.id)) return true;
-      const epoch = Math.max(...hosts.map(({ id }) => termOf(id)));
-      if (epoch !== askedIn && (await startFailover(target, masterName))) askedIn = epoch;
-      return false;
+      if (!isMaster(target.id)) await startFailover(target, masterName);
+      return isMaster(target.id);
     });
     await until(() => reached().every(({ id }) => isMaster(id) === (id === target.id)));
   } finally {
@@ -75,8 +73,8 @@ async function setPriority(host: RedisHost, priority: string): Promise<boolean> 
   return (await host.ask('server', commands)) !== null;
 }
 
-/** Sends SENTINEL FAILOVER. False if Sentinel does not yet prefer `target`, or is busy with another failover. */
-async function startFailover(target: RedisHost, name: string): Promise<boolean> {
+/** Sends SENTINEL FAILOVER, unless Sentinel does not yet prefer `target`. */
+async function startFailover(target: RedisHost, name: string): Promise<void> {
   const [replicas] = (await target.ask('sentinel', [['SENTINEL', 'REPLICAS', name]])) ?? [];
   const seen = itemsIn(replicas).map(fieldsIn);
   const best = seen.filter((fields) => stringIn(fields.get('slave-priority')) === priorities.best);
@@ -85,9 +83,7 @@ async function startFailover(target: RedisHost, name: string): Promise<boolean> 
     stringIn(best[0]?.get('port')) === String(target.member.port) &&
     stringIn(best[0]?.get('flags')) === 'slave' &&
     stringIn(best[0]?.get('master-link-status')) === 'ok';
-  if (!isChosen) return false;
-  const [reply] = (await target.ask('sentinel', [['SENTINEL', 'FAILOVER', name]])) ?? [];
-  return reply?.type === 'simple';
+  if (isChosen) await target.ask('sentinel', [['SENTINEL', 'FAILOVER', name]]);
 }
 
 function lateError(id: NodeId): LetoError {

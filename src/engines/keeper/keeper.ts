@@ -10,6 +10,7 @@ import type {
   NodeId,
 } from '../../core/control/index.js';
 import { type Part, sentinelConfig, serverConfig } from './config-files.js';
+import { drainClients } from './drain-clients.js';
 import { forceFailover } from './forced-failover.js';
 import { scanKeys } from './key-search.js';
 import { describeLogLine } from './log-events.js';
@@ -55,6 +56,8 @@ export class Keeper {
         return this.#host(order.id).refresh();
       case 'restoreDefaultUser':
         return this.#host(order.id).restoreDefaultUser();
+      case 'drainClients':
+        return drainClients(this.#host(order.id));
       case 'links':
         return this.#network.setLinks(order.links);
       case 'close':

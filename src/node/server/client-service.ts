@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import {
   type Address,
   type ClusterClock,
-  KeptConnections,
+  ConnectionMarks,
   memoryBudget,
   type NodeSettings,
 } from '../../core/control/index.js';
@@ -146,12 +146,12 @@ export class ClientService implements NodeContext, ConnectionHandlers {
    */
   leadershipLost(): void {
     this.waitingClients.tryAll();
-    const { id, keptConnectionsMemory } = this.settings;
-    const kept = keptConnectionsMemory && new KeptConnections(keptConnectionsMemory);
+    const { id, connectionMarksMemory } = this.settings;
+    const marks = connectionMarksMemory && new ConnectionMarks(connectionMarksMemory);
     setImmediate(() => {
       for (const connection of this.connections) {
         const { followerMode, port } = connection.client;
-        if (followerMode !== 'readonly' || isSentinelClient(connection) || kept?.has(id, port))
+        if (followerMode !== 'readonly' || isSentinelClient(connection) || marks?.has(id, port))
           continue;
         connection.closeSoon();
         connection.proceed();

@@ -8,7 +8,7 @@ const successorIn = (change: Partial<ClusterView>) =>
   resolveTarget({ ...clusterView(), ...change }, { type: 'transfer', target: 'any' });
 const withSecond = (second = nodeView('n2')) => [reporting('n1', {}), second, nodeView('n3')];
 
-test('a transfer to any node passes over a follower that is down, cut off, behind, a learner or has a bad disk', () => {
+test('a transfer to any node passes over a follower that is down, cut off, behind, a learner or has a bad link or disk', () => {
   assert.deepEqual(successorIn({}), ['n2']);
   const changes: Partial<ClusterView>[] = [
     { nodes: withSecond(nodeView('n2', { state: 'dead' })) },
@@ -16,6 +16,7 @@ test('a transfer to any node passes over a follower that is down, cut off, behin
     { nodes: withSecond(reporting('n2', { lastLogIndex: 3 })) },
     { nodes: withSecond().with(0, reporting('n1', { voters: ['n1', 'n3'] })) },
     { links: [cutLink(n1, n2)] },
+    { links: [{ ...cutLink(n2, n1), cut: false, drop: 1 }] },
     {
       faults: {
         ...clusterView().faults,

@@ -98,6 +98,18 @@ test('a new connection is not closed while all nodes are paused, but goes to the
   await waiting.check(['ping', '+PONG']);
 });
 
+test('the port that the options of client() name follows the leader, and refuses connections in an outage', async (t) => {
+  const cluster = await start(t);
+  const port = cluster.client({ lazyConnect: true }).options.port ?? 0;
+  const client = await TestClient.connect(t, port);
+  await client.ask('ping');
+  await Promise.all([once(client.socket, 'close'), cluster.transfer()]);
+  await cluster.kill('all');
+  await assert.rejects(TestClient.connect(t, port), { code: 'ECONNREFUSED' });
+  await cluster.reset();
+  await (await TestClient.connect(t, port)).check(['incr visits', 1]);
+});
+
 test('each transfer without a target changes the leader', async (t) => {
   const cluster = await start(t);
   let leader = (await cluster.leader()).id;

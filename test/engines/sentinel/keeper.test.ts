@@ -138,8 +138,8 @@ class FakeServers {
   readonly ports = new Map<string, number>();
   readonly children = new Map<string, EventEmitter & { stdout: PassThrough }>();
   isLocked = false;
-  /** The replica that the next failover promotes, whichever Sentinel is asked. */
-  nextMaster: NodeId | null = null;
+  /** The masters that the next failovers end with, whichever Sentinel is asked. */
+  readonly nextMasters: NodeId[] = [];
   #master = n1;
   #epoch = 1;
 
@@ -163,7 +163,7 @@ class FakeServers {
     const info = `${id === this.#master ? 'role:master' : replica} master_repl_offset:50 db0:keys=2 db10:keys=30 `;
     if (/^(ACL|CONFIG SET|SENTINEL FAILOVER)/.test(line)) this.log.push(`${id} ${line}`);
     if (line === 'SENTINEL FAILOVER main')
-      [this.#master, this.#epoch, this.nextMaster] = [this.nextMaster ?? id, this.#epoch + 1, null];
+      [this.#master, this.#epoch] = [this.nextMasters.shift() ?? id, this.#epoch + 1];
     if (line.startsWith('ACL') && this.isLocked) return new Error('NOPERM');
     const replies: Record<string, unknown> = {
       'INFO replication keyspace': info.replaceAll(' ', '\r\n'),
@@ -173,7 +173,7 @@ class FakeServers {
         {
           port: `${this.ports.get(`${id} server`)}`,
           'slave-priority': '1',
-          flags: 'slave',
+          flags: id === this.#master ? 'master' : 'slave',
           'master-link-status': 'ok',
         },
       ],
@@ -288,11 +288,11 @@ test('a transfer prefers its target only for one failover, and needs a target th
   await assert.rejects(transfer(n1), /n1 reaches no majority/);
 });
 
-test('a transfer asks for another failover if Sentinel has promoted the wrong replica', async (t) => {
+test('a transfer asks for another failover if Sentinel gives up, or promotes the wrong replica', async (t) => {
   const { redis, keeper, standings } = await startKeeper(t);
-  redis.nextMaster = n3;
+  redis.nextMasters.push(n1, n3);
   await keeper.carryOut({ type: 'transfer', id: n2 });
-  assert.match(standings().join(), /^follower .*,leader 3 50 32,follower/);
+  assert.match(standings().join(), /^follower .*,leader 4 50 32,follower/);
 });
 
 test('a server is restarted without the rules of its default user only if it refuses to drop them', async (t) => {

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
+import { skip } from '../../engines/sentinel/engine.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { TestClient } from '../../node/server/test-client.js';
@@ -49,6 +50,22 @@ for (const [holder, inject] of Object.entries(faults))
     await client.values(commands.length);
     assert.equal(await cluster.client().dbsize(), 0);
   });
+
+for (const engine of ['raft', 'sentinel'] as const)
+  for (const address of ['url', 'primaryUrl'] as const)
+    test(`on ${engine}, a backlog that fills the sockets behind ${address} does not outlive reset()`, {
+      skip: engine === 'sentinel' && skip,
+    }, async (t) => {
+      const cluster = await endWithTest(t, startCluster({ engine, nodes: 1, primaryPort: 0 }));
+      const client = await TestClient.connect(t, portOf(cluster[address]));
+      await client.ask('ping');
+      await cluster.pause('all');
+      const backlog = Array.from({ length: 10_000 }, (_, at) => `set job:${at} x`);
+      client.send(...backlog);
+      await cluster.reset();
+      await client.values(backlog.length);
+      assert.equal(await cluster.client().dbsize(), 0);
+    });
 
 test('reset() leaves a blocked client waiting, and ends although another never stops sending', async (t) => {
   const cluster = await endWithTest(t, startCluster({ ...steadyTiming, nodes: 1 }));

@@ -51,15 +51,15 @@ export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[]
 /** Returns the follower that is best placed to take over: one without a fault, and then the one with the longest log. */
 function chooseSuccessor(view: ClusterView): NodeId {
   const leader = resolveLeader(view);
-  const hasDiskFault = ({ id }: NodeView) => view.faults.disks.some(({ node }) => node === id);
+  const hasFault = ({ id }: NodeView) =>
+    view.faults.disks.some(({ node }) => node === id) ||
+    view.links.some(({ from, to }) => [from, to].includes(id) && [from, to].includes(leader));
   const logLength = ({ report }: NodeView) => report?.lastLogIndex ?? 0;
   const voters = leaderOf(view)?.report?.voters ?? [];
   const [best] = view.nodes
     .filter(({ id, state }) => id !== leader && state === 'running' && voters.includes(id))
     .filter(({ id }) => !isLinkCut(view, leader, id))
-    .sort(
-      (a, b) => Number(hasDiskFault(a)) - Number(hasDiskFault(b)) || logLength(b) - logLength(a),
-    );
+    .sort((a, b) => Number(hasFault(a)) - Number(hasFault(b)) || logLength(b) - logLength(a));
   if (best) return best.id;
   const problem = `can't transfer: ${leader} reaches no other voter that is running`;
   throw stateError(`${problem}; end the faults, or use more nodes`);

@@ -70,8 +70,8 @@ export interface NodeSettings {
   readonly passwordAlias?: string | null;
   /** @internal True for a new member of a cluster that has ACL users. It admits no client until it knows them. */
   readonly joinsClusterWithUsers?: boolean;
-  /** @internal The memory of `KeptConnections`, if the cluster has the option `keepConnections`. */
-  readonly keptConnectionsMemory?: ArrayBufferLike | undefined;
+  /** @internal The memory of `ConnectionMarks`, if the cluster has the option `keepConnections`. */
+  readonly connectionMarksMemory?: ArrayBufferLike | undefined;
   /** Hides the values of Redis keys wherever log entries or keys are displayed. */
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */

@@ -58,9 +58,11 @@ export function connectToLeader(
 ): Socket {
   const plain = connectToNode(board.view, leader, takesShortcut);
   const socket = wrap(plain);
-  const isTcp = !(takesShortcut && shortcutTo(board.view, leader));
+  // Only a connected TCP socket has a remote port, and can be reset.
   const reset = () =>
-    !isTcp || plain.connecting || plain.destroyed ? socket.destroy() : plain.resetAndDestroy();
+    plain.connecting || plain.destroyed || !plain.remotePort
+      ? socket.destroy()
+      : plain.resetAndDestroy();
   let timer: NodeJS.Timeout | undefined;
   const stop = board.onChange(() => {
     if (timer || !isReplaced(board.view, leader)) return;

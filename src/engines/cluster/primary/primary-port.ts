@@ -7,8 +7,8 @@ import { Worker } from 'node:worker_threads';
 import { assertPresent, badOption, fromErrorData, LetoError } from '../../../core/base/index.js';
 import {
   type ClusterPlan,
+  type ConnectionMarks,
   isSupported,
-  type KeptConnections,
   type NodeView,
   usualMasterName,
 } from '../../../core/control/index.js';
@@ -47,7 +47,7 @@ export class PrimaryPort {
   }
 
   /** Listens, and shows the port in the view. @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION */
-  async open(board: Board, plan: ClusterPlan, kept?: KeptConnections): Promise<void> {
+  async open(board: Board, plan: ClusterPlan, marks?: ConnectionMarks): Promise<void> {
     const { primaryPort, masterName, keepConnections } = plan;
     const port = assertPresent(primaryPort, 'only a cluster with a primary port has a relay');
     const { view, rowsMemory: rows } = board;
@@ -60,7 +60,7 @@ export class PrimaryPort {
         'the path of the temporary folder is too long for --keep-connections on real Redis; set TMPDIR to a shorter one',
       );
     const order = { port, view, rows, masterName: masterName ?? usualMasterName, keepConnections };
-    const answer = await this.#order({ type: 'open', ...order, kept: kept?.memory });
+    const answer = await this.#order({ type: 'open', ...order, marks: marks?.memory });
     const opened = assertPresent(answer.opened, 'the relay says where it listens');
     this.faultAddress = opened.faults;
     this.followingPort = opened.followingPort;

@@ -13,8 +13,8 @@ export type RelayOrder =
       readonly rows: RowsMemory;
       readonly masterName: string;
       readonly keepConnections: boolean;
-      /** The memory of `KeptConnections`, if the nodes have one. */
-      readonly kept: SharedMemory | undefined;
+      /** The memory of `ConnectionMarks`, if the nodes have one. */
+      readonly marks: SharedMemory | undefined;
     }
   /** Answered once the port accepts or refuses connections, as the states of these nodes demand. */
   | { readonly type: 'nodes'; readonly nodes: readonly NodeView[] }

@@ -12,9 +12,9 @@ import { listen } from '../../../node/platform/index.js';
 import { loopback } from '../threads/node-settings.js';
 import type { Board } from '../watch/board.js';
 import { askSentinels } from './ask-sentinels.js';
-import type { LastingConnections } from './lasting-connections.js';
+import type { KeptConnections } from './kept-connections.js';
 import { connectToLeader, delay } from './leader-connection.js';
-import { afterNextPoll, relayConnection } from './relayed-connection.js';
+import { relayConnection, untilPassedOn } from './relayed-connection.js';
 import type { ReplyLoss } from './reply-loss.js';
 import { EncryptedTap, RespTap } from './taps.js';
 
@@ -32,51 +32,46 @@ export class RelayServer {
   readonly #board: Board;
   readonly #loss: ReplyLoss;
   readonly #masterName: string;
-  #port = 0;
+  /** The port of each server, which it takes again after an outage. */
+  readonly #ports = new Map<Server, number>();
   /** All waiting clients share one question to the Sentinels. */
   #sentinelsAnswer: Promise<NodeView | null> | null = null;
   readonly #server: Server;
-  readonly #lasting: LastingConnections | null;
+  readonly #kept: KeptConnections | null;
   /** One promise for each client that waits for a leader. */
   readonly #dials = new Set<Promise<unknown>>();
+  /** For each client, its connection to a node. */
+  readonly #relayed = new Map<Socket, Socket>();
 
-  /** `board` is this thread's copy of the cluster's view. `lasting` is null without the option `keepConnections`. */
-  constructor(
-    board: Board,
-    loss: ReplyLoss,
-    masterName: string,
-    lasting: LastingConnections | null,
-  ) {
+  /** `board` is this thread's copy of the cluster's view. `kept` is null without the option `keepConnections`. */
+  constructor(board: Board, loss: ReplyLoss, masterName: string, kept: KeptConnections | null) {
     this.#board = board;
     this.#loss = loss;
     this.#masterName = masterName;
-    this.#lasting = lasting;
+    this.#kept = kept;
     this.#server = this.#createServer((node) =>
-      lasting ? lasting.connect(node) : connectToLeader(board, node, { takesShortcut: true }),
+      kept ? kept.connect(node) : connectToLeader(board, node, { takesShortcut: true }),
     );
     setInterval(() => board.refreshRows(), refreshIntervalMs);
   }
 
   /** Listens, and returns the port. @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION */
-  async open(port: number): Promise<number> {
-    this.#server.removeAllListeners('error');
-    this.#port = await listen(this.#server, { host: loopback, port, flag: '--primary-port' });
-    return this.#port;
+  open(port: number): Promise<number> {
+    return this.#listen(this.#server, port);
   }
 
   /** Opens a second port, whose connections close when the leader changes. Returns null if the first one's do. */
   async openFollowingPort(): Promise<number | null> {
-    if (!this.#lasting) return null;
+    if (!this.#kept) return null;
     const server = this.#createServer((node) => connectToLeader(this.#board, node, {}));
-    return listen(server, { host: loopback, port: 0, flag: '--primary-port' });
+    return this.#listen(server, 0);
   }
 
   /** Passes on what waiting clients have sent, and closes the connections that were left on a former leader. */
   async drain(): Promise<void> {
     this.#board.refreshRows();
-    await Promise.all([...this.#dials, this.#lasting?.closeLeftBehind()]);
-    // A client's bytes are read in one poll, and relayed after the next.
-    await new Promise<void>(afterNextPoll).then(() => new Promise<void>(afterNextPoll));
+    await Promise.all([...this.#dials, this.#kept?.closeLeftBehind()]);
+    await Promise.all([...this.#relayed].map(([client, leader]) => untilPassedOn(client, leader)));
   }
 
   /** @throws {LetoError} LETO_PORT_TAKEN if another program took the port during an outage */
@@ -90,9 +85,18 @@ export class RelayServer {
       board.change(id, { ...facts, report: null });
       if (report) board.report(id, report);
     }
-    if (this.#isAnyNodeUp() === this.#server.listening) return;
-    if (this.#server.listening) this.#server.close();
-    else await this.open(this.#port);
+    for (const [server, port] of this.#ports) {
+      if (this.#isAnyNodeUp() === server.listening) continue;
+      if (server.listening) server.close();
+      else await this.#listen(server, port);
+    }
+  }
+
+  async #listen(server: Server, wanted: number): Promise<number> {
+    server.removeAllListeners('error');
+    const port = await listen(server, { host: loopback, port: wanted, flag: '--primary-port' });
+    this.#ports.set(server, port);
+    return port;
   }
 
   /** A paused node counts, because a Redis that is frozen still accepts connections. */
@@ -114,6 +118,10 @@ export class RelayServer {
     const leader = await dial;
     this.#dials.delete(dial);
     if (!leader) return void client.destroy();
+    this.#relayed.set(
+      client,
+      leader.once('close', () => this.#relayed.delete(client)),
+    );
     const isEncrypted = this.#board.view.nodes.some(({ tls }) => tls);
     relayConnection(client, leader, new (isEncrypted ? EncryptedTap : RespTap)(this.#loss));
   }
@@ -127,7 +135,7 @@ export class RelayServer {
       await delay(redialMs);
     }
     // A name in DNS would still lead to the frozen Redis, so the client must find out by itself that it hangs.
-    const frozen = this.#lasting && pausedLeaderOf(this.#board.view);
+    const frozen = this.#kept && pausedLeaderOf(this.#board.view);
     return frozen && untilConnected(connect(frozen));
   }
 

@@ -2,10 +2,10 @@
 
 import { parentPort } from 'node:worker_threads';
 import { assertPresent, toErrorData } from '../../../core/base/index.js';
-import { ClusterRows, KeptConnections } from '../../../core/control/index.js';
+import { ClusterRows, ConnectionMarks } from '../../../core/control/index.js';
 import { Board } from '../watch/board.js';
 import { serveFaults } from './fault-socket.js';
-import { LastingConnections } from './lasting-connections.js';
+import { KeptConnections } from './kept-connections.js';
 import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.js';
 import { RelayServer } from './relay-server.js';
 import { ReplyLoss } from './reply-loss.js';
@@ -22,9 +22,9 @@ async function carryOut(order: RelayOrder): Promise<Pick<FromRelay, 'opened'>> {
   }
   const loss = new ReplyLoss();
   const board = new Board(order.view, undefined, new ClusterRows(order.rows));
-  const kept = order.kept ? new KeptConnections(order.kept) : null;
-  const lasting = order.keepConnections ? new LastingConnections(board, kept) : null;
-  server = new RelayServer(board, loss, order.masterName, lasting);
+  const marks = order.marks ? new ConnectionMarks(order.marks) : null;
+  const kept = order.keepConnections ? new KeptConnections(board, marks) : null;
+  server = new RelayServer(board, loss, order.masterName, kept);
   const port = await server.open(order.port);
   const followingPort = await server.openFollowingPort();
   return { opened: { port, followingPort, faults: await serveFaults(loss) } };

@@ -9,6 +9,22 @@ const stepMs = 25;
 /** A client that sends fewer bytes in a step is sending unrelated commands, which should not be repeated. */
 const pipelineBytesMin = 16 * 1024;
 
+/** Resolves once all that a client has sent has been passed on, unless the client keeps sending for `drainMsMax`. */
+export async function untilPassedOn(client: Socket, leader: Socket): Promise<void> {
+  const deadlineMs = performance.now() + drainMsMax;
+  let isSending = true;
+  while (leader.writable && isSending && performance.now() < deadlineMs) {
+    const before = leader.bytesWritten;
+    // A client's bytes are read in one poll, and relayed after the next.
+    await delay(1);
+    await new Promise<void>(afterNextPoll);
+    isSending =
+      leader.bytesWritten - before >= pipelineBytesMin ||
+      leader.writableLength > 0 ||
+      client.readableLength > 0;
+  }
+}
+
 export function relayConnection(client: Socket, leader: Socket, tap: Tap): void {
   const { remotePort } = client;
   let isFinishing = false;
@@ -65,6 +81,6 @@ async function finishPipeline(client: Socket, leader: Socket, tap: Tap): Promise
  * Runs `task` once the event loop has read what is waiting on all sockets. A test arms a fault and at once sends a
  * command, over two sockets, and the fault must be known first.
  */
-export function afterNextPoll(task: () => void): void {
+function afterNextPoll(task: () => void): void {
   setImmediate(() => setImmediate(task));
 }

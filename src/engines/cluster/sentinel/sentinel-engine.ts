@@ -162,6 +162,12 @@ class SentinelEngine implements ClusterEngine {
     return true;
   }
 
+  async drainClients(): Promise<void> {
+    await allDone(
+      this.board.view.nodes.map(({ id }) => this.#keeper.order({ type: 'drainClients', id })),
+    );
+  }
+
   refresh(id: NodeId): Promise<unknown> {
     // This fails only if the keeper has ended, and then the view shows every node as dead.
     return this.#keeper.order({ type: 'refresh', id }).catch(() => {});

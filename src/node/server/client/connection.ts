@@ -205,6 +205,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
 
   /** Closes the connection immediately, dropping the pending replies and freeing their memory. */
   closeNow(): void {
+    // Drop the requests that are still queued.
     this.closeSoon();
     this.socket.destroy();
     this.#recordMemory(0);
@@ -293,6 +294,10 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     yield this.#input.mark();
     yield this.#requests.mark();
     yield this.#answers.mark();
+  }
+
+  get receivedBytes(): number {
+    return this.#input.addedBytes;
   }
 
   /** True if no write of this client can run until it, or another client, does something. */

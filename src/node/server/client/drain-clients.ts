@@ -7,24 +7,36 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from './connection.js';
 
 const pollMs = 1;
-/** How long to wait for a full socket to be read. A client that keeps it full cannot be told from one with a backlog. */
+/** A socket that has yielded this much may hold more. Node reads at most that much at a time. */
+const fullReadBytes = 64 * 1024;
+/** How long to go on reading a full socket. A client that keeps it full cannot be told from one with a backlog. */
 const fullSocketMsMax = 5000;
 /** How long to wait for each queue of a connection. With its default timeout, a reset gives up before that. */
 const queueMsMax = 60_000;
 
 /** Resolves once the commands received so far are answered. It does not wait for a blocked one, such as BLPOP. */
 export async function drainClients(connections: ReadonlySet<Connection>): Promise<void> {
-  // Let the event loop read what is waiting in the sockets.
+  // Let the event loop accept the connections that are waiting.
   await sleep(pollMs);
   await Promise.all([...connections].map(drain));
 }
 
 async function drain(connection: Connection): Promise<void> {
-  const until = async (isDone: () => boolean, msMax: number) => {
-    const deadlineMs = performance.now() + msMax;
-    while (!isDone() && !connection.isStalled && performance.now() < deadlineMs)
+  const deadlineMs = performance.now() + fullSocketMsMax;
+  let before: number;
+  do {
+    before = connection.receivedBytes;
+    await drainQueues(connection);
+    await sleep(pollMs);
+  } while (connection.receivedBytes - before >= fullReadBytes && performance.now() < deadlineMs);
+  // The socket is empty now, but its last bytes have only just been read.
+  await drainQueues(connection);
+}
+
+async function drainQueues(connection: Connection): Promise<void> {
+  for (const isDrained of connection.backlog()) {
+    const deadlineMs = performance.now() + queueMsMax;
+    while (!isDrained() && !connection.isStalled && performance.now() < deadlineMs)
       await sleep(pollMs);
-  };
-  await until(() => !connection.socket.isPaused(), fullSocketMsMax);
-  for (const isDrained of connection.backlog()) await until(isDrained, queueMsMax);
+  }
 }

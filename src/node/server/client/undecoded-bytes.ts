@@ -30,6 +30,11 @@ export class UndecodedBytes {
     return this.#chunks.length === 0;
   }
 
+  /** How many bytes have ever been added. */
+  get addedBytes(): number {
+    return this.#addedBytes;
+  }
+
   add(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;

@@ -2,7 +2,7 @@
 
 import type { Socket } from 'node:net';
 import {
-  type KeptConnections,
+  type ConnectionMarks,
   leaderOf,
   type NodeId,
   type NodeView,
@@ -10,15 +10,15 @@ import {
 import type { Board } from '../watch/board.js';
 import { connectToNode, delay, drainMsMax } from './leader-connection.js';
 
-export class LastingConnections {
+export class KeptConnections {
   readonly #board: Board;
-  readonly #kept: KeptConnections | null;
+  readonly #marks: ConnectionMarks | null;
   readonly #nodes = new Map<Socket, NodeId>();
 
-  /** `kept` is null for real Redis. There, Sentinel's CLIENT KILL spares the connections that take the shortcut. */
-  constructor(board: Board, kept: KeptConnections | null) {
+  /** `marks` is null for real Redis. There, Sentinel's CLIENT KILL spares the connections that take the shortcut. */
+  constructor(board: Board, marks: ConnectionMarks | null) {
     this.#board = board;
-    this.#kept = kept;
+    this.#marks = marks;
   }
 
   connect(node: NodeView): Socket {
@@ -26,8 +26,8 @@ export class LastingConnections {
     this.#nodes.set(socket, node.id);
     socket.once('connect', () => {
       const { localPort = 0 } = socket;
-      this.#kept?.add(node.id, localPort);
-      socket.once('close', () => this.#kept?.delete(node.id, localPort));
+      this.#marks?.add(node.id, localPort);
+      socket.once('close', () => this.#marks?.delete(node.id, localPort));
     });
     return socket.once('close', () => this.#nodes.delete(socket));
   }

@@ -7,7 +7,7 @@ import { newSharedMemory, type SharedMemory } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import { portMax } from '../setup/address.js';
 
-export class KeptConnections {
+export class ConnectionMarks {
   readonly memory: SharedMemory;
   /** For each port from which a connection may come, one bit for each node. */
   readonly #bits: Uint16Array;
