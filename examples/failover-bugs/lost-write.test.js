@@ -1,16 +1,11 @@
-import { spawnSync } from 'node:child_process';
-import { startCluster } from 'leto-cluster';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import * as versions from './apps/lost-write.js';
+import { hasRedis, startRedis } from './real-redis.js';
 import { start } from './start.js';
 
 // Raft never loses an acknowledged write, so this test needs real Redis.
-const hasRedis = ['redis-server', 'valkey-server'].some((name) => !spawnSync(name, ['-v']).error);
-
 test.runIf(hasRedis)('a confirmed order survives a failover', async () => {
-  const cluster = await startCluster({ preset: 'managed-redis', engine: 'sentinel' });
-  onTestFinished(() => cluster.close());
-  process.env.REDIS_URL = cluster.primaryUrl;
+  const cluster = await startRedis();
   const app = start(versions);
   await app.has('order-1');
 
