@@ -105,7 +105,7 @@ async function checkErrors(): Promise<void> {
   const refusals: readonly (readonly [code: number, says: RegExp, ...args: string[]])[] = [
     [1, /n1 is not paused/, 'resume', 'n1'],
     [3, /there is no node n9; the nodes are n1, n2, n3, n4, n5/, 'pause', 'n9'],
-    [3, /there is no node all/, 'pause', 'all'],
+    [3, /there is no node all/, 'isolate', 'all'],
     [3, /there is no node n9/, 'cut', 'n1', 'n9'],
     [3, /there is no node n9/, 'link', 'n1', 'n9', '--delay', '5'],
     [3, /there is no node n9/, 'isolate', 'n9'],

@@ -126,6 +126,13 @@ const harmless: readonly Difference[] = [
       ],
     }),
   ),
+  ...(['7d4de23', 'eeee35a', 'e392ceda', 'bcf2ca57', '1bd065a7', '79c388d6'] as const).map(
+    (release): Difference => ({
+      release,
+      reason: '`pause` did not take `all`.',
+      edit: ["/there is no node all/, 'pause', 'all'", "/there is no node all/, 'isolate', 'all'"],
+    }),
+  ),
   {
     release: 'e392ceda',
     reason: "The engine `sentinel` refused `failover: 'fast'`, and now ignores it.",

@@ -86,7 +86,6 @@ test('what can not be paused or resumed is refused with a code, and says why', a
   await cluster.kill('n1');
   await assert.rejects(cluster.pause('n1'), refused(/n1 is dead; restart it/));
   await assert.rejects(cluster.resume('n1'), refused(/n1 is not paused/));
-  await assert.rejects(cluster.pause('all'), { code: 'LETO_NO_SUCH_NODE' });
   await assert.rejects(cluster.pause('n9'), { code: 'LETO_NO_SUCH_NODE' });
 });
 
