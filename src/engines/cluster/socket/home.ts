@@ -148,6 +148,8 @@ export function openLog(name: string): number {
   }
 }
 
+const createAttemptsMax = 3;
+
 /** @throws {LetoError} LETO_DATA_UNWRITABLE, or LETO_BAD_OPTION for a name that no folder may have */
 export async function makeClusterHome(name: string): Promise<void> {
   try {
@@ -155,10 +157,15 @@ export async function makeClusterHome(name: string): Promise<void> {
   } catch (error) {
     throw badOption(`${codeOrMessageOf(error)}; choose another --name`);
   }
-  try {
-    await createFolder(clusterHome(name));
-  } catch (error) {
-    throw unusableError(clusterHome(name), 'write to', error);
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      await createFolder(clusterHome(name));
+      return;
+    } catch (error) {
+      // Another cluster may have ended just now, and deleted the home folder because that was empty.
+      if (!isMissing(error) || attempt === createAttemptsMax)
+        throw unusableError(clusterHome(name), 'write to', error);
+    }
   }
 }
 
