@@ -15,7 +15,7 @@ export class KeptConnections {
   readonly #marks: ConnectionMarks | null;
   readonly #nodes = new Map<Socket, NodeId>();
 
-  /** `marks` is null for real Redis. There, Sentinel's CLIENT KILL spares the connections that take the shortcut. */
+  /** `marks` is null for real Redis. There, a failover spares the connections that go straight to a server's Unix socket. */
   constructor(board: Board, marks: ConnectionMarks | null) {
     this.#board = board;
     this.#marks = marks;
