@@ -7,10 +7,12 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
+import { createWorld } from '../../../src/engines/world/index.js';
 import { challengesDocument } from '../../../src/lab/page/index.js';
 import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { LessonDesk } from '../../../src/screens/lesson/index.js';
 import { DocumentServer, pageDocument, WebServer } from '../../../src/screens/web/index.js';
+import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.js';
 import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { FakeCluster } from '../lesson/fake-cluster.js';
@@ -175,8 +177,11 @@ test(
   'the dashboard and its dialogs are legible on a phone and on projectors',
   options,
   async (t) => {
-    const page = await openDocument(t, '#world');
-    await press(page, 'Stop time');
+    // A link fixes the moment. At this one, a reply is still on its way when the write adds two messages.
+    const world = createWorld({ seed: 5 });
+    world.advance(2074);
+    const page = await openDocument(t, toWorldLink(world.recipe));
+    await page.getByRole('button', { name: 'Resume time' }).waitFor();
     const faults = await faultsOnAllScreens(page, 'dashboard');
     await press(page, 'Write once');
     await press(page, 'More');

@@ -358,6 +358,25 @@ test('a drawing of three nodes has room for the full label "AppendEntries #2" on
   }
 });
 
+test('on a small stage, undelivered messages give up their labels before they cover other words', () => {
+  const layout = layoutStage(idsOf(3), { width: 584, height: 259 }, plain);
+  for (let seed = 1; seed <= 5; seed += 1) {
+    for (let atMs = 2000; atMs < 2100; atMs += 10) {
+      const world = createWorld({ seed });
+      world.advance(atMs);
+      world.act({ type: 'speed', factor: 0 });
+      world.request('leader', 'SET x 1');
+      const waiting = world.view.held.filter((event) => event.type === 'message');
+      const spots = [...spotsOf(layout, waiting, new Map()).values()];
+      assert.equal(spots.length, waiting.length);
+      for (const [at, spot] of spots.entries()) {
+        const others = [...spots.slice(at + 1), ...layout.labels.values()];
+        assert.ok(!others.some((box) => boxesMeet(spot, box)), `seed ${seed} at ${atMs} ms`);
+      }
+    }
+  }
+});
+
 test('an undelivered Raft message is drawn clear of the arrow from the client to a node', () => {
   const layout = layoutStage(idsOf(3), { width: 400, height: 500 }, plain);
   const message = toMessageNote(

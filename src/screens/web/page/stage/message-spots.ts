@@ -37,7 +37,13 @@ const markEms = {
   height: 2.3,
 } as const;
 
-/** Returns the positions by message number. Messages that have a position in `before` keep it. */
+/** A message's labels, from the longest to none. */
+const labelLengths = ['label', 'short', 'none'] as const;
+
+/**
+ * Returns the positions by message number. Messages that have a position in `before` keep it, unless their labels
+ * leave no room for another message.
+ */
 export function spotsOf(
   layout: StageLayout,
   waiting: readonly MessageOnHold[],
@@ -47,20 +53,40 @@ export function spotsOf(
   const lines = arrows.flatMap((way) => way.map((to, at) => ({ from: way[at - 1] ?? to, to })));
   const isClear = (spot: Spot) =>
     lines.every((line) => !sharesIn(line, grown(spot, layout.em / 2)));
-  const spots = new Map(
-    [...before].filter(
-      ([kept, spot]) => isClear(spot) && waiting.some(({ number }) => number === kept),
-    ),
+  const kept = [...before].filter(
+    ([known, spot]) => isClear(spot) && waiting.some(({ number }) => number === known),
   );
+  const scene = { layout, waiting, isClear };
+  const first = place(scene, new Map(kept), labelLengths);
+  if (!first.coversWords) return first.spots;
+  const shortened = [1, 2].map((from) => place(scene, new Map(), labelLengths.slice(from)));
+  return (shortened.find(({ coversWords }) => !coversWords) ?? first).spots;
+}
+
+interface Scene {
+  readonly layout: StageLayout;
+  readonly waiting: readonly MessageOnHold[];
+  /** Whether a position is clear of the client's arrows. */
+  readonly isClear: (spot: Spot) => boolean;
+}
+
+/** Adds the missing positions to `spots`. Each message gets the first of `lengths` that fits. */
+function place(
+  { layout, waiting, isClear }: Scene,
+  spots: Map<number, Spot>,
+  lengths: readonly (typeof labelLengths)[number][],
+): { spots: Map<number, Spot>; coversWords: boolean } {
+  let coversWords = false;
   for (const { number, message } of waiting) {
     const lane = laneBetween(layout, message.from, message.to);
     if (spots.has(number) || !lane) continue;
     const { em, places, labels, radius } = layout;
-    const { label, short } = messageWords(message);
+    const texts = { ...messageWords(message), none: '' };
     const points = sideways.flatMap((by) =>
       shares.map((share) => pointOn(shifted(lane, by * em), share)),
     );
-    const tried = [label, short, ''].flatMap((text) => {
+    const tried = lengths.flatMap((length) => {
+      const text = texts[length];
       const words = markEms.labelled + markEms.char * Math.max(text.length, markEms.termChars);
       const mark = Math.max(markEms.bare, markEms.cell * carriedCells(message).length);
       const width = em * (mark + (text === '' ? 0 : words));
@@ -74,11 +100,10 @@ export function spotsOf(
       [...places.values()].every((place) => distanceToBox(place, spot) > radius);
     const clear = tried.filter(isClear);
     // In a crowd, a message may cover an arrow or the edge of a node, but not words.
-    const spot =
-      clear.find(isFree) ??
-      tried.find((one) => one.label === '' && isApart(one)) ??
-      tried.at(-1 - (number % shares.length));
+    const fitting = clear.find(isFree) ?? tried.find((one) => one.label === '' && isApart(one));
+    coversWords ||= !fitting;
+    const spot = fitting ?? tried.at(-1 - (number % shares.length));
     if (spot) spots.set(number, spot);
   }
-  return spots;
+  return { spots, coversWords };
 }
