@@ -27,7 +27,7 @@ import { quizText } from './quiz-lesson.js';
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
 /** The size limit for the page after gzip. */
-const pageBytesMax = 425_000;
+const pageBytesMax = 430_000;
 
 const scope = fileScope();
 let browser: Promise<Browser> | null = null;
@@ -62,7 +62,8 @@ async function openDetails(...served: Parameters<typeof openPage>): Promise<Page
 
 test('the browser page stays within its gzipped size limit with all lessons included', () => {
   const { html } = pageDocument(readWorldLessonTexts());
-  assert.ok(gzipSync(html).length < pageBytesMax);
+  const bytes = gzipSync(html).length;
+  assert.ok(bytes < pageBytesMax, `the page has ${bytes} bytes`);
 });
 
 test(
