@@ -50,7 +50,7 @@ interface PeerNetworkOptions {
   /** The addresses at which the members serve clients, updated here from the peers' handshakes. */
   readonly clientAddresses: ClientAddresses;
   /** The service for Redis clients. It is told of peer messages and lost peers, to track the members' health. */
-  readonly clients: Pick<ClientService, 'health' | 'checkHealth' | 'runLong'>;
+  readonly clients: Pick<ClientService, 'access' | 'health' | 'checkHealth' | 'runLong'>;
   /** Tells whether this node has any Raft state (a term or a log), which it reports in every peer handshake. */
   historyClaim(): HistoryClaim;
   onMessage(message: Exclude<PeerMessage, DigestReport>): void;
@@ -147,6 +147,7 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   // Peers may connect as soon as the port is open, before `listen` has returned.
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
+  const { peers } = options.clients.access;
   const newerPeers = new Set<NodeId>();
   // Old releases cannot exchange state machine hashes. If this node advertises no address, all its peers run in this
   // process, and so are of this release.
@@ -155,7 +156,8 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
     onMessage,
     maybeDefer: (frameBytes, decode) => maybeDefer(options, frameBytes, decode),
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
-    onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
+    onPeerConnected: (peer, addresses, _claim, { ruleSetMax, tokenHash = null }) => {
+      peers.peerConnected(peer, tokenHash);
       links?.handlePeerConnected(peer, addresses);
       if (ruleSetMax > firstRuleSet.number) newerPeers.add(peer);
       else newerPeers.delete(peer);
@@ -168,10 +170,9 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
     },
     onPeerUnreachable: (reason) => telemetry.warn(reason),
   };
-  const tcp = await TcpTransport.listen(
-    toTcpOptions(settings, clientPorts, historyClaim, () => replica.machine.keyspace.rules.number),
-    handlers,
-  );
+  const ruleSet = () => replica.machine.keyspace.rules.number;
+  const tcpOptions = toTcpOptions(settings, clientPorts, historyClaim, ruleSet);
+  const tcp = await TcpTransport.listen({ ...tcpOptions, tokenHash: peers.tokenHash }, handlers);
   links = new MemberLinks(settings.id, tcp, clientAddresses);
   transport = withFaults(options, tcp);
   const stopChecking = checkReach(options, links);

@@ -13,7 +13,7 @@ import {
   wrongArity,
 } from '../../core/kv/index.js';
 import type { RawRequest } from '../resp/index.js';
-import { changedSinceMulti, notAuthenticated } from './access/access-control.js';
+import { changedSinceMulti, loginNameIn, notAuthenticated } from './access/access-control.js';
 import { noDatabaseReply } from './client/client-state.js';
 import type { Connection } from './client/connection.js';
 import { type PendingCommand, PendingReply } from './client/pending-command.js';
@@ -186,19 +186,22 @@ function queue(
 
 /**
  * Replies with an error, and blocks whatever depends on the rejected command: the rest of its transaction, the commands
- * after a rejected MULTI or RAFT SESSION, and the EXEC after a rejected WATCH.
+ * after a rejected SELECT, login, MULTI or RAFT SESSION, and the EXEC after a rejected WATCH.
  */
 function refuse(
   node: NodeContext,
   connection: Connection,
-  [word = '', subcommand = '']: RawRequest,
+  request: RawRequest,
   refusal: Reply,
 ): void {
+  const [word = '', subcommand = ''] = request;
   const { client } = connection;
   const name = findCommand(word)?.name ?? findServerCommand(word)?.name ?? null;
   const reply = name === 'exec' ? discarded(refusal) : refusal;
   node.statistics.commands.refused(name, reply);
-  client.transaction?.abort();
+  if (client.transaction) client.transaction.abort();
+  else if (name === 'select') client.database = null;
+  else if (loginNameIn(request) !== null) client.isAuthenticated = false;
   if (name === 'watch') client.watch.isRefused = true;
   if (name === 'multi' && client.isAuthenticated) client.transaction ??= TransactionQueue.refused();
   if (name === 'exec') client.endTransaction();

@@ -41,6 +41,8 @@ export interface Hello extends HistoryClaim {
   readonly advertisedAddresses: AdvertisedAddresses | null;
   /** The newest rule set (version of the state machine's limits and costs) that the sender supports. */
   readonly ruleSetMax: number;
+  /** The hash of the token with which the sender logs in to forward commands. Absent if it has none. */
+  readonly tokenHash?: string | undefined;
 }
 
 export interface ReceivedHello extends Hello {
@@ -53,9 +55,11 @@ export interface ReceivedHello extends Hello {
 const magic = 'leto-raft';
 /** The versions of the protocol that this node speaks: see docs/reference/formats.md. */
 const versionMin = 6;
-const versionMax = 8;
+const versionMax = 9;
 /** The first version with the messages Ping and PingReply. */
 export const pingVersion = 8;
+/** The first version whose hello has `tokenHash`. */
+const tokenVersion = 9;
 export const helloBytesMax = 1024;
 /** Allows only characters that are safe in the RESP lines and HTTP headers in which hosts are sent to clients. */
 const hostPattern = /^[A-Za-z0-9._:-]+$/;
@@ -73,6 +77,7 @@ export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<Arra
   for (const flag of [isBlank, isAwaitingClaim]) writer.varint(Number(flag));
   writer.varint(versionMax);
   writer.varint(hello.ruleSetMax);
+  writer.bytes(hello.tokenHash ?? '');
   return writer.take();
 }
 
@@ -106,17 +111,21 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     advertisedAddresses: readAdvertisedAddresses(reader),
     isBlank: reader.varint() === 1,
     isAwaitingClaim: reader.varint() === 1,
-    ...readNewestVersions(reader),
+    ...readLaterFields(reader),
   };
   if (hello.clusterId !== clusterId) throw new Refusal('cluster', 'a node of another cluster');
   if (hello.to !== self) throw new Refusal('node', `a node that looks for ${hello.to}`);
   return hello;
 }
 
-/** Reads the newest protocol version and rule set that a peer supports. Protocol 6 omits both. */
-function readNewestVersions(reader: ByteReader): Pick<ReceivedHello, 'versionMax' | 'ruleSetMax'> {
+/** Reads the fields that were added after protocol 6. */
+function readLaterFields(
+  reader: ByteReader,
+): Pick<ReceivedHello, 'versionMax' | 'ruleSetMax' | 'tokenHash'> {
   if (reader.isAtEnd) return { versionMax: 6, ruleSetMax: 1 };
-  return { versionMax: reader.varint(), ruleSetMax: reader.varint() };
+  const newest = { versionMax: reader.varint(), ruleSetMax: reader.varint() };
+  const tokenHash = newest.versionMax >= tokenVersion ? reader.bytes() : '';
+  return tokenHash === '' ? newest : { ...newest, tokenHash };
 }
 
 function readNonce(reader: ByteReader): boolean {

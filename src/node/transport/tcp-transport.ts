@@ -26,7 +26,7 @@ import { createServer, type Protection, renewCertificates } from './tls.js';
 import type { Transport, TransportHandlers } from './transport.js';
 import { encodeFrames } from './wire.js';
 
-export interface TcpTransportOptions {
+export interface TcpTransportOptions extends Pick<Hello, 'tokenHash'> {
   readonly id: NodeId;
   readonly clusterId: string;
   readonly host: string;
@@ -53,7 +53,7 @@ export interface TcpHandlers extends TransportHandlers {
     peer: NodeId,
     addresses: AdvertisedAddresses,
     claim: HistoryClaim,
-    ruleSetMax: number,
+    announced: Pick<Hello, 'ruleSetMax' | 'tokenHash'>,
   ): void;
   /** Called when an inbound connection that `onPeerConnected` reported has closed. */
   onPeerDisconnected?(peer: NodeId): void;
@@ -139,10 +139,10 @@ export class TcpTransport implements Transport {
   }
 
   #helloTo(to: NodeId): Hello {
-    const { clusterId, id: from, advertisedAddresses, ruleSetMax } = this.#options;
+    const { clusterId, id: from, advertisedAddresses, ruleSetMax, tokenHash } = this.#options;
     const claim = () => this.#options.historyClaim(to);
     return {
-      ...{ clusterId, from, to, advertisedAddresses, ruleSetMax },
+      ...{ clusterId, from, to, advertisedAddresses, ruleSetMax, tokenHash },
       get isBlank() {
         return claim().isBlank;
       },
@@ -192,7 +192,7 @@ export class TcpTransport implements Transport {
 
   /** Registers a peer's inbound connection, and closes any older connection, which the peer has abandoned. */
   #admit(socket: Socket, hello: ReceivedHello): void {
-    const { from, advertisedAddresses, isBlank, isAwaitingClaim, ruleSetMax } = hello;
+    const { from, advertisedAddresses, isBlank, isAwaitingClaim } = hello;
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);
@@ -209,7 +209,7 @@ export class TcpTransport implements Transport {
         from,
         advertisedAddresses,
         { isBlank, isAwaitingClaim },
-        ruleSetMax,
+        hello,
       );
   }
 }

@@ -292,7 +292,7 @@ export class Cluster extends DeprecatedMethods {
   }
 
   /**
-   * Resolves with the leader once one has committed an entry of its term, so that it serves clients.
+   * Resolves with the leader once one has applied an entry of its term, so that it serves clients.
    *
    * An isolated leader still counts as the leader until it steps down or is replaced, so pass it as `not` to wait for
    * its successor.

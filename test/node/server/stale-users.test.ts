@@ -336,22 +336,19 @@ test('a new leader enforces an ACL change of its predecessor before it knows tha
   assert.ok(raftState.commitIndex < changeIndex);
 });
 
-test('clients wait for up to 3 s each time that the users are unconfirmed, not only the first time', (t) => {
+test('each client waits for 3 s of its own, once for each time that the users are unconfirmed', (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
-  let isConfirmed = false;
-  const wait = new ConfirmationWait(() => isConfirmed);
-  for (const waitedMs of [2999, 3000, 2999, 3000]) {
-    const client = { proceed: t.mock.fn() };
-    isConfirmed = false;
-    assert.equal(wait.add(client), true);
-    t.mock.timers.tick(waitedMs);
-    wait.turnEnded();
-    assert.equal(client.proceed.mock.callCount(), waitedMs < 3000 ? 0 : 1);
-    assert.equal(wait.add(client), waitedMs < 3000);
-    isConfirmed = true;
-    wait.turnEnded();
-    assert.equal(client.proceed.mock.callCount(), 1);
-  }
+  const wait = new ConfirmationWait();
+  const [early, late] = [{ proceed: t.mock.fn() }, { proceed: t.mock.fn() }];
+  const calls = () => [early, late].map(({ proceed }) => proceed.mock.callCount());
+  assert.equal(wait.add(early), true);
+  t.mock.timers.tick(2999);
+  assert.deepEqual([wait.add(early), wait.add(late), calls()], [true, true, [0, 0]]);
+  t.mock.timers.tick(1);
+  assert.deepEqual([wait.add(early), wait.add(late), calls()], [false, true, [1, 0]]);
+  wait.release();
+  t.mock.timers.tick(3000);
+  assert.deepEqual([wait.add(early), calls()], [true, [1, 1]]);
 });
 
 test('a client of the leader stays logged in if its login came before a new password was committed', async (t) => {

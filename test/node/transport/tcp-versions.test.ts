@@ -30,15 +30,22 @@ function helloOf(version: number, ...added: number[]): Uint8Array {
 
 test('the handshake starts with the fields of protocol version 6, so older nodes can read it', () => {
   const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
-  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(6, 8, 3));
+  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(6, 9, 3, 0));
+});
+
+test('a hello has the hash of a token from version 9 on', () => {
+  const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
+  const hashIn = (frame: Uint8Array) => decodeHello(frame, clusterId, receiver).tokenHash;
+  assert.equal(hashIn(encodeHello({ ...hello, ruleSetMax: 3, tokenHash: 'abc' }, null)), 'abc');
+  assert.equal(hashIn(helloOf(6, 8, 3)), undefined);
 });
 
 test('handshakes from the previous and the next protocol version are accepted, and others are rejected', () => {
   const ruleSetMaxIn = (hello: Uint8Array) => decodeHello(hello, clusterId, receiver).ruleSetMax;
   assert.equal(ruleSetMaxIn(helloOf(6)), 1);
-  assert.equal(ruleSetMaxIn(helloOf(8, 9, 2, 99)), 2);
+  assert.equal(ruleSetMaxIn(helloOf(9, 10, 2, 0, 99)), 2);
   assert.throws(() => ruleSetMaxIn(helloOf(5)), { reason: 'version' });
-  assert.throws(() => ruleSetMaxIn(helloOf(9, 10, 2)), { reason: 'version' });
+  assert.throws(() => ruleSetMaxIn(helloOf(10, 11, 2)), { reason: 'version' });
 });
 
 for (const [version, types] of [

@@ -230,15 +230,15 @@ export function leaderOf(view: ClusterView): NodeView | null {
   return leader;
 }
 
-/** Returns the leader if it has committed an entry of its own term and has not been replaced. Otherwise null. */
+/** Returns the leader if it has applied an entry of its own term, and so all earlier ones, and has not been replaced. */
 export function servingLeaderOf(view: ClusterView): NodeView | null {
   const leader = leaderOf(view);
   if (!leader?.report) return null;
-  const { termStartIndex, commitIndex, term, voters } = leader.report;
+  const { termStartIndex, lastApplied, term, voters } = leader.report;
   // A leader that was cut off may outlive its successor. On Redis, only a failover begins a later term.
   const later = view.nodes.filter(({ report }) => report?.voter && report.term > term);
   if (later.length > (isSupported(view, 'raft') ? voters.length / 2 : 0)) return null;
-  return termStartIndex !== null && commitIndex >= termStartIndex ? leader : null;
+  return termStartIndex !== null && lastApplied >= termStartIndex ? leader : null;
 }
 
 /** True for a node whose last report may no longer hold. */

@@ -47,7 +47,6 @@ import { KnownUsers } from './known-users.js';
 import {
   accepts,
   acceptsAsConfigured,
-  isSame,
   type Login,
   longAgo,
   type Moment,
@@ -55,7 +54,7 @@ import {
 } from './logins.js';
 import { OpenConnections } from './open-connections.js';
 import { PasswordGuesses } from './password-guesses.js';
-import { type LoginWords, PeerLogin } from './peer-login.js';
+import { isNodeLogin, type LoginWords, PeerLogin } from './peer-login.js';
 import { withCheckedCalls, withScriptsAs } from './script-permissions.js';
 import type { UserVersion } from './unconfirmed-users.js';
 import { hasWideAccess } from './wide-access.js';
@@ -100,8 +99,9 @@ export class AccessControl {
   readonly #options: AccessOptions;
   readonly #known: KnownUsers;
   readonly #connections: OpenConnections;
-  readonly #peerLogin: PeerLogin;
-  readonly #wait: ConfirmationWait;
+  readonly peers: PeerLogin;
+  readonly #wait = new ConfirmationWait();
+  #releasesWait = false;
   /** True until a new member of a cluster with users has caught up. Its own log does not show them yet. */
   #lacksUsers: boolean;
   #isCatchingUp = false;
@@ -110,8 +110,7 @@ export class AccessControl {
     const { settings, replica, connections, monitors } = options;
     this.#options = options;
     this.#lacksUsers = settings.joinsClusterWithUsers ?? false;
-    this.#peerLogin = new PeerLogin(settings);
-    this.#wait = new ConfirmationWait(() => this.#known.isConfirmed);
+    this.peers = new PeerLogin(settings, replica);
     this.#connections = new OpenConnections(connections, {
       acceptsLogin: (stored, login) => this.#keepsLogin(stored, login),
       mayMonitor: (stored, login) => {
@@ -128,6 +127,7 @@ export class AccessControl {
       },
       onConfirmed: () => {
         this.#lacksUsers = false;
+        this.#releasesWait = true;
         this.#connections.usersConfirmed();
         this.onChange();
       },
@@ -143,7 +143,9 @@ export class AccessControl {
   turnEnded(): void {
     this.#known.turnEnded();
     this.#connections.closeForbidden();
-    this.#wait.turnEnded();
+    if (!this.#releasesWait) return;
+    this.#releasesWait = false;
+    this.#wait.release();
   }
 
   /** Calls `then` once this node has applied every ACL change committed before the call, or has failed to sync. */
@@ -221,8 +223,8 @@ export class AccessControl {
 
   /** Describes a client to the leader, to which this node forwards its commands. */
   claimsOf({ login }: ClientState): string {
-    // Without users there is nothing to claim: see `admitForwarded`.
-    if (this.users.secret === '') return 'none';
+    // A node that logs in as the default user is checked like any client: see `admitForwarded`.
+    if (!isNodeLogin(this.login())) return 'none';
     const isAnonymous = this.#options.settings.password === null && login.isAsConfigured;
     return claimsOf(login, this.users, isAnonymous);
   }
@@ -266,9 +268,7 @@ export class AccessControl {
 
   /** Checks the credentials of another node, which authorizes commands before it forwards them. */
   logInNode(name: ByteString, password: ByteString): Login | null {
-    const { secret } = this.users;
-    const isNode =
-      name === nodeUserName && secret !== '' && isSame(sha256(secret), sha256(password));
+    const isNode = name === nodeUserName && this.peers.accepts(password, this.users.secret);
     return isNode
       ? { name, birth: 0, passwordHash: null, isAsConfigured: false, at: longAgo }
       : null;
@@ -357,12 +357,12 @@ export class AccessControl {
 
   /** Returns the AUTH command for logging in to another node. The same array is returned until the credentials change. */
   login(): LoginWords {
-    return this.#peerLogin.words(this.users.secret);
+    return this.peers.words(this.users.secret);
   }
 
   /** Call when a peer rejects our AUTH. Returns true if there is another password to try. */
   handleRefusedLogin(words: LoginWords): boolean {
-    return this.#peerLogin.handleRefusal(words);
+    return this.peers.handleRefusal(words);
   }
 
   /**

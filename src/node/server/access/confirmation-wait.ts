@@ -5,42 +5,35 @@
 
 import type { RequestOrigin } from '../node-request.js';
 
-/** How long clients are held, counted from the first one. Later clients get their error immediately. */
+/** How long one client is held. Its later requests are not held again, or a pipeline would wait once for each. */
 const confirmationWaitMsMax = 3000;
 
 export class ConfirmationWait {
-  readonly #isConfirmed: () => boolean;
   /** At most one for each connection or HTTP request. */
-  readonly #waiting = new Set<RequestOrigin>();
-  #timer: NodeJS.Timeout | null = null;
-  #isOver = false;
+  readonly #timers = new Map<RequestOrigin, NodeJS.Timeout>();
+  #overdue = new WeakSet<RequestOrigin>();
 
-  constructor(isConfirmed: () => boolean) {
-    this.#isConfirmed = isConfirmed;
-  }
-
-  /** Calls `client.proceed` when the wait ends. Returns false instead if it has ended already. */
+  /** Calls `client.proceed` when its wait ends. Returns false instead if it has ended already. */
   add(client: RequestOrigin): boolean {
-    if (this.#isOver) return false;
-    this.#waiting.add(client);
-    this.#timer ??= setTimeout(() => {
-      this.#isOver = true;
-      this.#release();
-    }, confirmationWaitMsMax).unref();
+    if (this.#overdue.has(client)) return false;
+    const giveUp = () => {
+      this.#overdue.add(client);
+      this.#timers.delete(client);
+      client.proceed();
+    };
+    if (!this.#timers.has(client))
+      this.#timers.set(client, setTimeout(giveUp, confirmationWaitMsMax).unref());
     return true;
   }
 
-  turnEnded(): void {
-    if (!this.#timer || !this.#isConfirmed()) return;
-    clearTimeout(this.#timer);
-    this.#timer = null;
-    this.#isOver = false;
-    this.#release();
-  }
-
-  #release(): void {
-    const waiting = [...this.#waiting];
-    this.#waiting.clear();
-    for (const client of waiting) client.proceed();
+  /** Call when the users have been confirmed. */
+  release(): void {
+    const waiting = [...this.#timers];
+    this.#timers.clear();
+    this.#overdue = new WeakSet();
+    for (const [client, timer] of waiting) {
+      clearTimeout(timer);
+      client.proceed();
+    }
   }
 }

@@ -42,7 +42,7 @@ export function passwordRules(configured: Passwords): string {
  * The accepted passwords. There are two if the password file has a BOM or is in UTF-16: its bytes read as plain UTF-8
  * (`password`), and its properly decoded text (`passwordAlias`).
  */
-function readingsOf({ password, passwordAlias }: Passwords): ByteString[] {
+export function readingsOf({ password, passwordAlias }: Passwords): ByteString[] {
   if (password === null) return [];
   return (passwordAlias ? [password, passwordAlias] : [password]).map(toUtf8);
 }

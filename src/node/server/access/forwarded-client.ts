@@ -35,9 +35,9 @@ function permissionsDigest(user: User): string {
   return digest;
 }
 
-/** MONITOR and logs show the claims, so the hash of a password is disguised with the nodes' secret. */
+/** MONITOR and logs show the claims, so the hash of a password is disguised with the nodes' secret, or left out. */
 function disguised(passwordHash: string | null, secret: ByteString): string {
-  return passwordHash === null ? 'none' : sha256(secret + passwordHash);
+  return passwordHash === null || secret === '' ? 'none' : sha256(secret + passwordHash);
 }
 
 /** Describes a client to the leader, in words that are separated by spaces. `ForwardedClient` reads them. */
@@ -100,7 +100,7 @@ export class ForwardedClient {
     return users.versionsSince(login.name, this.#loginTimeMs).some((stored) => {
       if (acceptsAsConfigured(stored, login)) return true;
       const user = login.name === defaultUserName ? withPassword(stored, configured) : stored;
-      const passwords = user?.passwords.map((hash) => disguised(hash, users.secret)) ?? [];
+      const passwords = user?.passwords.map((hash) => sha256(users.secret + hash)) ?? [];
       return user !== undefined && accepts({ ...user, passwords }, login);
     });
   }

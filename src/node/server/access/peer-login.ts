@@ -1,46 +1,88 @@
 /**
- * The credentials with which this node logs in to the leader, to forward its clients' commands.
+ * How a node logs in to the leader to forward its clients' commands, and how the leader recognizes it.
  *
- * Nodes log in to each other with a separate secret, so a follower can forward commands even when the `default` user is
- * disabled.
+ * The clients' password is only the last resort, because two nodes differ in it while it is being changed. Once ACL users
+ * exist, nodes share a secret in the log. Until then, each node has a random token, whose hash it sends to its peers on the
+ * Raft port. Whoever is admitted there can act as a member anyway.
  */
 
-import { type ByteString, toUtf8 } from '../../../core/base/index.js';
+import { randomBytes } from 'node:crypto';
+import type { ByteString } from '../../../core/base/index.js';
+import { isMember, type NodeId } from '../../../core/raft/index.js';
+import type { Replica } from '../../../core/replica/index.js';
 import { nodeUserName } from '../client/client-state.js';
-import type { Passwords } from './default-password.js';
+import { type Passwords, readingsOf, sha256 } from './default-password.js';
+import { isSame } from './logins.js';
 
 /** An AUTH command, or null if none is needed. */
 export type LoginWords = readonly ByteString[] | null;
 
+export function newSecret(): ByteString {
+  return randomBytes(32).toString('hex');
+}
+
 export class PeerLogin {
+  readonly #token = newSecret();
+  readonly tokenHash = sha256(this.#token);
   readonly #settings: Passwords;
-  /** The cached command, and the credentials that it was built from. */
-  #cached = { secret: '', password: null as string | null, words: null as LoginWords };
-  /** True if the next AUTH to the leader should send `passwordAlias`, because `password` was rejected. */
-  #offersAlias = false;
+  readonly #replica: Replica;
+  /** The hash that each peer has announced. Null for a release that has no tokens. */
+  readonly #peerHashes = new Map<NodeId, string | null>();
+  /** The AUTH commands to try in turn, and what they were built from. Null when they must be built again. */
+  #offers: { secret: ByteString; password: string | null; all: LoginWords[]; at: number } | null =
+    null;
 
-  constructor(settings: Passwords) {
+  constructor(settings: Passwords, replica: Replica) {
     this.#settings = settings;
+    this.#replica = replica;
   }
 
-  /** `secret` is the one that nodes share once ACL users exist. Returns the same array until the credentials change. */
+  peerConnected(peer: NodeId, tokenHash: string | null): void {
+    this.#peerHashes.set(peer, tokenHash);
+    this.#offers = null;
+  }
+
+  /** True if `password` is the nodes' secret, or the token of a current member. */
+  accepts(password: ByteString, secret: ByteString): boolean {
+    const hash = sha256(password);
+    const known = [...this.#memberHashes, secret === '' ? null : sha256(secret)];
+    return known.some((each) => each !== null && isSame(each, hash));
+  }
+
+  get #memberHashes(): (string | null)[] {
+    const { configuration } = this.#replica.raftState;
+    return [...this.#peerHashes].flatMap(([id, hash]) =>
+      isMember(configuration, id) ? [hash] : [],
+    );
+  }
+
+  /** Returns the AUTH command for the leader. It stays the same array until there is a reason to log in anew. */
   words(secret: ByteString): LoginWords {
-    const password = (this.#offersAlias && this.#settings.passwordAlias) || this.#settings.password;
-    if (secret !== this.#cached.secret || password !== this.#cached.password)
-      this.#cached = { secret, password, words: loginWords(secret, password) };
-    return this.#cached.words;
+    const { password } = this.#settings;
+    if (secret !== this.#offers?.secret || password !== this.#offers.password)
+      this.#offers = { secret, password, all: this.#allWords(secret), at: 0 };
+    return this.#offers.all[this.#offers.at] ?? null;
   }
 
-  /** Call when a peer rejects our AUTH. Returns true to retry with the password file's alternative decoding. */
+  #allWords(secret: ByteString): LoginWords[] {
+    if (secret !== '') return [['auth', nodeUserName, secret]];
+    const passwords = readingsOf(this.#settings).map((reading) => ['auth', reading]);
+    const hashes = this.#memberHashes;
+    const offersToken = passwords.length > 0 && hashes.length > 0 && !hashes.includes(null);
+    return offersToken ? [['auth', nodeUserName, this.#token], ...passwords] : passwords;
+  }
+
+  /** Call when the leader rejects `words`. Returns true if another attempt may succeed. */
   handleRefusal(words: LoginWords): boolean {
-    const { passwordAlias } = this.#settings;
-    if (!passwordAlias || this.#cached.secret !== '') return false;
-    this.#offersAlias = words?.at(-1) !== toUtf8(passwordAlias);
-    return this.#offersAlias;
+    const offers = this.#offers;
+    const at = offers?.all.indexOf(words) ?? -1;
+    if (!offers || at < 0) return true;
+    offers.at = (at + 1) % offers.all.length;
+    // The leader may be about to learn the secret or the token.
+    return offers.at > 0 || isNodeLogin(offers.all[0] ?? null);
   }
 }
 
-function loginWords(secret: ByteString, password: string | null): LoginWords {
-  if (secret !== '') return ['auth', nodeUserName, secret];
-  return password === null ? null : ['auth', toUtf8(password)];
+export function isNodeLogin(words: LoginWords): boolean {
+  return words?.length === 3;
 }

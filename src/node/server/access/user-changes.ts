@@ -1,6 +1,5 @@
 /** Builds the internal commands that change ACL users, for the ACL command and for the cluster's owner. */
 
-import { randomBytes } from 'node:crypto';
 import { assertPresent, type ByteString, toUtf8 } from '../../../core/base/index.js';
 import {
   type Command,
@@ -15,9 +14,7 @@ import {
 import { beforeLog } from '../../../core/raft/index.js';
 import type { NodeContext } from '../node-context.js';
 import { type Passwords, passwordRules, sha256 } from './default-password.js';
-
-/** The size of the secret with which nodes authenticate to each other. */
-const secretBytes = 32;
+import { newSecret } from './peer-login.js';
 
 /** `rules` must give passwords as hashes. */
 export function setUserCommand(
@@ -25,8 +22,7 @@ export function setUserCommand(
   rules: readonly ByteString[],
   configured: Passwords,
 ): Command {
-  const secret = randomBytes(secretBytes).toString('hex');
-  return commandOf('user_set', [secret, passwordRules(configured), name, ...rules]);
+  return commandOf('user_set', [newSecret(), passwordRules(configured), name, ...rules]);
 }
 
 export function deleteUsersCommand(names: readonly ByteString[]): Command {

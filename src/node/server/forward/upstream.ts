@@ -1,7 +1,13 @@
 /** The connection over which a follower forwards a client's commands to the leader. Retries are up to LeaderProxy. */
 
 import type { Socket } from 'node:net';
-import { type ByteString, Fifo, LetoError, type Reply } from '../../../core/base/index.js';
+import {
+  type ByteString,
+  errorReply,
+  Fifo,
+  LetoError,
+  type Reply,
+} from '../../../core/base/index.js';
 import type { Address, TlsSettings } from '../../../core/control/index.js';
 import { longCopyUs, type SessionSerial } from '../../../core/kv/index.js';
 import { readDescriptorsMax } from '../../platform/index.js';
@@ -29,6 +35,10 @@ const writtenBytesMax = 256 * 1024;
  */
 const forwarderGreeting = ['raft', 'follower', 'error', 'forwarder'];
 
+const otherPassword = errorReply(
+  'NOAUTH the leader asks for a password that this node does not have; give all nodes the same password file',
+);
+
 export type Login = readonly ByteString[] | null;
 
 /** What forwarding needs to know about this node's ACL users, and about the client. */
@@ -41,7 +51,7 @@ interface ForwardingAccess {
 
 export interface UpstreamContext {
   readonly access?: ForwardingAccess;
-  /** Called when the leader rejects a login. Returns true when there is another password to try. */
+  /** Called when the leader rejects a login. Returns true if another attempt may succeed. */
   onLoginRefused?(login: Login): boolean;
   readonly tls: TlsSettings | null;
   readonly memory: ClientMemory;
@@ -83,6 +93,8 @@ export class Upstream implements TurnTaker {
   #incomingBytes = 0;
   #database = 0;
   #isClosed = false;
+  /** True if the leader has not admitted this connection. Its errors would then blame the client, or a setup command. */
+  #isShutOut = false;
   readonly #greeting: readonly ByteString[];
   readonly #hasSessionOwners: boolean;
   /** `ForwardingAccess.claims` when this connection was opened. Changed claims need a new connection. */
@@ -202,16 +214,20 @@ export class Upstream implements TurnTaker {
     if (!this.#isClosed) this.#recordMemory(this.#decoder.pendingBytes);
     for (const reply of replies) {
       if (this.#isClosed) return;
-      if (this.#expected.shift() || isFullReply(reply)) this.#handlers.onReply(reply);
+      if (this.#expected.shift() || isFullReply(reply))
+        this.#handlers.onReply(this.#isShutOut ? otherPassword : reply);
       // Of the commands that this class sends on its own behalf, only CLIENT ID has an integer reply.
       else if (reply.type === 'integer') this.clientId = `${reply.value}`;
-      // Reconnect on WRONGPASS. Nodes log in to each other with a password that is created by an ACL change, and the
-      // leader may not have applied that change yet.
-      else if (reply.type === 'error' && reply.text.startsWith('WRONGPASS')) {
-        this.#socket.destroy();
-        if (this.#onLoginRefused?.(this.login)) return;
-      }
+      else if (reply.type === 'error' && this.#retriesLogin(reply.text)) return;
     }
+  }
+
+  /** Handles an error in reply to a setup command. Returns true if the commands are to be sent again, on a new connection. */
+  #retriesLogin(failure: string): boolean {
+    const isWrong = failure.startsWith('WRONGPASS');
+    this.#isShutOut ||= isWrong || (this.login === null && failure.startsWith('NOAUTH'));
+    if (isWrong) this.#socket.destroy();
+    return isWrong && (this.#onLoginRefused?.(this.login) ?? false);
   }
 
   /**
