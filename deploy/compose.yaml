@@ -50,6 +50,9 @@ configs:
       http 0.0.0.0:4001
       password-file /run/secrets/password
       secret-file /run/secrets/secret
+      # If the default user is off, name an ACL user, and add its password to `secrets`. See docs/operating/security.md.
+      # user member
+      # user-password-file /run/secrets/member-password
       follower proxy
       v
 

@@ -16,6 +16,9 @@ data:
     http 0.0.0.0:4001
     password-file /etc/leto-secret/password
     secret-file /etc/leto-secret/secret
+    # If the default user is off, name an ACL user, and add its password to the Secret. See docs/operating/security.md.
+    # user member
+    # user-password-file /etc/leto-secret/member-password
     join leto-client:5379
     follower proxy
     v

@@ -14,9 +14,10 @@ export interface Tally {
   refused: number;
 }
 
-/** The password and TLS options of a client, and the host if it is not 127.0.0.1. */
+/** The login and TLS options of a client, and the host if it is not 127.0.0.1. */
 export interface ClientAccess {
   readonly host?: string;
+  readonly username?: string;
   readonly password?: string;
   readonly tls?: ConnectionOptions;
 }

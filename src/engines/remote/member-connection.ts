@@ -6,11 +6,14 @@ import type { Address } from '../../core/control/index.js';
 import {
   ClientConnection,
   ConnectionClosed,
+  type Credentials,
+  explainRefusal,
   logIn,
-  type Passwords,
+  type RespReply,
+  tools,
 } from '../../node/client/index.js';
 
-export interface MemberAccess extends Passwords {
+export interface MemberAccess extends Credentials {
   readonly tls: ConnectionOptions | null;
 }
 
@@ -32,7 +35,7 @@ export async function connectToMember(
       attempts += 1;
       return connection.ask(words);
     });
-    if (reply?.type === 'error') throw refusalOfReply(reply.text);
+    if (reply?.type === 'error') throw refusalOfReply(reply.text, access);
     return {
       connection,
       password: attempts > 1 ? (access.passwordAlias ?? null) : access.password,
@@ -43,9 +46,24 @@ export async function connectToMember(
   }
 }
 
+/**
+ * Sends the commands of a poll. A named user must be allowed all of them, because the screen would silently lack what it
+ * is denied. The default user is let off, so that restricting it for applications does not end `attach`.
+ * @throws {MemberRefusal} or the error of the connection
+ */
+export async function poll(
+  connection: ClientConnection,
+  access: MemberAccess,
+  commands: readonly (readonly string[])[],
+): Promise<readonly RespReply[]> {
+  const replies = await connection.askAll(commands);
+  for (const reply of access.user ? replies : [])
+    if (reply.type === 'error' && reply.text.startsWith('NOPERM'))
+      throw refusalOfReply(reply.text, access);
+  return replies;
+}
+
 const refusals: readonly (readonly [reply: RegExp, words: string])[] = [
-  [/^NOAUTH/, 'it needs a password; give its client password with --password-file'],
-  [/^WRONGPASS/, 'it refused the password of --password-file'],
   [/^ERR AUTH/, 'it has no password; leave out --password-file'],
   [/^ERR unknown command/, 'it is a Redis server, but not a leto node'],
 ];
@@ -53,8 +71,10 @@ const refusals: readonly (readonly [reply: RegExp, words: string])[] = [
 const replyCharsMax = 200;
 
 /** Converts a RESP error reply to an Error, or to a `MemberRefusal` with advice if the reply is a known one. */
-export function refusalOfReply(text: string): Error {
-  const words = refusals.find(([reply]) => reply.test(text))?.[1];
+export function refusalOfReply(text: string, access: MemberAccess): Error {
+  const words =
+    explainRefusal(printableReply(text), access, tools.watch) ??
+    refusals.find(([reply]) => reply.test(text))?.[1];
   return words ? new MemberRefusal(words) : new Error(`it answered ${printableReply(text)}`);
 }
 

@@ -8,6 +8,7 @@ import {
   describeFailure,
   type MemberAccess,
   MemberRefusal,
+  poll,
 } from './member-connection.js';
 import { type MemberReading, readMember } from './member-reading.js';
 import { findTermRuns } from './term-runs.js';
@@ -62,9 +63,9 @@ export class MemberProbe {
       ({ connection } = await connectToMember(this.address, access, memberSilenceMsMax, signal));
       let runs: readonly TermRun[] = [];
       for (;;) {
-        const reading = await readMember(connection);
+        const reading = await readMember(connection, access);
         if (reading.clusterId !== clusterId) throw foreignNodeError(reading);
-        runs = await termRunsOf(connection, reading.report, runs);
+        runs = await termRunsOf(connection, access, reading.report, runs);
         this.reading = { ...reading, report: withTermRuns(reading.report, runs) };
         this.failure = null;
         this.#hasWorked = true;
@@ -91,15 +92,18 @@ function foreignNodeError({ report }: MemberReading): Error {
  */
 async function termRunsOf(
   connection: ClientConnection,
+  access: MemberAccess,
   report: NodeReport,
   known: readonly TermRun[],
 ): Promise<readonly TermRun[]> {
   if ((known.at(-1)?.term ?? 0) === report.lastLogTerm) return known;
   const runs = await findTermRuns(report, async (indexes) => {
-    const replies = await connection.askAll(indexes.map((at) => ['raft', 'log', `${at}`, `${at}`]));
+    const commands = indexes.map((at) => ['raft', 'log', `${at}`, `${at}`]);
+    const replies = await poll(connection, access, commands);
     return replies.map((reply) => integerIn(itemsIn(itemsIn(reply)[0])[1]));
   });
-  const isSameLog = (await readMember(connection)).report.lastLogTerm === report.lastLogTerm;
+  const isSameLog =
+    (await readMember(connection, access)).report.lastLogTerm === report.lastLogTerm;
   return isSameLog ? runs : [];
 }
 

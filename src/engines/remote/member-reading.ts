@@ -21,7 +21,7 @@ import {
   type RespReply,
   stringIn,
 } from '../../node/client/index.js';
-import { MemberRefusal, refusalOfReply } from './member-connection.js';
+import { type MemberAccess, MemberRefusal, poll, refusalOfReply } from './member-connection.js';
 
 export interface MemberReading {
   readonly id: NodeId;
@@ -46,9 +46,12 @@ const questions = [
 ];
 
 /** @throws {MemberRefusal} or the error of the connection */
-export async function readMember(connection: ClientConnection): Promise<MemberReading> {
-  const [status, leader, sentinels, server, keyspace] = await connection.askAll(questions);
-  if (status?.type === 'error') throw refusalOfReply(status.text);
+export async function readMember(
+  connection: ClientConnection,
+  access: MemberAccess,
+): Promise<MemberReading> {
+  const [status, leader, sentinels, server, keyspace] = await poll(connection, access, questions);
+  if (status?.type === 'error') throw refusalOfReply(status.text, access);
   const fields = fieldsIn(status);
   const id = idIn(fields.get('id'));
   if (id === null) throw new MemberRefusal('it is not a leto node');

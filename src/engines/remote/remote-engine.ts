@@ -16,13 +16,21 @@ import {
   resolveTarget,
   stateError,
 } from '../../core/control/index.js';
-import { integerIn, itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
+import {
+  explainRefusal,
+  integerIn,
+  itemsIn,
+  type RespReply,
+  stringIn,
+  tools,
+} from '../../node/client/index.js';
 import { Board, type ClusterEngine } from '../cluster/index.js';
 import {
   connectToMember,
   describeFailure,
   type MemberAccess,
   MemberRefusal,
+  poll,
   printableReply,
 } from './member-connection.js';
 import { memberSilenceMsMax } from './member-probe.js';
@@ -50,16 +58,22 @@ export async function attachToMembers(
     throw stateError(`can't attach to ${formatAddress(address)}: ${why}`);
   });
   return {
-    engine: new RemoteEngine(address, { tls: access.tls, password, passwordAlias: null }, first),
+    engine: new RemoteEngine(address, { ...access, password, passwordAlias: null }, first),
     password,
   };
 }
 
 async function firstContact(address: Address, access: MemberAccess) {
   const { connection, password } = await connectToMember(address, access, memberSilenceMsMax);
-  const first = await readMember(connection).finally(() => connection.close());
-  if (first.report.voters.length === 0) throw new MemberRefusal('it is not in a cluster yet');
-  return { first, password };
+  try {
+    const first = await readMember(connection, access);
+    if (first.report.voters.length === 0) throw new MemberRefusal('it is not in a cluster yet');
+    // Later polls read the log too. Report now if the user may not.
+    if (access.user) await poll(connection, access, [['raft', 'log', '0', '0']]);
+    return { first, password };
+  } finally {
+    connection.close();
+  }
 }
 
 class RemoteEngine implements ClusterEngine {
@@ -142,12 +156,14 @@ class RemoteEngine implements ClusterEngine {
         this.#closing.signal,
       );
       try {
-        const reading = await readMember(connection);
+        const reading = await readMember(connection, this.#access);
         if (reading.id !== id || reading.clusterId !== this.#clusterId)
           throw failure('another node answers at its address; try again');
         const reply = await connection.ask(words);
-        if (reply.type === 'error' && !reply.text.startsWith('nothing new'))
-          throw failure(printableReply(reply.text));
+        if (reply.type === 'error' && !reply.text.startsWith('nothing new')) {
+          const text = printableReply(reply.text);
+          throw failure(explainRefusal(text, this.#access, tools.control) ?? text);
+        }
         return { reply, reading };
       } finally {
         connection.close();

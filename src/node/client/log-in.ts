@@ -4,16 +4,20 @@ import { type ByteString, toUtf8 } from '../../core/base/index.js';
 import type { NodeSettings } from '../../core/control/index.js';
 import type { RespReply } from './client-connection.js';
 
-export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
+export interface Credentials extends Pick<NodeSettings, 'password' | 'passwordAlias'> {
+  /** The ACL user to log in as. Null or absent for the default user. */
+  readonly user?: string | null;
+}
 
-/** Sends AUTH with `password`, then with `passwordAlias` on WRONGPASS. Returns null if no password is set. */
+/** Sends AUTH with `password`, then with `passwordAlias` on WRONGPASS. Returns null if there is no user or password. */
 export async function logIn(
-  { password, passwordAlias }: Passwords,
+  { user, password, passwordAlias }: Credentials,
   ask: (words: readonly ByteString[]) => Promise<RespReply>,
 ): Promise<RespReply | null> {
-  if (password === null) return null;
-  const auth = (text: string) => ask(['auth', toUtf8(text)]);
-  const reply = await auth(password);
+  if (password === null && !user) return null;
+  const auth = (text: string) => ask(['auth', ...(user ? [toUtf8(user)] : []), toUtf8(text)]);
+  // A user with `nopass` accepts any password.
+  const reply = await auth(password ?? '');
   const isWrong = reply.type === 'error' && reply.text.startsWith('WRONGPASS');
   return isWrong && passwordAlias ? auth(passwordAlias) : reply;
 }

@@ -1,36 +1,44 @@
 /** A connection to Redis, Valkey or a leto node for export and import. Detects the server's kind and clock offset. */
 
 import type { ConnectionOptions } from 'node:tls';
-import { badOption, printable, thrownMessage, toUtf8 } from '../../core/base/index.js';
+import { badOption, printable, thrownMessage } from '../../core/base/index.js';
 import type { Address } from '../../core/control/index.js';
 import {
   ClientConnection,
   ConnectionClosed,
+  type Credentials,
   logIn,
-  type Passwords,
   type RespReply,
 } from '../../node/client/index.js';
 import { dateOfTime, errorTextOf, helloFields, type InfoFields, infoFields } from './replies.js';
-import { askOrFail, errorOf, type Responder } from './responder.js';
+import { askOrFail, errorOf, type Responder, refusalBy } from './responder.js';
 import { type CommandWords, copyError } from './steps.js';
 
-export interface ServerAccess extends Address, Passwords {
+export interface ServerAccess extends Address, Credentials {
   readonly label: string;
-  readonly user: string | null;
   readonly tls: ConnectionOptions | null;
-  /** Hints for error messages: which command-line options to check when authentication or TLS fails. */
-  readonly advice: { readonly password: string; readonly tls: string };
+  /** Hints for error messages: what to check when the login or TLS fails, or a permission is missing. */
+  readonly advice: { readonly login: string; readonly tls: string; readonly permissions?: string };
+  /**
+   * True if any denied command is an error. Otherwise the copy does without those that only serve its checks, such as
+   * INFO, which hosted servers often deny.
+   */
+  readonly needsAllPermissions?: boolean;
 }
 
 const connectMsMax = 15_000;
 const silenceMsMax = 120_000;
 const clockReadings = 5;
 const shownReasonBytesMax = 200;
+const unwantedPassword = 'it has no password, but one was given';
 
 export class RedisServer implements Responder {
   readonly label: string;
+  readonly permissionAdvice: string | undefined;
   /** True for a node of a leto cluster. */
   isNode = false;
+  /** Set if an ACL rule denies the command by which a node is recognized. */
+  raftDenial: Error | null = null;
   /** How far the server's clock is ahead of this machine's. */
   clockAheadMs = 0;
   readonly #access: ServerAccess;
@@ -38,6 +46,7 @@ export class RedisServer implements Responder {
 
   private constructor(access: ServerAccess) {
     this.label = access.label;
+    this.permissionAdvice = access.advice.permissions;
     this.#access = access;
   }
 
@@ -73,7 +82,9 @@ export class RedisServer implements Responder {
       clearTimeout(timer);
     }
     // Have followers proxy commands to the leader, so that any member works, even after a leader change.
-    this.isNode = (await errorOf(this, 'RAFT', 'FOLLOWER', 'proxy')) === null;
+    const error = await errorOf(this, 'RAFT', 'FOLLOWER', 'proxy');
+    this.isNode = error === null;
+    this.raftDenial = error?.startsWith('NOPERM') ? refusalBy(this, ['RAFT'], error) : null;
     if (this.isNode) await askOrFail(this, ['RAFT', 'READS', 'linearizable']);
   }
 
@@ -81,9 +92,15 @@ export class RedisServer implements Responder {
     if (commands.length === 0) return [];
     const lost = () => copyError(`the connection to ${this.label} was lost`);
     if (!this.#connection?.isOpen) throw lost();
-    return this.#connection.askAll(commands).catch(() => {
+    const replies = await this.#connection.askAll(commands).catch(() => {
       throw lost();
     });
+    if (!this.#access.needsAllPermissions) return replies;
+    for (const [at, command] of commands.entries()) {
+      const error = errorTextOf(replies[at]);
+      if (error?.startsWith('NOPERM')) throw refusalBy(this, command, error);
+    }
+    return replies;
   }
 
   /** Returns the fields of INFO. If that is denied, HELLO still gives the mode, role, version and modules. */
@@ -113,20 +130,15 @@ export class RedisServer implements Responder {
   }
 
   async #logIn(connection: ClientConnection): Promise<void> {
-    const { user, password } = this.#access;
-    const name = user === null ? [] : [toUtf8(user)];
-    // A user with `nopass` accepts any password.
-    const passwords = { ...this.#access, password: password ?? (user === null ? null : '') };
-    const reply = await logIn(passwords, ([auth = '', ...words]) =>
-      connection.ask([auth, ...name, ...words]),
-    );
+    const reply = await logIn(this.#access, (words) => connection.ask(words));
     const error = errorTextOf(reply ?? (await connection.ask(['PING'])));
     if (error === null || error.startsWith('NOPERM')) return;
     // Keep AUTH's reply out of the error: a server that does not know AUTH would echo the password in it.
     if (reply === null) throw new Error(error.startsWith('NOAUTH') ? 'it needs a password' : error);
-    if (/without any password|no password is set/.test(error))
-      throw new Error('it has no password, but one was given');
-    throw new Error(/^DENIED|max number/.test(error) ? error : 'the user or the password is wrong');
+    if (/without any password|no password is set/.test(error)) throw new Error(unwantedPassword);
+    throw new Error(
+      /^(DENIED|LOADING)|max number/.test(error) ? error : 'the user or the password is wrong',
+    );
   }
 
   #adviceFor(error: unknown): string {
@@ -136,7 +148,8 @@ export class RedisServer implements Responder {
       return 'it speaks HTTP, so name the port for Redis clients';
     if (error instanceof ConnectionClosed || /certificate|SSL|TLS|ECONNRESET/i.test(message))
       return `check the port, and ${advice.tls}`;
-    return /password/.test(message) ? advice.password : 'check its address, and that it runs';
+    if (message === unwantedPassword) return 'leave it out, or name the user that it belongs to';
+    return /password/.test(message) ? advice.login : 'check its address, and that it runs';
   }
 
   async #checkMode(): Promise<void> {

@@ -7,6 +7,8 @@ import { type CommandWords, copyError } from './steps.js';
 
 export interface Responder {
   readonly label: string;
+  /** What the user that is logged in needs, for the error when a permission is missing. */
+  readonly permissionAdvice?: string | undefined;
   /** Sends a pipeline, which may be empty. Error replies are returned, not thrown. */
   askAll(commands: readonly CommandWords[]): Promise<readonly RespReply[]>;
 }
@@ -18,9 +20,14 @@ export const probeKey = 'leto-cluster:probe';
 const shownReplyBytesMax = 300;
 
 /** Builds the error for a refused command. Strips the arguments that Redis echoes, which may be user data. */
-export function refusalBy({ label }: Responder, [name]: CommandWords, text: string): Error {
+export function refusalBy(
+  { label, permissionAdvice }: Responder,
+  [name]: CommandWords,
+  text: string,
+): Error {
   const [reason = ''] = text.split(', with args beginning');
-  return copyError(`${label} refused ${name}: ${printable(reason, shownReplyBytesMax)}`);
+  const advice = permissionAdvice && text.startsWith('NOPERM') ? `; ${permissionAdvice}` : '';
+  return copyError(`${label} refused ${name}: ${printable(reason, shownReplyBytesMax)}${advice}`);
 }
 
 /** @throws {LetoError} LETO_TRANSFER_FAILED, also for an error reply */

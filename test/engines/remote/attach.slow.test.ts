@@ -114,8 +114,8 @@ test('attaching to a remote cluster with a missing or wrong password or TLS cert
       () => false,
     ),
   );
-  await assert.rejects(attempt({ password: null }), /needs a password/);
-  await assert.rejects(attempt({ password: 'wrong' }), /refused the password/);
+  await assert.rejects(attempt({ password: null }), /NOAUTH .* --password-file$/);
+  await assert.rejects(attempt({ password: 'wrong' }), /WRONGPASS .* --password-file$/);
   await assert.rejects(attempt({ tls: null }), /--tls-cert, --tls-key and --tls-ca/);
   await assert.rejects(
     attempt({ tls: toTlsDialOptions(foreign) }),

@@ -152,10 +152,10 @@ test('attaching uses the reading of the password that works, and explains a refu
   }
   await assert.rejects(
     attachToMembers(one, { ...access, password: 'wrong' }),
-    /refused the password/,
+    /WRONGPASS; the user "default" was refused/,
   );
   for (const [status, message] of [
-    [new Error('NOAUTH'), /it needs a password/],
+    [new Error('NOAUTH'), /NOAUTH; .* --user; .* --password-file$/],
     [undefined, /a Redis server, but not a leto node/],
     [{}, /it is not a leto node/],
     [{ id: 'n1' }, /it is not in a cluster yet/],

@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { ControlClient, LocalCluster } from '../../../src/engines/cluster/index.js';
+import { tools } from '../../../src/node/client/index.js';
 import { urlAccess } from '../../../src/programs/cli/cluster/verbs/export-access.js';
 import { backupMember } from '../../../src/programs/cli/shell/backup-member.js';
 import { eventually, fakeRedis, setVariable } from '../../engines/cluster/fakes.js';
@@ -122,6 +123,7 @@ test('a backup waits for a slow snapshot, and starts over if a newer one replace
         add: async ({ data, checksum, isLast }) => void written.push([data, checksum, isLast]),
       },
       '1.0',
+      tools.backup,
     );
   assert.equal((await backUp()).index, 8);
   assert.deepEqual(written, [

@@ -69,7 +69,7 @@ const reading = [
 test('every type of value, with its expiry and its consumer groups, survives an export and an import', async (t) => {
   const cluster = await endWithTest(t, LocalCluster.start({ nodes: 1, port: 0 }));
   await cluster.waitForReady();
-  const access = stub<ServerAccess>({ ...cluster.addresses()[0], user: null, password: null });
+  const access = stub<ServerAccess>({ ...cluster.addresses()[0], password: null, advice: {} });
   const server = await endWithTest(t, RedisServer.open(access));
   const startMs = Date.now();
   /** Returns the replies as text, with dates in hours from now, and without the layout of streams in memory. */

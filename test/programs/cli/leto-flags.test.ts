@@ -75,8 +75,10 @@ const refusals: readonly [line: string, message: RegExp][] = [
   ['-p 4002 -join https://localhost:4001', /which needs TLS; give -tls-cert/],
   [
     '-p 4002 -join http://:sesame@localhost:4001',
-    /^-join takes no user or password; give the password with -password-file$/,
+    /^-join takes no user or password; name the user with -user, and give the password with -password-file$/,
   ],
+  ['-id id1 -user=', /^-user takes the name of an ACL user/],
+  ['-id id1 -user-password-file a', /^-user-password-file needs -user/],
   ['-id a/b', /^-id is needed/],
   ['-id id1 -listen 5379', /^-listen is "5379"; it must be host:port/],
   ['-id id1 -join nowhere', /^-join is "nowhere"/],
@@ -181,7 +183,7 @@ test('-h prints a usage text that lists every flag and the defaults', () => {
   const names = lines.flatMap((line) => /^ {2}-([\w-]+)/.exec(line)?.[1] ?? []);
   const expected =
     'advertise backup before-index cluster cluster-id config debug election-timeout follower h heartbeat http id init insecure join listen master-name node notify-keyspace-events p password-file ' +
-    'raftbind raftdir restore secret-file tls-ca tls-cert tls-key trace v verify';
+    'raftbind raftdir restore secret-file tls-ca tls-cert tls-key trace user user-password-file v verify';
   assert.equal(names.join(' '), expected);
   for (const initial of [':5379', ':15379', './']) {
     assert.ok(usage().includes(`(default "${initial}")`), initial);

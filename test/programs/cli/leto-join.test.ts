@@ -131,7 +131,12 @@ const refusals: readonly [what: string, answer: string, message: RegExp][] = [
   [
     'a NOAUTH error',
     '-NOAUTH Authentication required.\r\n',
-    /NOAUTH Authentication required\. Give its client password with -password-file$/,
+    /NOAUTH Authentication required; the user "default" was refused; .* -user; .* -password-file$/,
+  ],
+  [
+    'a NOPERM error',
+    '-NOPERM no\r\n',
+    /NOPERM no; the user "default" needs the ACL rules .*\+join/,
   ],
 ];
 

@@ -46,6 +46,13 @@ test("with a password, AUTH is sent first, and only the command's reply is retur
   assert.match(node.received.join(''), /^\*2\r\n\$4\r\nAUTH\r\n\$7\r\nsécret\r\n/);
 });
 
+test('nothing is sent after a named user was refused, because it could run as the default user', async (t) => {
+  const node = await nodeThatReplies(t, '-WRONGPASS no\r\n');
+  const { lines } = await sendCommandToNode(node.cluster, get, { user: 'ann', password: 'x' });
+  assert.match(lines.join(), /WRONGPASS no; the user "ann" was refused; .* --password-file$/);
+  assert.deepEqual(node.received, ['*3\r\n$4\r\nauth\r\n$3\r\nann\r\n$1\r\nx\r\n']);
+});
+
 test('sending a command to a node that disconnects or has no port fails with an error that names the node', async (t) => {
   const node = await nodeThatReplies(t, '');
   const failure = { code: 'LETO_NODE_STATE', message: /^n1 does not answer: / };

@@ -43,7 +43,7 @@ async function open(t: TestContext, changed: Replies = {}, login: Partial<Server
     const reply = typeof found === 'function' ? found() : found;
     return typeof reply === 'string' ? reply.replaceAll(' ', '\r\n') : reply;
   });
-  const advice = { password: 'see the password', tls: '' };
+  const advice = { login: 'see the password', tls: '' };
   const access = {
     ...address,
     label: 'it',

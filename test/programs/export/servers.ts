@@ -51,7 +51,7 @@ export async function openServer(
   label = 'it',
 ): Promise<RedisServer> {
   const login = { user: null, password: null, passwordAlias: null, tls: null };
-  const advice = { password: '', tls: '' };
+  const advice = { login: '', tls: '' };
   const server = await RedisServer.open({ host: '127.0.0.1', port, label, advice, ...login });
   atEnd(t, () => server.close());
   return server;

@@ -1,6 +1,7 @@
 /** Implements `leto -backup`, and the step of `leto -restore` that creates the node's data. */
 
 import { randomUUID } from 'node:crypto';
+import { tools } from '../../../node/client/index.js';
 import { backupFolder, toTlsDialOptions, writeBackup } from '../../../node/runtime/index.js';
 import { version } from '../own-files.js';
 import { backupMember } from '../shell/backup-member.js';
@@ -22,6 +23,7 @@ export async function backUp(plan: BackupPlan): Promise<void> {
           { ...member, tls: member.tls && toTlsDialOptions(member.tls) },
           writer,
           version,
+          tools.letoBackup,
         )
       : backupFolder(folder, writer, source, beforeIndex),
   );

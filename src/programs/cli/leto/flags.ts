@@ -167,6 +167,16 @@ export const flags = [
   },
   { name: 'tls-key', argument: 'file', help: 'private key of this node' },
   { name: 'trace', help: 'also log the name and key of each command' },
+  {
+    name: 'user',
+    argument: 'name',
+    help: 'ACL user as whom this node or -backup logs in to other members (default: the user "default")',
+  },
+  {
+    name: 'user-password-file',
+    argument: 'file',
+    help: 'file whose first line is the password of -user (default: the -password-file)',
+  },
   { name: 'v', help: 'log elections and membership changes' },
   { name: 'verify', help: 'check the data in -raftdir, print a summary, and exit' },
 ] as const satisfies readonly Flag[];

@@ -1,6 +1,6 @@
 /**
  * Finds a member's Redis port by querying its HTTP port, because users of raftd pass the HTTP port to -join. The join
- * itself, with its checks, always uses the Redis port. Both use the same password and TLS settings.
+ * itself, with its checks, always uses the Redis port. Both use the same login and TLS settings.
  */
 
 import { once } from 'node:events';
@@ -13,11 +13,11 @@ import {
   parseAddress,
   type TlsSettings,
 } from '../../../core/control/index.js';
-import type { Passwords } from '../../../node/client/index.js';
+import { type Credentials, loginAdvice, type Tool } from '../../../node/client/index.js';
 import { toTlsDialOptions } from '../../../node/runtime/index.js';
 
-/** A member's Redis or HTTP address, with the password and TLS settings to connect to it. */
-export interface MemberEndpoint extends Address, Passwords {
+/** A member's Redis or HTTP address, with the login and TLS settings to connect to it. */
+export interface MemberEndpoint extends Address, Credentials {
   readonly tls: TlsSettings | null;
 }
 
@@ -33,16 +33,21 @@ const answerMsMax = 5000;
  */
 export async function askForRespPort(
   member: MemberEndpoint,
+  tool: Tool,
   signal: AbortSignal,
 ): Promise<MemberEndpoint> {
   const address = formatAddress(member);
+  if (member.user?.includes(':'))
+    throw badOption(
+      `${address} is an HTTP port, where the name of a user cannot have a colon; give -join the -listen address`,
+    );
   const { status, body } = await getStatus(member, signal);
   if (status === 401 && member.passwordAlias) {
     const other = { ...member, password: member.passwordAlias, passwordAlias: null };
-    return { ...member, port: (await askForRespPort(other, signal)).port };
+    return { ...member, port: (await askForRespPort(other, tool, signal)).port };
   }
   if (status === 401) {
-    const message = `${address} refused the password, or needs one; give its client password with -password-file`;
+    const message = `${address} answered with HTTP status 401; ${loginAdvice(member, tool)}`;
     throw new LetoError('LETO_NODE_STATE', message);
   }
   if (status === 429 || status >= 500) throw new Error(`it answered with HTTP status ${status}`);
@@ -55,7 +60,7 @@ export async function askForRespPort(
   );
 }
 
-async function getStatus({ host, port, password, tls }: MemberEndpoint, signal: AbortSignal) {
+async function getStatus({ host, port, user, password, tls }: MemberEndpoint, signal: AbortSignal) {
   const options = {
     host,
     port,
@@ -64,7 +69,7 @@ async function getStatus({ host, port, password, tls }: MemberEndpoint, signal: 
     headers: { host: 'localhost' },
     agent: false,
     signal,
-    ...(password !== null && { auth: `:${password}` }),
+    ...((password !== null || !!user) && { auth: `${user ?? ''}:${password ?? ''}` }),
   };
   const asked = tls ? requestWithTls({ ...options, ...toTlsDialOptions(tls) }) : request(options);
   const silence = new Error(`no reply within ${answerMsMax / 1000} s`);

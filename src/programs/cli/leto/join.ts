@@ -18,10 +18,12 @@ import {
 import {
   ClientConnection,
   ConnectionClosed,
+  explainRefusal,
   fieldsIn,
   integerIn,
   logIn,
   type RespReply,
+  tools,
 } from '../../../node/client/index.js';
 import { probePort, toTlsDialOptions } from '../../../node/runtime/index.js';
 import { askForRespPort, type MemberEndpoint } from './http-member.js';
@@ -88,17 +90,17 @@ async function explainHangUp(
 }
 
 /**
- * Replaces a member's HTTP port with its Redis port. Returns `member` unchanged if it is not HTTP or is unreachable.
+ * Replaces a member's HTTP port with its Redis port, for -backup. Returns `member` unchanged if it is not HTTP or is unreachable.
  * @throws {LetoError} whatever `askForRespPort` throws
  */
 export async function withRespPort(member: MemberEndpoint): Promise<MemberEndpoint> {
   const { signal } = new AbortController();
-  const anonymous = { ...member, password: null };
+  const anonymous = { ...member, user: null, password: null };
   const failure = await askRespPort(anonymous, [['ping']], answerMsMax, signal).catch(
     (error) => error,
   );
   if (!isFromHttpPort(failure)) return member;
-  return askForRespPort(member, signal).catch((error) => {
+  return askForRespPort(member, tools.letoBackup, signal).catch((error) => {
     if (error instanceof LetoError) throw error;
     return member;
   });
@@ -297,7 +299,7 @@ async function ask(
   } catch (error) {
     if (!isFromHttpPort(error)) throw error;
   }
-  const resp = await askForRespPort(member, signal);
+  const resp = await askForRespPort(member, tools.join, signal);
   return askRespPort(resp, commands, msMax, signal).catch((error) => {
     if (error instanceof LetoError) throw error;
     throw new Error(`its Redis port is ${resp.port}, but ${failureText(resp, error)}`);
@@ -330,16 +332,14 @@ async function askRespPort(
 }
 
 /**
- * Throws on the permanent errors ERR, NOAUTH and WRONGPASS. Returns any other reply, including transient errors.
+ * Throws on the permanent errors ERR, NOAUTH, WRONGPASS and NOPERM. Returns any other reply, including transient errors.
  * @throws {LetoError} LETO_NODE_STATE
  */
-function checkFinal(member: Address, reply: RespReply): RespReply {
+function checkFinal(member: MemberEndpoint, reply: RespReply): RespReply {
   if (reply.type !== 'error') return reply;
-  const [word = ''] = reply.text.split(' ', 1);
-  if (['NOAUTH', 'WRONGPASS'].includes(word)) {
-    throw joinRefusedError(member, `${reply.text} Give its client password with -password-file`);
-  }
-  if (word === 'ERR') throw joinRefusedError(member, reply.text);
+  const refusal = explainRefusal(reply.text, member, tools.join);
+  if (refusal) throw joinRefusedError(member, refusal);
+  if (reply.text.split(' ', 1)[0] === 'ERR') throw joinRefusedError(member, reply.text);
   return reply;
 }
 

@@ -46,7 +46,7 @@ import type { LetoLog } from './log.js';
 import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.js';
 import { OwnMembership } from './own-membership.js';
 import { initialMembers, type LetoPlan, toLetoNodeSettings } from './plan.js';
-import { exposureWarnings, type LetoProtection, openEndpoints } from './protection.js';
+import { exposureWarnings, type LetoProtection, memberAt, openEndpoints } from './protection.js';
 import { rehearseStart } from './rehearse-start.js';
 import { isClusterOf, type StaticCluster } from './static-members.js';
 
@@ -109,17 +109,18 @@ export class LetoNode implements Closable {
     return this.#plan.protection;
   }
 
-  /** Switches to a new password and new certificates. The peer secret, and whether TLS is on, cannot change. */
-  protect({ password, passwordAlias, tls }: LetoProtection): void {
-    const { protection } = this.#plan;
-    const next = {
-      ...protection,
-      password,
-      passwordAlias,
-      tls: protection.tls && (tls ?? protection.tls),
-    };
+  /** Switches to a new password, -user and certificates. The peer secret, and whether TLS is on, cannot change. */
+  protect(reloaded: LetoProtection): void {
+    const { secret, secretAlias, tls } = this.#plan.protection;
+    const next = { ...reloaded, secret, secretAlias, tls: tls && (reloaded.tls ?? tls) };
     this.#plan = { ...this.#plan, protection: next };
-    this.#node?.protect(next);
+    this.#passOnProtection();
+  }
+
+  /** Gives the node what protects its own ports, which leaves out the login of -user. */
+  #passOnProtection(): void {
+    const { password, passwordAlias, tls } = this.#plan.protection;
+    this.#node?.protect({ password, passwordAlias, tls });
   }
 
   /** True if the client ports would be unprotected under these settings. Until the data is read, only the settings count. */
@@ -264,7 +265,7 @@ export class LetoNode implements Closable {
   #knownEndpoints({ clientAddresses }: Node): MemberEndpoint[] {
     const { id, protection } = this.#plan;
     const others = [...clientAddresses].filter(([member]) => member !== id);
-    const learned = others.map(([, address]) => ({ ...address, ...protection }));
+    const learned = others.map(([, address]) => memberAt(address, protection));
     return this.#joinMember ? [this.#joinMember, ...learned] : learned;
   }
 
@@ -280,7 +281,7 @@ export class LetoNode implements Closable {
       const { protection } = this.#plan;
       this.#node = await this.#startNode(disk, clusterId);
       // A reload during the start found no node to pass its settings to.
-      if (protection !== this.#plan.protection) this.#node.protect(this.#plan.protection);
+      if (protection !== this.#plan.protection) this.#passOnProtection();
     } catch (error) {
       await disk.close();
       // Startup failed, so delete the data that it created. The exception is a static cluster (--cluster), whose other
@@ -369,10 +370,9 @@ export class LetoNode implements Closable {
     void this.#membership.follow();
   }
 
-  /** The member given as -join, with this node's password and TLS files, which all members of a cluster share. */
   get #joinMember(): MemberEndpoint | null {
     const { join, protection } = this.#plan;
-    return join && { ...join, ...protection };
+    return join && memberAt(join, protection);
   }
 
   #retryLimits(join: Address): RetryLimits {

@@ -35,6 +35,7 @@ import {
   exposureWarnings,
   type LetoProtection,
   type ListenEndpoint,
+  memberAt,
   openEndpoints,
   readProtection,
 } from './protection.js';
@@ -158,7 +159,7 @@ export function planBackup(flags: FlagValues, file: string): BackupPlan {
   const folder = folderOf(withRaftdFlags(flags, null), null);
   if (!flags.has('join')) return { file, member: null, folder, ...beforeIndexOf(flags) };
   const { protection } = readProtection(flags);
-  return { file, member: { ...joinAddressOf(flags, protection), ...protection }, folder };
+  return { file, member: memberAt(joinAddressOf(flags, protection), protection), folder };
 }
 
 function beforeIndexOf(flags: FlagValues): Pick<BackupPlan, 'beforeIndex'> {
@@ -221,7 +222,10 @@ function folderOf(
 function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
   const text = flags.get('join') ?? '';
   if (text.includes('@'))
-    throw badFlag('join', 'takes no user or password; give the password with -password-file');
+    throw badFlag(
+      'join',
+      'takes no user or password; name the user with -user, and give the password with -password-file',
+    );
   const [, secure, place = text] = /^(?:http|redis)(s?):\/\/(.*?)\/?$/i.exec(text) ?? [];
   if (secure && !tls)
     throw badFlag('join', `is "${text}", which needs TLS; give -tls-cert, -tls-key and -tls-ca`);
@@ -347,7 +351,8 @@ export function initialMembers({ id, join, cluster, advertised }: LetoPlan) {
 
 /** Returns the settings in the form that src/node/runtime takes. */
 export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSettings {
-  const { id, folder, listen, http, raftBind, cluster, advertised, protection, follower } = plan;
+  const { id, folder, listen, http, raftBind, cluster, advertised, follower } = plan;
+  const { login: _, ...protection } = plan.protection;
   const orPort = plan.usesPortFlag ? ' or -p' : '';
   return {
     ...planCluster({ follower, ...plan.timing }),

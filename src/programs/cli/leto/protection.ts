@@ -11,9 +11,11 @@ import {
   isLoopback,
   type TlsSettings,
 } from '../../../core/control/index.js';
-import { readPassword, readSecret } from '../shell/secret-files.js';
+import type { Credentials } from '../../../node/client/index.js';
+import { checkUserName, passwordsOf, readPassword, readSecret } from '../shell/secret-files.js';
 import { readTls } from '../shell/tls-files.js';
 import type { FlagName, FlagValues } from './flags.js';
+import type { MemberEndpoint } from './http-member.js';
 
 /** The contents of the password, peer secret and TLS files. Each is null if its flag was not given. */
 export interface LetoProtection {
@@ -22,6 +24,8 @@ export interface LetoProtection {
   readonly secret: string | null;
   readonly secretAlias: string | null;
   readonly tls: TlsSettings | null;
+  /** From -user: how to log in to other members. It has no effect on who may log in to this node. */
+  readonly login?: Credentials;
 }
 
 interface ReadProtection {
@@ -30,7 +34,7 @@ interface ReadProtection {
 }
 
 /**
- * Reads the files of -password-file, -secret-file and -tls-*.
+ * Reads the files of -password-file, -user-password-file, -secret-file and -tls-*.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function readProtection(flags: FlagValues): ReadProtection {
@@ -40,16 +44,29 @@ export function readProtection(flags: FlagValues): ReadProtection {
   const encryption = readTls(files, '-', Date.now());
   const password = passwordFile === undefined ? null : readPassword(passwordFile, '-password-file');
   const secret = secretFile === undefined ? null : readSecret(secretFile, '-secret-file');
+  const user = flags.get('user');
+  const userFile = flags.get('user-password-file');
+  if (userFile !== undefined && user === undefined)
+    throw badOption('-user-password-file needs -user, which names the user');
+  const own = userFile === undefined ? null : readPassword(userFile, '-user-password-file');
   const protection = {
-    password: password?.value ?? null,
-    passwordAlias: password?.alias ?? null,
+    ...passwordsOf(password),
     secret: secret?.value ?? null,
     secretAlias: secret?.alias ?? null,
     tls: encryption?.tls ?? null,
+    ...(user !== undefined && {
+      login: { user: checkUserName(user, '-user'), ...passwordsOf(own ?? password) },
+    }),
   };
-  const warnings = [encryption, password, secret].flatMap((read) => read?.warnings ?? []);
+  const warnings = [encryption, password, own, secret].flatMap((read) => read?.warnings ?? []);
   if (encryption !== null && secret === null) warnings.push(unnamedWarning);
   return { protection, warnings };
+}
+
+/** Returns how to reach the member at `address`. Without -user, it is taken to have this node's password. */
+export function memberAt(address: Address, protection: LetoProtection): MemberEndpoint {
+  const { password, passwordAlias, tls, login } = protection;
+  return { ...address, password, passwordAlias, tls, ...login };
 }
 
 const unnamedWarning =

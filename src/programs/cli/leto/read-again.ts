@@ -1,4 +1,4 @@
-/** Handles SIGHUP in a running `leto`: reloads the certificates, the password and the log level. */
+/** Handles SIGHUP in a running `leto`: reloads the certificates, the passwords, -user and the log level. */
 
 import { statSync } from 'node:fs';
 import { badOption, toErrorData } from '../../../core/base/index.js';

@@ -12,12 +12,14 @@ import { type ByteString, LetoError } from '../../../core/base/index.js';
 import { type Address, formatAddress } from '../../../core/control/index.js';
 import {
   ClientConnection,
+  type Credentials,
+  explainRefusal,
   fieldsIn,
   integerIn,
   itemsIn,
   logIn,
-  type Passwords,
   type RespReply,
+  type Tool,
 } from '../../../node/client/index.js';
 import type { BackupHeader, BackupWriter } from '../../../node/runtime/index.js';
 
@@ -31,8 +33,8 @@ const readAttemptsMax = 5;
 /** The destination of a downloaded snapshot: either a backup file or, for `export`, an in-memory copy of the data. */
 type ChunkSink = Pick<BackupWriter, 'begin' | 'add'>;
 
-/** A member's Redis address, with the password and TLS options to connect to it. */
-interface BackupSource extends Address, Passwords {
+/** A member's Redis address, with the login and TLS options to connect to it. */
+interface BackupSource extends Address, Credentials {
   readonly tls: ConnectionOptions | null;
 }
 
@@ -45,9 +47,12 @@ export async function backupMember(
   source: BackupSource,
   writer: ChunkSink,
   writtenBy: string,
+  tool: Tool,
 ): Promise<BackupHeader> {
   const refuse = (reason: string): never => {
-    throw backupRefused(formatAddress(source), reason);
+    const why = explainRefusal(reason, source, tool) ?? reason;
+    const message = `no backup was taken from ${formatAddress(source)}: ${why}`;
+    throw new LetoError('LETO_NODE_STATE', message);
   };
   const fail = (error: Error) => refuse(error.message);
   const connection = await ClientConnection.open(source, replyMsMax).catch(fail);
@@ -107,10 +112,4 @@ async function copySnapshot(ask: Send, index: number, writer: ChunkSink): Promis
     await writer.add({ data: data.bytes, checksum: Number(checksum.value), isLast });
     if (isLast) return true;
   }
-}
-
-function backupRefused(place: string, reason: string): LetoError {
-  const hint = /^(NOAUTH|WRONGPASS)/.test(reason) ? ' Give its client password.' : '';
-  const message = `no backup was taken from ${place}: ${reason}${hint}`;
-  return new LetoError('LETO_NODE_STATE', message);
 }

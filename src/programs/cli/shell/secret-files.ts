@@ -7,7 +7,7 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { decodeText, textFormOf } from '../../../core/base/index.js';
+import { badOption, decodeText, textFormOf } from '../../../core/base/index.js';
 import {
   type FileKind,
   fileError,
@@ -72,6 +72,20 @@ export function readPassword(file: string, flag: string): Credential {
       warning === null ? [] : [`${flag} ${file} ${warning}`],
     ),
   };
+}
+
+/** Returns both readings of a password file, if there is one, in the form that a node and a login take. */
+export function passwordsOf(read: Credential | null) {
+  return { password: read?.value ?? null, passwordAlias: read?.alias ?? null };
+}
+
+/**
+ * Checks the name of an ACL user. The error does not quote it, because a password may have been typed after it.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkUserName(name: string, flag: string): string {
+  if (/^[^ \p{Cc}]+$/u.test(name)) return name;
+  throw badOption(`${flag} takes the name of an ACL user, without spaces or a password`);
 }
 
 /**

@@ -7,11 +7,9 @@ import type { Command } from 'commander';
 import { badOption, LetoError } from '../../../../core/base/index.js';
 import {
   type Address,
-  type ClientAccess,
   type ClusterHandle,
   commandLineFor,
   parseAddress,
-  type TlsSettings,
 } from '../../../../core/control/index.js';
 import { isClusterRunning, LocalCluster } from '../../../../engines/cluster/index.js';
 import type { PageBackend } from '../../../../screens/web/index.js';
@@ -20,6 +18,7 @@ import { ProcessShutdown } from '../../shell/process-shutdown.js';
 import { parserOf } from '../option-values.js';
 import { asOwnCommand } from '../own-command.js';
 import { type AccessFlags, addAccessOptions, readAccess } from '../verbs/node-access.js';
+import type { LineAccess } from '../verbs/send-command-to-node.js';
 import { type GlobalOptions, globalOptionsOf, withCluster } from '../verbs/verb.js';
 import { addScreenOptions, hasTerminal, type ScreenFlags, showTui } from './screen-options.js';
 import {
@@ -59,7 +58,7 @@ async function attach(flags: AttachFlags, globals: GlobalOptions): Promise<void>
   const { name, json } = globals;
   if (!wantsPage(flags) && (json || !hasTerminal())) throw noTerminalError(name, flags);
   if (flags.join) return attachToProcesses(flags.join, flags, globals);
-  const { password, certificates } = await readAccess(flags);
+  const access = await readAccess(flags);
   await withCluster(name, async (client) => {
     const view = await client.watch();
     const cluster: ClusterHandle = {
@@ -69,7 +68,7 @@ async function attach(flags: AttachFlags, globals: GlobalOptions): Promise<void>
       dispatch: (intent) => client.dispatch(intent),
       ask: (question) => client.ask(question),
     };
-    const backend = withClient(cluster, clientAccessOf(password, certificates));
+    const backend = withClient(cluster, lineAccessOf(access));
     const disconnected = new AbortController();
     const closed = client.untilClosed().then(() => disconnected.abort());
     if (wantsPage(flags)) return servePage(backend, flags, globals, closed);
@@ -94,7 +93,7 @@ async function attachToProcesses(
   ]);
   const { engine, password } = await attachToMembers(address, access);
   const cluster = new LocalCluster(engine);
-  const backend = withClient(cluster, clientAccessOf(password, access.certificates));
+  const backend = withClient(cluster, lineAccessOf({ ...access, password }));
   try {
     if (wantsPage(flags)) await servePage(backend, flags, globals, new Promise(() => {}));
     else await showTui(flags, globals, asGuest(backend, flags));
@@ -103,8 +102,9 @@ async function attachToProcesses(
   }
 }
 
-function clientAccessOf(password: string | null, tls: TlsSettings | null): ClientAccess {
-  return { ...(password !== null && { password }), ...(tls && { tls }) };
+function lineAccessOf(access: Awaited<ReturnType<typeof readAccess>>): LineAccess {
+  const { user, password, passwordAlias, certificates: tls } = access;
+  return { user, passwordAlias, ...(password !== null && { password }), ...(tls && { tls }) };
 }
 
 function asGuest(backend: PageBackend, { watch = false }: AttachFlags) {

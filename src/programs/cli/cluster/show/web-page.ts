@@ -1,11 +1,11 @@
 /** The `--web` options, which show a subcommand's cluster in the browser. The server is in src/screens/web. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import type { ClientAccess, ClusterHandle } from '../../../../core/control/index.js';
+import type { ClusterHandle } from '../../../../core/control/index.js';
 import type { PageBackend, WebServer } from '../../../../screens/web/index.js';
 import { print, printError } from '../../shell/output.js';
 import { readPort } from '../option-values.js';
-import { sendCommandToNode } from '../verbs/send-command-to-node.js';
+import { type LineAccess, sendCommandToNode } from '../verbs/send-command-to-node.js';
 import type { GlobalOptions } from '../verbs/verb.js';
 import { openOption, pageLine } from './open-page.js';
 
@@ -46,7 +46,7 @@ function readWebPort(text: string): number {
   }
 }
 
-export function withClient(cluster: ClusterHandle, access: ClientAccess): PageBackend {
+export function withClient(cluster: ClusterHandle, access: LineAccess): PageBackend {
   return { cluster, sendCommand: (line) => sendCommandToNode(cluster, line, access) };
 }
 

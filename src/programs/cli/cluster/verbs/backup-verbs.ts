@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { nodesMax } from '../../../../core/control/index.js';
 import { createClusterData } from '../../../../engines/cluster/index.js';
+import { tools } from '../../../../node/client/index.js';
 import { version } from '../../own-files.js';
 import { backupMember } from '../../shell/backup-member.js';
 import { backupText, restoredText } from '../../shell/backup-text.js';
@@ -53,7 +54,7 @@ async function backup(
   });
   exitAtSignals();
   const { header, bytes } = await writeBackup(file, { replaces }, (writer) =>
-    backupMember(access, writer, version),
+    backupMember(access, writer, version, tools.backup),
   );
   if (json) printJson({ file, ...header, bytes });
   else print(backupText(file, header, bytes));

@@ -4,6 +4,7 @@ import { isIP } from 'node:net';
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
 import { badOption } from '../../../../core/base/index.js';
 import { formatAddress, parseAddress } from '../../../../core/control/index.js';
+import { loginAdvice, permissionAdvice, type Tool } from '../../../../node/client/index.js';
 import type { RedisUrl, ServerAccess } from '../../../export/index.js';
 import { printError } from '../../shell/output.js';
 import { readPassword } from '../../shell/secret-files.js';
@@ -21,12 +22,17 @@ export interface CopyFlags extends AccessFlags {
 }
 
 /** @throws {LetoError} whatever `findNodeAccess` throws */
-export async function clusterAccess(name: string, flags: CopyFlags): Promise<ServerAccess> {
+export async function clusterAccess(
+  name: string,
+  flags: CopyFlags,
+  tool: Tool,
+): Promise<ServerAccess> {
   const advice = {
-    password: "--password-file is the cluster's password, and --redis-password-file the URL's",
+    login: `${loginAdvice(flags, tool)}, not with --redis-password-file, which is for the URL`,
+    permissions: permissionAdvice(flags, tool),
     tls: 'if the cluster uses TLS, --tls-cert, --tls-key and --tls-ca',
   };
-  const common = { label: 'the cluster', user: null, advice };
+  const common = { label: 'the cluster', advice, needsAllPermissions: flags.user !== undefined };
   if (flags.join === undefined)
     return { ...(await findNodeAccess(name, 'leader', flags)), ...common };
   const address = parseAddress(flags.join);
@@ -48,7 +54,7 @@ export function urlAccess(url: RedisUrl, flags: CopyFlags): ServerAccess {
     passwordAlias: password?.alias ?? null,
     tls: tlsOf(url, flags),
     advice: {
-      password: 'its password comes from --redis-password-file or REDISCLI_AUTH',
+      login: `the user "${url.user ?? 'default'}" comes from the URL, and its password from --redis-password-file or REDISCLI_AUTH`,
       tls: url.usesTls
         ? '--redis-tls-ca, --redis-tls-cert and --redis-tls-key; without TLS, write redis://'
         : 'write rediss:// if it uses TLS',

@@ -1,6 +1,7 @@
 /** Implements `export` and `import`: opens the source and the target, copies the data, and reports the result. */
 
 import { badOption, LetoError } from '../../../../core/base/index.js';
+import { tools } from '../../../../node/client/index.js';
 import { FrozenState } from '../../../../node/runtime/index.js';
 import {
   type CopyResult,
@@ -38,7 +39,7 @@ export async function moveData(
 ): Promise<void> {
   const url = readUrlOrFile(text);
   const place = url ? urlAccess(url, flags) : readPath(text);
-  const move = new Move(await clusterAccess(name, flags), flags);
+  const move = new Move(await clusterAccess(name, flags, tools[direction]), flags);
   exitAtSignals(() => move.reportInterruption());
   const result = await move.run(direction, place).finally(() => move.close());
   const label = typeof place === 'string' ? place : place.label;
@@ -88,6 +89,7 @@ class Move {
   }
 
   async #openExport(cluster: RedisServer, other: RedisServer | string) {
+    if (cluster.raftDenial) throw cluster.raftDenial;
     if (!cluster.isNode)
       throw badOption('export needs the snapshots of Raft, which this cluster does not have');
     const replaces = this.#flags.force ?? false;
@@ -113,7 +115,8 @@ class Move {
     this.#bar?.show({ step: 'fetching a snapshot', done: 0, total: 0 });
     const logStartMs = Number((await cluster.info()).get('raft_log_start_ms')) || null;
     const state = new FrozenState("the cluster's snapshot");
-    const { takenAt } = await backupMember(this.#access, state, version).catch((error) => {
+    const fetching = backupMember(this.#access, state, version, tools.export);
+    const { takenAt } = await fetching.catch((error) => {
       if (!(error instanceof LetoError)) throw error;
       const message = error.message.replace('no backup was taken', 'nothing was exported');
       throw new LetoError(error.code, message);

@@ -1,4 +1,4 @@
-/** How a subcommand reaches the RESP port of a node: the options for a password and TLS, and the node's address. */
+/** How a subcommand reaches the RESP port of a node: the options for a user, a password and TLS, and the node's address. */
 
 import type { Command } from 'commander';
 import { badOption, LetoError } from '../../../../core/base/index.js';
@@ -11,11 +11,12 @@ import {
   unsupportedText,
 } from '../../../../core/control/index.js';
 import { printError } from '../../shell/output.js';
-import { readPassword } from '../../shell/secret-files.js';
+import { checkUserName, passwordsOf, readPassword } from '../../shell/secret-files.js';
 import { readTls } from '../../shell/tls-files.js';
 import { withCluster } from './verb.js';
 
 export interface AccessFlags {
+  readonly user?: string;
   readonly passwordFile?: string;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
@@ -24,7 +25,8 @@ export interface AccessFlags {
 
 export function addAccessOptions(verb: Command): Command {
   return verb
-    .option('--password-file <file>', 'file whose first line is the password for clients')
+    .option('--user <name>', 'ACL user as whom to log in to the cluster (default: default)')
+    .option('--password-file <file>', "file whose first line is that user's password")
     .option('--tls-cert <file>', 'certificate of this client, when the cluster uses TLS')
     .option('--tls-key <file>', 'its private key')
     .option('--tls-ca <file>', 'certificate of the CA');
@@ -34,7 +36,14 @@ export function addAccessOptions(verb: Command): Command {
  * Reads the password and TLS files. Returns TLS as socket options (`tls`) and as cluster options (`certificates`).
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export async function readAccess({ passwordFile, tlsCert, tlsKey, tlsCa }: AccessFlags) {
+export async function readAccess({
+  user: name,
+  passwordFile,
+  tlsCert,
+  tlsKey,
+  tlsCa,
+}: AccessFlags) {
+  const user = name === undefined ? null : checkUserName(name, '--user');
   const password =
     passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
   for (const warning of password?.warnings ?? []) printError(warning);
@@ -43,16 +52,11 @@ export async function readAccess({ passwordFile, tlsCert, tlsKey, tlsCa }: Acces
   const tls =
     certificates &&
     (await import('../../../../node/runtime/index.js')).toTlsDialOptions(certificates);
-  return {
-    password: password?.value ?? null,
-    passwordAlias: password?.alias ?? null,
-    tls,
-    certificates,
-  };
+  return { user, ...passwordsOf(password), tls, certificates };
 }
 
 /**
- * Returns the address, password and TLS options for connecting to `node`, which is an id or `leader`.
+ * Returns the address, login and TLS options for connecting to `node`, which is an id or `leader`.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE, LETO_NODE_STATE
  */
 export async function findNodeAccess(
@@ -61,14 +65,14 @@ export async function findNodeAccess(
   flags: AccessFlags,
   need?: { readonly verb: string; readonly capability: Capability },
 ) {
-  const { password, passwordAlias, tls } = await readAccess(flags);
+  const { certificates: _, ...access } = await readAccess(flags);
   const address = await withCluster(cluster, async (client) => {
     const view = (await client.watch()).view();
     if (need && !isSupported(view, need.capability))
       throw badOption(unsupportedText(need.verb, view));
-    return addressOf(view, node, tls !== null);
+    return addressOf(view, node, access.tls !== null);
   });
-  return { ...address, password, passwordAlias, tls };
+  return { ...address, ...access };
 }
 
 function addressOf(view: ClusterView, name: string, usesTls: boolean): Address & { node: string } {

@@ -2,7 +2,14 @@
 
 import { LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.js';
 import type { ClientAccess, ClientLine, ClusterView } from '../../../../core/control/index.js';
-import { ClientConnection, type RespReply } from '../../../../node/client/index.js';
+import {
+  ClientConnection,
+  type Credentials,
+  explainRefusal,
+  logIn,
+  type RespReply,
+  tools,
+} from '../../../../node/client/index.js';
 import { type LineReply, lineReplyOf } from '../../../../screens/picture/index.js';
 
 /** How long to wait for a reply, on the cluster's clock, which users can slow. Long enough to elect a new leader. */
@@ -13,28 +20,38 @@ const silenceMsMax = 24 * 3_600_000;
 
 type Viewed = { view(): ClusterView };
 
+export type LineAccess = ClientAccess & Pick<Credentials, 'user' | 'passwordAlias'>;
+
 /** Sends a typed command line to its node, and returns the replies formatted for display. */
 export async function sendCommandToNode(
   cluster: Viewed,
   line: ClientLine,
-  access: ClientAccess,
+  access: LineAccess,
 ): Promise<LineReply> {
-  return lineReplyOf(await repliesToLine(cluster, line, access));
+  const replies = await repliesToLine(cluster, line, access);
+  // After a typed AUTH or HELLO, a refusal concerns another user than that of `access`.
+  if (line.commands.some(([name = '']) => /^(auth|hello)$/i.test(name)))
+    return lineReplyOf(replies);
+  const explained = (reply: RespReply) =>
+    reply.type === 'error'
+      ? { ...reply, text: explainRefusal(reply.text, access, tools.commandLine) ?? reply.text }
+      : reply;
+  return lineReplyOf(replies.map(explained));
 }
 
 /**
- * Sends the Redis commands that the user typed to the chosen node, after AUTH if there is a password.
+ * Sends the Redis commands that the user typed to the chosen node, after AUTH if there is a user or a password.
  * @throws {LetoError} LETO_NODE_STATE when the node does not answer; the commands may still take effect
  */
 export async function repliesToLine(
   cluster: Viewed,
   { node: name, commands }: ClientLine,
-  { password, tls }: ClientAccess,
+  access: LineAccess,
 ): Promise<readonly RespReply[]> {
+  const { tls } = access;
   const node = cluster.view().nodes.find(({ id }) => id === name);
   if (!node || node.respPort === null) throw nodeUnreachableError(name, 'it has no RESP port yet');
   if (node.tls && !tls) throw nodeUnreachableError(name, 'it speaks TLS; use redis-cli --tls');
-  const auth = password === undefined ? [] : [['AUTH', toUtf8(password)]];
   try {
     const endpoint = {
       host: node.host,
@@ -42,21 +59,35 @@ export async function repliesToLine(
       tls: tls ? (await import('../../../../node/runtime/index.js')).toTlsDialOptions(tls) : null,
     };
     const connection = await ClientConnection.open(endpoint, silenceMsMax);
-    const replies = await inClusterTime(cluster, connection, [...auth, ...commands]);
-    return replies.slice(auth.length);
+    return await inClusterTime(cluster, connection, logInAndSend(connection, access, commands));
   } catch (error) {
     throw nodeUnreachableError(name, thrownMessage(error));
   }
 }
 
+async function logInAndSend(
+  connection: ClientConnection,
+  access: LineAccess,
+  commands: ClientLine['commands'],
+): Promise<readonly RespReply[]> {
+  if (!access.user) {
+    // Send the commands even if the default user is refused, because they may begin with an AUTH of their own.
+    const auth = access.password === undefined ? [] : [['AUTH', toUtf8(access.password)]];
+    return (await connection.askAll([...auth, ...commands])).slice(auth.length);
+  }
+  // Await this login. After a refused one, the commands could run as the default user.
+  const login = await logIn({ password: null, ...access }, (words) => connection.ask(words));
+  return login?.type === 'error' ? [login] : connection.askAll(commands);
+}
+
 /**
- * Sends the commands, then closes the connection. The reply timeout runs on the cluster's clock, which the user may
+ * Awaits the replies, then closes the connection. The reply timeout runs on the cluster's clock, which the user may
  * slow or stop. Waiting does not keep the process alive.
  */
 function inClusterTime(
   cluster: Viewed,
   connection: ClientConnection,
-  commands: ClientLine['commands'],
+  replies: Promise<readonly RespReply[]>,
 ): Promise<readonly RespReply[]> {
   let timer: NodeJS.Timeout;
   const late = new Promise<never>((_, reject) => {
@@ -68,7 +99,7 @@ function inClusterTime(
     }, tickMs).unref();
   });
   connection.unref();
-  return Promise.race([connection.askAll(commands), late]).finally(() => {
+  return Promise.race([replies, late]).finally(() => {
     clearInterval(timer);
     connection.close();
   });

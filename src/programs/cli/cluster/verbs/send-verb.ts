@@ -3,10 +3,17 @@
 import type { Command } from 'commander';
 import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.js';
 import { clientLineText, readSendLine } from '../../../../core/control/index.js';
-import { ClientConnection, logIn, type RespReply } from '../../../../node/client/index.js';
+import {
+  ClientConnection,
+  logIn,
+  loginAdvice,
+  permissionAdvice,
+  type RespReply,
+  tools,
+} from '../../../../node/client/index.js';
 import { isFailure, lastReplyText, replyLines } from '../../../../screens/picture/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
-import { print, printJson } from '../../shell/output.js';
+import { print, printError, printJson } from '../../shell/output.js';
 import { readWhole } from '../option-values.js';
 import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
 import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
@@ -60,7 +67,11 @@ async function send(
   const connection = await ClientConnection.open(endpoint, replyTimeoutMs).catch(unanswered);
   try {
     const login = await logIn(endpoint, (auth) => connection.ask(auth)).catch(unanswered);
-    if (login && isFailure(login)) return show(login, json);
+    if (login && isFailure(login)) {
+      show(login, json);
+      if (hasError([login], 'WRONGPASS')) printError(loginAdvice(endpoint, tools.send));
+      return;
+    }
     const command = clientLineText(endpoint.node, given.join(' '), flags.repeat);
     await reportToLesson(name, command, null);
     let replies: readonly RespReply[] = [];
@@ -68,6 +79,9 @@ async function send(
       replies = await connection.askAll(round).catch(unanswered);
       for (const reply of replies) show(reply, json);
     }
+    if (!login && hasError(replies, 'NOAUTH')) printError(loginAdvice(endpoint, tools.send));
+    if (endpoint.user && hasError(replies, 'NOPERM'))
+      printError(permissionAdvice(endpoint, tools.send));
     await reportToLesson(name, command, lastReplyText(replies));
   } finally {
     connection.close();
@@ -82,6 +96,10 @@ async function reportToLesson(name: string, command: string, reply: string | nul
   const cut = (text: string) => text.slice(0, reportedCharsMax);
   const line = { command: cut(command), reply: reply && cut(reply) };
   await withCluster(name, (client) => client.reportSent(line)).catch(() => {});
+}
+
+function hasError(replies: readonly RespReply[], code: string): boolean {
+  return replies.some((reply) => reply.type === 'error' && reply.text.startsWith(code));
 }
 
 function show(reply: RespReply, json: boolean): void {
