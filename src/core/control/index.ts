@@ -175,6 +175,7 @@ export {
   wholeDuration,
   withUnitsJoined,
 } from './values/quantities.js';
+export { hiddenText, publicWordCount, withoutOldSecrets } from './values/secrets.js';
 export { presetSpeeds, speedText } from './values/speeds.js';
 export { refusalOf, type ValueKind } from './values/value-kind.js';
 export { completeWith, verbCompletions } from './verbs/complete-verb.js';
@@ -188,6 +189,7 @@ export {
   clientLineText,
   namesNode,
   readClientLine,
+  shownClientLine,
   typedVerb,
 } from './verbs/typed-line.js';
 export { type IntentVerb, type Verb, verbGroups } from './verbs/verb-forms.js';

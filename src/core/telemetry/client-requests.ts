@@ -4,10 +4,10 @@
  */
 
 import { printable, unreachable } from '../base/index.js';
-import type { RequestNote, RequestSample } from '../control/index.js';
+import { hiddenText, type RequestNote, type RequestSample } from '../control/index.js';
 import { firstKeyOf } from '../kv/index.js';
 import type { Outcome, Request } from '../replica/index.js';
-import { describeRequest, hiddenText, sizeIfLong } from './log-lines.js';
+import { describeRequest, sizeIfLong } from './log-lines.js';
 
 /** The maximum number of pending requests that are tracked. Further requests are not shown. */
 const followedMax = 1000;

@@ -6,7 +6,7 @@
 export { ClientNews } from './client-news.js';
 export { findKeys } from './find-keys.js';
 export { LedgerWriter } from './ledger-writer.js';
-export { describeEntry, entriesBetween, hiddenText } from './log-lines.js';
+export { describeEntry, entriesBetween } from './log-lines.js';
 export { toMessageNote } from './message-note.js';
 export { NodeNews } from './node-news.js';
 export { toNodeReport } from './node-report.js';

@@ -4,7 +4,7 @@
  */
 
 import { type ByteString, printable } from '../base/index.js';
-import { forwardedSessionPrefix } from '../control/index.js';
+import { forwardedSessionPrefix, hiddenText, publicWordCount } from '../control/index.js';
 import {
   type Command,
   type CommandStart,
@@ -15,7 +15,6 @@ import {
   longCopyBytesMin,
   onlyKeys,
   transactionWords,
-  withoutSecret,
 } from '../kv/index.js';
 import {
   type Configuration,
@@ -43,7 +42,7 @@ export function entriesBetween(
   return end < start ? [] : log.slice(start, end, Number.POSITIVE_INFINITY);
 }
 
-/** Describes an entry in one line, with the first bytes of each value unless `hideValues` is set. */
+/** Describes an entry in one line, without secrets, and with the first bytes of each value unless `hideValues` is set. */
 export function describeEntry({ kind, data }: Entry, hideValues: boolean): string {
   if (kind === 'noop') return 'no-op';
   if (kind === 'configuration') return describeConfiguration(decodeConfiguration(data));
@@ -103,17 +102,18 @@ function describeCommand(
   const textOf = hideValues ? keysText : wordsText;
   const text =
     commands === null
-      ? textOf([spec.name, ...withoutSecret(spec.name, args)], argCount)
-      : commands
-          .map(([name = '', ...rest]) => textOf([name, ...withoutSecret(name, rest)], rest.length))
-          .join('; ');
+      ? textOf([spec.name, ...args], argCount)
+      : commands.map((words) => textOf(words, words.length - 1)).join('; ');
   const hidden = argCount - args.length;
   const more = hidden > 0 ? ` (and ${hidden} more)` : '';
   return `${prefix}${commands === null ? '' : 'MULTI '}${text}${more}${isForwarded ? ' (forwarded)' : ''}`;
 }
 
-function wordsText([name = '', ...args]: readonly ByteString[]): string {
-  return [name.toUpperCase(), ...args.map(argumentText)].join(' ');
+function wordsText(words: readonly ByteString[]): string {
+  const count = publicWordCount(words);
+  const [name = '', ...args] = words.slice(0, count);
+  const secrets = count < words.length ? [hiddenText] : [];
+  return [name.toUpperCase(), ...args.map(argumentText), ...secrets].join(' ');
 }
 
 /** Formats a command's name and keys, replacing each run of other arguments with one `(hidden)`. */
@@ -124,9 +124,6 @@ function keysText([name = '', ...args]: readonly ByteString[], argCount: number)
   const shown = words.filter((word, at) => word !== hiddenText || words[at - 1] !== hiddenText);
   return [name.toUpperCase(), ...shown].join(' ');
 }
-
-/** The placeholder for values that are not shown. */
-export const hiddenText = '(hidden)';
 
 function argumentText(argument: ByteString): string {
   return sizeIfLong(argument) ?? printable(argument, argumentCharsMax);

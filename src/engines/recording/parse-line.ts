@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { checkFormatVersion, excessIn, LetoError } from '../../core/base/index.js';
+import { withoutOldSecrets } from '../../core/control/index.js';
 import {
   type RecordingHead,
   type RecordingLine,
@@ -63,11 +64,22 @@ function migrated(migration: Version1Migration, line: object): readonly unknown[
   }
 }
 
+/** Matches from the name of the command to the end of its JSON string, which has a limited length in a valid line. */
+const userChange = new RegExp(
+  String.raw`USER_SET (?:[^"\\]|\\.){0,${recordingLimits.shape.textLengthMax}}`,
+  'g',
+);
+
+/** Returns a line without the secrets that earlier releases recorded, because replays and reports are shown to others. */
+export function shownLine(text: string): string {
+  return text.replace(userChange, withoutOldSecrets);
+}
+
 /** Returns the fields of a line, or what is wrong with it. */
 function parse(text: string): Fields | string {
   const { lineLengthMax, shape, durationMsMax } = recordingLimits;
   if (text.length > lineLengthMax) return 'the line is too long';
-  const value = jsonValueOf(text);
+  const value = jsonValueOf(shownLine(text));
   if (!v.is(anyObject, value)) return 'this is not JSON';
   const excess = excessIn(value, shape);
   if (excess !== null) return `the line has ${excess}`;

@@ -14,6 +14,7 @@ import {
   lineParserFor,
   notARecordingError,
   parseHead,
+  shownLine,
 } from './parse-line.js';
 
 /** An event and its time, in milliseconds since the recording began. */
@@ -141,11 +142,14 @@ export class Recording {
     }
   }
 
-  /** Returns the whole recording as text. Null when its source is larger than `sizeMax`. */
+  /** Returns the whole recording as text, without secrets. Null when its source is larger than `sizeMax`. */
   text(sizeMax: number): string | null {
     const { end } = this.#source;
     if (end > sizeMax) return null;
-    return Array.from(this.#source.lines(0, end), (line) => `${line?.text ?? ''}\n`).join('');
+    return Array.from(
+      this.#source.lines(0, end),
+      (line) => `${shownLine(line?.text ?? '')}\n`,
+    ).join('');
   }
 
   close(): void {

@@ -15,6 +15,7 @@ import {
   resolveNode,
   resolveTarget,
   stateError,
+  withoutOldSecrets,
 } from '../../core/control/index.js';
 import { integerIn, itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
 import { Board, type ClusterEngine } from '../cluster/index.js';
@@ -165,7 +166,7 @@ function entryIn(reply: RespReply): LogEntryView {
   return {
     index: integerIn(index),
     term: integerIn(term),
-    command: printableReply(stringIn(command)),
+    command: withoutOldSecrets(printableReply(stringIn(command))),
     committed: stringIn(state) !== 'uncommitted',
     applied: stringIn(state) === 'applied',
   } as LogEntryView;

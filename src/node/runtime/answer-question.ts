@@ -6,10 +6,15 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import type { ByteString } from '../../core/base/index.js';
-import type { KeysAnswer, NodeAnswer, NodeQuestion } from '../../core/control/index.js';
+import {
+  hiddenText,
+  type KeysAnswer,
+  type NodeAnswer,
+  type NodeQuestion,
+} from '../../core/control/index.js';
 import type { Store } from '../../core/kv/index.js';
 import type { Replica } from '../../core/replica/index.js';
-import { findKeys, hiddenText, readLog } from '../../core/telemetry/index.js';
+import { findKeys, readLog } from '../../core/telemetry/index.js';
 
 export async function answerQuestion(
   replica: Replica,

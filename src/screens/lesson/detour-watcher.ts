@@ -6,6 +6,7 @@
  */
 
 import { shortened } from '../../core/base/index.js';
+import { hiddenText, shownClientLine } from '../../core/control/index.js';
 import type { LessonCluster, StudentAction } from './lesson-environment.js';
 import { typedHere } from './typed-command.js';
 
@@ -30,6 +31,8 @@ export class DetourWatcher {
   #hasSurplus = false;
   readonly #cluster: LessonCluster;
   readonly #unread: StudentAction[] = [];
+  /** The commands that the steps have asked for. They are in the lesson's text, and so hold no secret. */
+  readonly #published = new Set<string>();
 
   constructor(cluster: LessonCluster, undoesDetours: boolean) {
     this.#cluster = cluster;
@@ -51,11 +54,12 @@ export class DetourWatcher {
    */
   watch(asked: readonly string[], controlsTime: boolean): boolean {
     let hasWithheld = false;
+    for (const command of asked) this.#published.add(withoutNode(command));
     for (const action of this.#cluster.takeStudentActions()) {
       const command = typedHere(action.command, this.#cluster.view());
       const isUnasked = action.reply === null && !isAmong(command, asked);
       if (isUnasked && this.undoesDetours && isIdle(command, controlsTime)) hasWithheld = true;
-      else this.#keep(action);
+      else this.#keep(this.#published.has(withoutNode(command)) ? action : withoutSecrets(action));
       if (action.reply === null && action.stage !== 'done' && this.#matters(command, controlsTime))
         this.#follow(command, asked);
     }
@@ -101,6 +105,23 @@ export class DetourWatcher {
       this.notice = `${causeOf(command)}, so the picture may not match the text.`;
     this.isStray ||= isStray;
   }
+}
+
+function withoutNode(command: string): string {
+  return command.replace(clientCommand, '').toLowerCase();
+}
+
+/**
+ * A lesson shows the student's commands and replies to its viewers, and keeps them in its report. The reply to a command
+ * with secrets may quote them, or list the hashes of passwords, so only OK or the code of an error remains.
+ */
+function withoutSecrets(action: StudentAction): StudentAction {
+  const command = shownClientLine(action.command);
+  if (command === action.command) return action;
+  const { reply } = action;
+  if (reply === null || reply === 'OK') return { ...action, command };
+  const [code = ''] = /^\(error\) [A-Z]+ /.exec(reply) ?? [];
+  return { ...action, command, reply: code + hiddenText };
 }
 
 /** True for a command that leaves the cluster as it is. */

@@ -34,7 +34,12 @@ test('an entry is described with its session and database, and without its value
     [encoded('incr a', 2, 'me'), '', 'session me #3: database 2: INCR a'],
     [encoded(`del ${sixteen}`), sixteen, `DEL ${sixteen}`],
     [encoded(`del ${sixteen} q`), sixteen, `DEL ${sixteen} (and 1 more)`],
-    [encoded('user_set secret password ann on'), '', 'USER_SET ann on', 'USER_SET (hidden)'],
+    [encoded('user_set secret password ann on'), '', 'USER_SET (hidden)'],
+    [
+      encoded('transaction 0 4 user_set secret password ann 2 incr a'),
+      '',
+      'MULTI USER_SET (hidden); INCR a',
+    ],
     [
       encoded('transaction 0 2 incr a 3 set b 1'),
       '',

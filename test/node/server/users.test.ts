@@ -59,7 +59,7 @@ test('RAFT LOG shows neither user passwords nor the internal secret of the nodes
   const client = await leader.connect(t);
   const { secret } = leader.replica.machine.keyspace.users;
   const log = JSON.stringify(await client.ask('raft log'));
-  assert.match(log, /USER_SET ann on #/);
+  assert.match(log, /USER_SET \(hidden\)/);
   assert.ok(secret.length > 0 && !log.includes(secret.slice(0, 16)) && !log.includes('sesame'));
 });
 

@@ -251,3 +251,20 @@ test('a lesson that was left continues at the same step, with its votes and its 
   desk.take({ type: 'leave' });
   assert.deepEqual(desk.state().left, { title: 'election', step: 1 });
 });
+
+test("a lesson learns neither the secrets in the student's own commands nor the replies to them", () => {
+  const cluster = new FakeCluster();
+  const watcher = new DetourWatcher(cluster, false);
+  watcher.watch([':n1> acl whoami'], false);
+  for (const [command, reply, ...shown] of [
+    ['n1> "AUTH" se;same', 'OK', 'n1> "AUTH" (hidden)', 'OK'],
+    ['n1> acl setuser a <pw', "(error) ERR in '<pw'", 'n1> acl (hidden)', '(error) ERR (hidden)'],
+    ['n1> get a; acl list', '1) "user a #5e88"', 'n1> get a; acl (hidden)', '(hidden)'],
+    ['n1> set auth 1; get auth', '"1"', 'n1> set auth 1; get auth', '"1"'],
+    ['n2> ACL WHOAMI', '"default"', 'n2> ACL WHOAMI', '"default"'],
+  ] as const) {
+    cluster.studentActions.push({ command, reply });
+    watcher.watch([], false);
+    assert.deepEqual(watcher.takeActions(), [{ command: shown[0], reply: shown[1] }]);
+  }
+});

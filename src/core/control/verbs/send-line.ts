@@ -4,6 +4,7 @@
  */
 
 import { type ByteString, badOption, splitWords, toUtf8 } from '../../base/index.js';
+import { hiddenText, publicWordCount } from '../values/secrets.js';
 
 type Commands = readonly (readonly string[])[];
 
@@ -37,16 +38,34 @@ function escaped(character: string): string {
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function readSendLine(line: string, times = 1): readonly (readonly ByteString[])[] {
-  const commands: string[][] = [[]];
-  for (const word of line.match(token) ?? []) {
-    if (word === ';') commands.push([]);
-    else commands.at(-1)?.push(word);
-  }
-  const given = commands.filter((words) => words.length > 0);
+  const given = tokensOf(line).map((matches) => matches.map(([word]) => word));
   if (given.length === 0) throw badOption('give a Redis command, such as: get greeting');
   checkAmounts(given, times);
   const round = given.map((words) => words.map(readToken));
   return Array.from({ length: times }, () => round).flat();
+}
+
+/**
+ * Cuts a line at its first secret word. Later commands go too, because what looks like one may be the rest of a password
+ * with a `;`. The line need not be valid.
+ */
+export function shownSendLine(line: string): string {
+  for (const matches of tokensOf(line)) {
+    const words = matches.map(([word]) => word.replace(/^['"]|['"]$/g, ''));
+    const secret = matches[publicWordCount(words)];
+    if (secret) return line.slice(0, secret.index) + hiddenText;
+  }
+  return line;
+}
+
+/** Splits a line into commands, and these into words, each with its place in the line. */
+function tokensOf(line: string): RegExpMatchArray[][] {
+  const commands: RegExpMatchArray[][] = [[]];
+  for (const match of line.matchAll(token)) {
+    if (match[0] === ';') commands.push([]);
+    else commands.at(-1)?.push(match);
+  }
+  return commands.filter((matches) => matches.length > 0);
 }
 
 function readToken(word: string): ByteString {

@@ -9,7 +9,7 @@ import { resolveNodeOrLeader } from '../view/node-names.js';
 import { checkSupported } from '../view/support.js';
 import type { ClusterView } from '../view/view.js';
 import { isVerbLine } from './read-verb.js';
-import { readSendLine } from './send-line.js';
+import { readSendLine, shownSendLine } from './send-line.js';
 
 /** A parsed line of Redis commands, to be sent to one node over one connection. */
 export interface ClientLine {
@@ -51,6 +51,12 @@ export function readClientLine(text: string, selected: string, view: ClusterView
   checkSupported(view, commands.every(isGetOrSet) ? 'getAndSet' : 'allCommands');
   const node = resolveNodeOrLeader(view, name === '' ? selected : name);
   return { node, text: clientLineText(node, rest, times), commands };
+}
+
+/** Returns a typed line as a screen may show it: `n1> auth sesame` becomes `n1> auth (hidden)`. */
+export function shownClientLine(text: string): string {
+  const commands = text.replace(colon, '').replace(address, '');
+  return text.slice(0, text.length - commands.length) + shownSendLine(commands);
 }
 
 function isGetOrSet([name = '', ...args]: readonly ByteString[]): boolean {

@@ -1,10 +1,10 @@
 /** Redacts and truncates commands for SLOWLOG and MONITOR. Passwords are always hidden, and values optionally. */
 
 import type { ByteString } from '../../../core/base/index.js';
+import { publicWordCount } from '../../../core/control/index.js';
 import { findCommand, firstKeyOf } from '../../../core/kv/index.js';
 
-/** The commands that may carry passwords. As in Redis, their arguments are shown as `(redacted)`. */
-const secretNames = new Set('auth hello acl config migrate user_set'.split(' '));
+/** What stands for the hidden arguments, as in Redis. */
 const redacted = '(redacted)';
 
 /** How many words of a command are kept, and how many bytes of each, as in Redis. */
@@ -20,12 +20,11 @@ export function shownWords(
 }
 
 function withoutSecrets(words: readonly ByteString[], hidesValues: boolean): readonly ByteString[] {
+  const count = publicWordCount(words);
+  if (!hidesValues) return count < words.length ? [...words.slice(0, count), redacted] : words;
   const [name = '', ...args] = words;
   if (args.length === 0) return words;
-  const lower = name.toLowerCase();
-  if (secretNames.has(lower)) return [name, redacted];
-  if (!hidesValues) return words;
-  const key = firstKeyOf(findCommand(lower), args);
+  const key = count < words.length ? null : firstKeyOf(findCommand(name.toLowerCase()), args);
   return key === null ? [name, redacted] : [name, key, redacted];
 }
 

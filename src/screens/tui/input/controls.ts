@@ -14,6 +14,7 @@ import {
   type Intent,
   isAboutSituation,
   readClientLine,
+  shownClientLine,
   shownCommand,
   situationOf,
   verbLineOf,
@@ -219,7 +220,8 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   async #sendCommand(line: ClientLine): Promise<void> {
-    const exchange: ClientExchange = { command: line.text, reply: [], isFailure: false };
+    const command = shownClientLine(line.text);
+    const exchange: ClientExchange = { command, reply: [], isFailure: false };
     const { transcript } = this.#ui;
     this.#show({ ...this.#ui, transcript: [...transcript.slice(1 - exchangesKeptMax), exchange] });
     const { lines: reply, isFailure } = await this.#replyTo(line);
@@ -229,8 +231,7 @@ export class Controls implements ExternalStore<UiState> {
     this.#show({ ...this.#ui, transcript: answered });
     // Show the reply in the status line: during a lesson the client panel is hidden, and only the replies to reads and
     // writes appear elsewhere.
-    if (this.#options.guide)
-      this.#setNote({ text: `${line.text} → ${reply.join('; ')}`, isFailure });
+    if (this.#options.guide) this.#setNote({ text: `${command} → ${reply.join('; ')}`, isFailure });
   }
 
   async #replyTo(line: ClientLine) {

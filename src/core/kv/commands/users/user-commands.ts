@@ -90,11 +90,6 @@ export function changedUserNames({ spec, args }: Command): readonly ByteString[]
   return spec.name === 'user_delete' ? args : [];
 }
 
-/** Strips the inter-node secret and the password from the arguments of `user_set`, the logged form of ACL SETUSER. */
-export function withoutSecret(name: string, args: Args): readonly ByteString[] {
-  return name === 'user_set' ? args.slice(2) : args;
-}
-
 /** The internal wrapper commands that run a script with an ACL user's permissions. */
 const behalfNames = { write: 'for_user', read: 'for_user_ro' } as const;
 

@@ -5,6 +5,7 @@ import {
   actionOf,
   completeWith,
   namesNode,
+  shownClientLine,
   typedVerb,
   verbCompletions,
 } from '../../../../core/control/index.js';
@@ -65,7 +66,7 @@ export function CommandLine({ node, cluster, actOn, onSend }: CommandLineProps):
       return;
     }
     const number = (exchanges.at(-1)?.number ?? 0) + 1;
-    const shown = namesNode(command) ? command : `${node}> ${command}`;
+    const shown = `${namesNode(command) ? '' : `${node}> `}${shownClientLine(command)}`;
     const asked = { number, command: shown, lines: null, isFailure: false };
     setExchanges([...exchanges, asked].slice(-exchangesShownMax));
     setLine('');
