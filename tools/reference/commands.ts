@@ -31,13 +31,31 @@ const headings: Readonly<Record<Command['group'], string>> = {
   raft: 'Raft commands',
 };
 
+/** Lists the categories that all subcommands share, and then those that only some have. HELP is left out. */
+function categoriesCell(command: Command): string {
+  const words = Object.keys(command.subcommands ?? {}).filter((word) => word !== 'help');
+  const namesOf = (word?: string) => [...categoriesOf(command, word)].map((name) => `@${name}`);
+  const shared = namesOf(words[0]).filter((name) =>
+    words.every((word) => namesOf(word).includes(name)),
+  );
+  const wordsByExtra = new Map<string, string[]>();
+  for (const word of words) {
+    const extra = namesOf(word)
+      .filter((name) => !shared.includes(name))
+      .join(' ');
+    if (extra) wordsByExtra.set(extra, [...(wordsByExtra.get(extra) ?? []), word.toUpperCase()]);
+  }
+  const extras = [...wordsByExtra].map(([extra, some]) => `also ${extra} for ${some.join(', ')}`);
+  return [shared.join(' '), ...extras].join('; ');
+}
+
 function rowOf(command: Command): string[] {
   const { name, since, summary } = command;
   const shown = name.toUpperCase();
   return [
     since ? shown : `[${shown}](#${name})`,
     since ?? '',
-    [...categoriesOf(command)].map((category) => `@${category}`).join(' '),
+    categoriesCell(command),
     plain(summary),
   ];
 }

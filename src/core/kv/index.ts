@@ -16,10 +16,11 @@ export {
 } from './command-spec/command.js';
 export type { WatchedKey } from './commands/fingerprint.js';
 export { timeReply } from './commands/scripts/plain-commands.js';
-export { argCountsOf, containerFields, helpOf } from './commands/subcommands.js';
+export { argCountsOf, containerFields } from './commands/subcommands.js';
 export { allCommands, findCommand, joinCommands } from './commands/table.js';
 export { transactionWords, transactionWordsMax } from './commands/transaction.js';
 export { categoriesOf, isCategory } from './commands/users/categories.js';
+export { commandRuleProblem } from './commands/users/command-rules.js';
 export {
   firstKeyOf,
   hasMovableKeys,

@@ -74,6 +74,11 @@ export interface RuleSet {
    * @internal
    */
   readonly readsNumbersAsC: boolean;
+  /**
+   * Whether TIME and the HELP of OBJECT, XGROUP and XINFO have Redis's ACL categories when a script calls them.
+   * @internal
+   */
+  readonly hasRedisCategories: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -94,6 +99,7 @@ export const firstRuleSet: RuleSet = {
   keepsConfiguredPassword: false,
   hasSessionOwners: false,
   readsNumbersAsC: false,
+  hasRedisCategories: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -125,7 +131,12 @@ const fifthRuleSet: RuleSet = {
   hasSessionOwners: true,
 };
 
-export const latestRuleSet: RuleSet = { ...fifthRuleSet, number: 6, readsNumbersAsC: true };
+export const latestRuleSet: RuleSet = {
+  ...fifthRuleSet,
+  number: 6,
+  readsNumbersAsC: true,
+  hasRedisCategories: true,
+};
 
 export const allRuleSets: readonly RuleSet[] = [
   firstRuleSet,

@@ -18,11 +18,13 @@ const shownMax = 5;
 
 const recordingOf = (table: string) => coreFile(table.replace(/(\.\w+)?$/, '.json.br'));
 
+export function readRecording(table: string): string[] {
+  return JSON.parse(`${brotliDecompressSync(readFileSync(recordingOf(table)))}`);
+}
+
 /** Compares answers with the recording of a table. `recorder` names the slow test that writes it. */
 export function assertRecorded(table: string, answers: readonly Answer[], recorder: string): void {
-  const recorded: string[] = JSON.parse(
-    `${brotliDecompressSync(readFileSync(recordingOf(table)))}`,
-  );
+  const recorded = readRecording(table);
   const advice = `Fix the code. Only if you have edited the calls, record them again: RECORD=1 npm test -- ${recorder}`;
   const wrong = [...answers.keys()]
     .filter((at) => answers[at]?.answer !== recorded[at])

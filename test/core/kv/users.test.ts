@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
+  allRuleSets,
   denialOf,
   describeUser,
   findCommand,
@@ -106,12 +107,26 @@ test('a user restored from a line of ACL text loses permissions granted after a 
   assert.deepEqual(user?.selectors, []);
 });
 
-test('an ACL user with only +@connection is denied TIME as a direct command, but may still call it from a script', () => {
-  const machine = machineWith('ann', ['on', '+@connection']);
-  const user = machine.keyspace.users.get('ann');
-  assert.ok(user && denialOf(user, { name: 'time', kind: null, group: 'server', keys: null }, []));
-  const reply = run(machine, ['for_user', 'ann', 'eval', "return #redis.call('time')", '0']);
-  assert.deepEqual(reply, { type: 'integer', value: 2 });
+test('misspelt rules, which earlier releases logged, are applied and survive a snapshot', () => {
+  const rules = ['+@all', '-config|sett', '-acl|', '+get|b|c', '-transaction'];
+  const { users } = restore(slicesOf(machineWith('ann', rules).beginSnapshot(), 100)).keyspace;
+  assert.deepEqual(users.get('ann')?.commands, rules);
+});
+
+test('from rule set 6 on, the calls of a script have the ACL categories that they have in Redis', () => {
+  for (const [rule, call] of [
+    ['+@connection', 'time'],
+    ['+@read', 'object help'],
+    ['+@read', 'xinfo help'],
+    ['+@write', 'xgroup help'],
+  ] as const)
+    for (const rules of allRuleSets) {
+      const machine = machineWith('ann', ['on', rule]);
+      machine.keyspace.rules = rules;
+      const script = ['eval', 'return redis.pcall(unpack(ARGV))', '0', ...call.split(' ')];
+      const reply = show(run(machine, ['for_user', 'ann', ...script]));
+      assert.equal(/can't run this command/.test(reply), rules.number >= 6, `${call}: ${reply}`);
+    }
 });
 
 function userWith(rules: string) {

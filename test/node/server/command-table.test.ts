@@ -27,25 +27,6 @@ test('COMMAND and ACL CAT hide the internal commands that appear only in the Raf
   }
 });
 
-test('ACL CAT lists every command and admin subcommand that COMMAND has, and no others', async (t) => {
-  const client = await (await startLeader(t)).connect(t);
-  const names = async (line: string) => ((await client.ask(line)) as string[]).sort();
-  const isCommand = (name: string) => !name.includes('|');
-  assert.deepEqual(
-    [...(await names('acl cat fast')), ...(await names('acl cat slow'))].sort(),
-    (await names('command list')).filter(isCommand),
-  );
-  const admin = await names('acl cat admin');
-  const ofRaft = admin.filter((name) => name.startsWith('raft|'));
-  assert.deepEqual(ofRaft, ['raft|chunk', 'raft|join', 'raft|leave', 'raft|log', 'raft|transfer']);
-  assert.deepEqual(
-    admin.filter((name) => !ofRaft.includes(name)),
-    (await names('command list filterby aclcat admin')).filter(
-      (name) => !name.startsWith('debug|'),
-    ),
-  );
-});
-
 const calls: readonly [line: string, reply: Value][] = [
   ['command getkeys mset a b c d', ['a', 'c']],
   ['command getkeys eval x 2 a b c', ['a', 'b']],
@@ -96,24 +77,4 @@ test('the commands of the server have the arities that they have in Redis', asyn
   }
   for (const info of (await client.ask('command info eval ping')) as Value[][])
     assert.deepEqual(info.slice(3, 6), [0, 0, 0]);
-});
-
-test('the category admin holds the commands that control the node or reveal what other clients do', async (t) => {
-  const client = await (await startLeader(t)).connect(t);
-  const commands =
-    'bgrewriteaof bgsave debug failover join lastsave leave monitor replicaof role save shutdown slaveof snapshot';
-  const subcommands = Object.entries({
-    acl: 'deluser dryrun getuser list load log save setuser users',
-    client: 'kill list no-evict pause unblock unpause',
-    cluster: 'failover replicas slaves',
-    config: 'get resetstat rewrite set',
-    latency: 'doctor graph histogram history latest reset',
-    sentinel: 'failover',
-    slowlog: 'get len reset',
-  }).flatMap(([name, words]) => words.split(' ').map((word) => `${name}|${word}`));
-  const listed = (await client.ask('acl cat ADMIN')) as string[];
-  assert.deepEqual(
-    [...commands.split(' '), ...subcommands].filter((name) => !listed.includes(name)),
-    [],
-  );
 });

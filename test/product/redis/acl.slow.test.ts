@@ -1,8 +1,23 @@
-/** Sends the same ACL commands to a node and to redis-server 7.0, and compares all replies. */
+/**
+ * Sends the same ACL commands to a node and to redis-server 7.0, and compares all replies. Also checks the recordings
+ * of Redis's categories and rules against 7.0 or 7.2. `RECORD=1 npm test -- redis/acl` records them again.
+ */
 
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, type TestContext, test } from 'node:test';
+import { checkRecording, readRecording } from '../../core/kv/recordings.js';
+import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
+import {
+  aclRecorder,
+  categoriesTable,
+  categoryLines,
+  ruleAnswers,
+  rulesTable,
+} from '../../node/server/acl-answers.js';
+import { TestClient } from '../../node/server/test-client.js';
 import { startLeader } from '../../node/server/test-node.js';
 import { RedisPeer } from './peers.js';
 import { replyText } from './reply-text.js';
@@ -232,33 +247,36 @@ for (const [when, dialogue] of Object.entries(dialogues)) {
   });
 }
 
-test('commands belong to the same ACL categories as in Redis', { skip }, async (t) => {
-  const peer = await redis;
-  assert.ok(peer);
-  const ours = await RedisPeer.connect(t, (await startLeader(t)).port);
-  const names =
-    'sort get sadd zadd bzpopmin flushall info config publish eval multi keys xread auth';
-  for (const category of ['read', 'write', 'keyspace', 'fast', 'slow', 'dangerous', 'blocking']) {
-    const rules = [
-      ['acl', 'setuser', 'cat', 'reset', 'allkeys', 'allchannels', `+@${category}`],
-      ...names.split(' ').map((name) => ['acl', 'dryrun', 'cat', name, ...exampleOf(name)]),
-    ];
-    const our = await ours.ask(rules);
-    const their = await peer.ask(rules);
-    assert.deepEqual(
-      our.map((reply) => replyText(reply)),
-      their.map((reply) => replyText(reply)),
-      category,
-    );
-  }
+/** Redis 7.0 lacks these, so their recorded categories are checked only where 7.2 is installed. */
+const addedIn72 = /^(waitaof|client\|no-touch|client\|setinfo|cluster\|myshardid) /;
+
+/** Starts Redis as a Sentinel, because only then does it have the command SENTINEL. */
+async function startSentinel(t: CleanupScope): Promise<RedisPeer> {
+  const file = join(temporaryFolder(t), 'sentinel.conf');
+  writeFileSync(file, '');
+  return RedisPeer.launch(t, [file, '--sentinel']);
+}
+
+async function connectTo(t: TestContext, peer: RedisPeer): Promise<TestClient> {
+  return TestClient.connect(t, peer.port);
+}
+
+test('commands and subcommands have the recorded ACL categories in real Redis', {
+  skip,
+}, async (t) => {
+  const peer = await RedisPeer.start(t);
+  const ofSentinel = await categoryLines(await connectTo(t, await startSentinel(t)));
+  const isOld = (await peer.version()).startsWith('7.0.');
+  const lines = [
+    ...(await categoryLines(await connectTo(t, peer))),
+    ...ofSentinel.filter((line) => line.startsWith('sentinel')),
+    ...(isOld ? readRecording(categoriesTable).filter((line) => addedIn72.test(line)) : []),
+  ];
+  const answers = lines.sort().map((line) => ({ call: 'command', answer: line }));
+  checkRecording(categoriesTable, answers, aclRecorder);
 });
 
-function exampleOf(name: string): string[] {
-  if (['info', 'multi', 'flushall'].includes(name)) return [];
-  if (name === 'config') return ['get', 'port'];
-  if (name === 'eval') return ['return 1', '0'];
-  if (name === 'xread') return ['streams', 'k', '0'];
-  return (
-    { sort: ['k'], get: ['k'], keys: ['k'], auth: ['k'], zadd: ['k', '1', 'm'] }[name] ?? ['k', '1']
-  );
-}
+test('real Redis gives the recorded replies to the rules of ACL SETUSER', { skip }, async (t) => {
+  const client = await connectTo(t, await RedisPeer.start(t));
+  checkRecording(rulesTable, await ruleAnswers(client), aclRecorder);
+});

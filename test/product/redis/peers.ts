@@ -28,9 +28,14 @@ export class RedisPeer {
     return new RedisPeer(socket);
   }
 
-  static async start(t: CleanupScope, ...more: readonly string[]): Promise<RedisPeer> {
+  static start(t: CleanupScope, ...more: readonly string[]): Promise<RedisPeer> {
+    return RedisPeer.launch(t, ['--save', '', '--appendonly', 'no', ...more]);
+  }
+
+  /** Starts redis-server with only these arguments and a free port. */
+  static async launch(t: CleanupScope, args: readonly string[]): Promise<RedisPeer> {
     const port = await reservePorts(1);
-    const flags = ['--port', String(port), '--save', '', '--appendonly', 'no', ...more];
+    const flags = [...args, '--port', String(port)];
     endWithTest(t, spawn('redis-server', flags, { stdio: 'ignore' }));
     for (;;) {
       const socket = connect(port, '127.0.0.1');

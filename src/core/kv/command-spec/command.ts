@@ -61,6 +61,8 @@ export interface SubcommandSpec {
   readonly argCount?: number | { readonly min: number; readonly max: number };
   /** The syntax of its arguments, and in one or more lines what it does. */
   readonly help: readonly [args: string, text: string];
+  /** Its ACL categories, besides those of its command. */
+  readonly categories?: readonly Category[];
   /** True when it exists only to reply with a fitting error. HELP then omits it. */
   readonly isRefused?: boolean;
 }
@@ -82,15 +84,10 @@ export interface AccessFacts {
    */
   readonly isContainer?: boolean;
   /**
-   * The subcommands that COMMAND reports.
+   * The subcommands that COMMAND reports, and that ACL rules may name.
    * @internal
    */
   readonly subcommands?: SubcommandSpecs;
-  /**
-   * The subcommands that are in the category `admin`.
-   * @internal
-   */
-  readonly adminSubcommands?: readonly string[];
   /**
    * Extracts the keys from the arguments, for commands where fixed positions cannot describe them.
    * @internal

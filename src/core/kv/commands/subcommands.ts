@@ -20,7 +20,7 @@ export function argCountsOf({ argCount = 0 }: SubcommandSpec): { min: number; ma
 }
 
 /** Returns the lines of a HELP reply: the syntax of each subcommand that works, with its description indented below. */
-export function helpOf(command: string, subcommands: SubcommandSpecs): readonly string[] {
+function helpOf(command: string, subcommands: SubcommandSpecs): readonly string[] {
   const working = Object.entries({ ...subcommands, help: helpSubcommand }).filter(
     ([, { isRefused }]) => !isRefused,
   );

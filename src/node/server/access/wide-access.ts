@@ -13,9 +13,11 @@ export function hasWideAccess(user: User, commands: readonly JudgedCommand[]): b
     const hasEveryKey = selector.keys.some((rule) => everyKeyPattern.test(rule));
     const firstArguments = new Set(selector.commands.map((rule) => rule.split('|')[1] ?? ''));
     return commands.some((command) =>
-      [...firstArguments, ...(command.adminSubcommands ?? [])].some((first) => {
+      [...firstArguments, ...Object.keys(command.subcommands ?? {})].some((first) => {
         const categories = categoriesOf(command, first);
-        const usesKeys = categories.has('read') || categories.has('write');
+        // Redis has LOLWUT in `read`, although it reads no key.
+        const usesKeys =
+          (categories.has('read') && command.name !== 'lolwut') || categories.has('write');
         const isWide =
           categories.has('admin') ||
           wholeDatabaseCommands.includes(command.name) ||

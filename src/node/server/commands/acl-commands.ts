@@ -18,6 +18,7 @@ import {
   type Command,
   categories,
   categoriesOf,
+  commandRuleProblem,
   configuredPasswordRule,
   countWords,
   type Denial,
@@ -122,11 +123,9 @@ function setUser(
     return errorReply(`ERR Unmatched parenthesis in acl selector starting at '${joined.open}'.`);
   }
   if (countWords(joined) > ruleWordsMax) return tooManyRules;
-  const unknown = joined.find((rule) => namesUnknownCommand(commands, rule));
-  if (unknown !== undefined) {
-    return errorReply(
-      `ERR Error in ACL SETUSER modifier '${unknown}': Unknown command or category name in ACL`,
-    );
+  for (const rule of joined) {
+    const problem = commandRuleProblem(rule, commands.find);
+    if (problem) return errorReply(`ERR Error in ACL SETUSER modifier '${rule}': ${problem}`);
   }
   const plain = name === defaultUserName ? withBothReadings(joined, settings) : joined;
   const rules = plain.map(hashed);
@@ -146,17 +145,6 @@ function withPlainRule(refusal: Reply, words: Args, rules: Args): Reply {
   );
   if (refusal.type !== 'error' || at === -1) return refusal;
   return errorReply(refusal.text.replace(`'${rules[at]}'`, () => `'${words[at]}'`));
-}
-
-/** True if an ACL rule names an unknown command or category. Only the server layer knows every command. */
-function namesUnknownCommand(commands: CommandTable, rule: ByteString): boolean {
-  const rules = rule.startsWith('(') ? rule.slice(1, -1).split(' ') : [rule];
-  return rules.some((each) => {
-    if (!/^[+-]./.test(each)) return false;
-    const name = each.slice(1).toLowerCase();
-    if (name.startsWith('@')) return name !== '@all' && !isCategory(name.slice(1));
-    return commands.find(name.split('|')[0] ?? '') === undefined;
-  });
 }
 
 function deleteUsers(context: CommandContext, names: Args): Reply | null {
@@ -184,13 +172,12 @@ function showCategory(commands: CommandTable, [category]: Args): Reply {
   if (category === undefined) return arrayReply(categories.map(bulkReply));
   const name = category.toLowerCase();
   if (!isCategory(name)) return errorReply(`ERR Unknown category '${category}'`);
-  const names = commands.listed().flatMap((command) => {
-    if (categoriesOf(command).has(name)) return [command.name];
-    const inside = command.adminSubcommands?.filter((word) =>
-      categoriesOf(command, word).has(name),
-    );
-    return inside?.map((word) => `${command.name}|${word}`) ?? [];
-  });
+  const names = commands.listed().flatMap((command) => [
+    ...(categoriesOf(command).has(name) ? [command.name] : []),
+    ...Object.keys(command.subcommands ?? {})
+      .filter((word) => categoriesOf(command, word).has(name))
+      .map((word) => `${command.name}|${word}`),
+  ]);
   return arrayReply(names.map(bulkReply));
 }
 
@@ -249,7 +236,7 @@ const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcomm
     run: (_context, args) => showCategory(commands, args),
   },
   dryrun: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: { min: 2, max: namesMax },
     help: [
       '<username> <command> [<arg> ...]',
@@ -258,7 +245,7 @@ const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcomm
     run: (context, args) => tryCommand(commands, context, args),
   },
   setuser: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: { min: 1, max: namesMax },
     help: [
       '<username> [<rule> ...]',
@@ -270,7 +257,7 @@ const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcomm
 
 const otherSubcommands: Readonly<Record<string, Subcommand>> = {
   deluser: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: { min: 1, max: namesMax },
     help: [
       '<username> [<username> ...]',
@@ -284,24 +271,24 @@ const otherSubcommands: Readonly<Record<string, Subcommand>> = {
     run: makePassword,
   },
   getuser: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: 1,
     help: ['<username>', "Shows a user's flags, password hashes and permissions."],
     run: getUser,
   },
   list: {
-    isAdmin: true,
+    categories: ['admin'],
     help: ['', 'Shows every user as a line of rules.'],
     run: ({ node: { access } }) => arrayReply(access.all().map(describeUser).map(bulkReply)),
   },
   load: {
-    isAdmin: true,
+    categories: ['admin'],
     isRefused: true,
     help: ['', 'Always refused: users are kept in the log, not in a file.'],
     run: () => noFile,
   },
   log: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: { min: 0, max: 1 },
     help: [
       '[<count> | RESET]',
@@ -310,12 +297,12 @@ const otherSubcommands: Readonly<Record<string, Subcommand>> = {
     run: showLog,
   },
   save: {
-    isAdmin: true,
+    categories: ['admin'],
     help: ['', 'Does nothing, because every change to a user is already in the log.'],
     run: () => okReply,
   },
   users: {
-    isAdmin: true,
+    categories: ['admin'],
     help: ['', 'Lists the names of all users.'],
     run: ({ node: { access } }) => arrayReply(access.all().map(({ name }) => bulkReply(name))),
   },

@@ -265,7 +265,7 @@ const clientSubcommands = withSubcommands('client', {
     run: ({ connection }) => bulkReply(`${describeClient(connection)}\n`),
   },
   list: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: anyWords,
     help: [
       '[TYPE (NORMAL|PUBSUB) | ID <id> ...]',
@@ -274,7 +274,7 @@ const clientSubcommands = withSubcommands('client', {
     run: listClients,
   },
   kill: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: { min: 1, max: wordsMax },
     help: [
       '<ip:port> | <option> <value> ...',
@@ -283,7 +283,7 @@ const clientSubcommands = withSubcommands('client', {
     run: killClients,
   },
   unblock: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: { min: 1, max: 2 },
     help: [
       '<clientid> [TIMEOUT|ERROR]',
@@ -316,7 +316,7 @@ const clientSubcommands = withSubcommands('client', {
     run: () => trackingInfo,
   },
   pause: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: { min: 1, max: 2 },
     help: [
       '<timeout> [WRITE|ALL]',
@@ -325,7 +325,7 @@ const clientSubcommands = withSubcommands('client', {
     run: pauseClients,
   },
   unpause: {
-    isAdmin: true,
+    categories: ['admin'],
     help: ['', 'Ends a CLIENT PAUSE early.'],
     run: ({ node }) => {
       node.clientPause.end();
@@ -333,7 +333,7 @@ const clientSubcommands = withSubcommands('client', {
     },
   },
   'no-evict': {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: 1,
     help: ['(ON|OFF)', 'Only sets the flag `e` in CLIENT LIST, because there is no eviction.'],
     run: setSwitch('noEvict'),

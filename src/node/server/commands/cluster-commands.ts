@@ -127,7 +127,7 @@ function replicas({ node }: CommandContext, [hexId = '']: Args): Reply {
 }
 
 const replicasCommand: Subcommand = {
-  isAdmin: true,
+  categories: ['admin'],
   argCount: 1,
   help: ['<node-id>', "Returns the CLUSTER NODES lines of the followers, given the leader's ID."],
   run: replicas,
@@ -169,7 +169,7 @@ const clusterSubcommands = withSubcommands('cluster', {
     run: () => arrayReply([]),
   },
   failover: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: { min: 0, max: 1 },
     help: [
       '[FORCE|TAKEOVER]',

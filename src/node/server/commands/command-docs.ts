@@ -16,10 +16,10 @@ import {
   argCountsOf,
   type CommandSpec,
   categoriesOf,
+  containerFields,
   fieldsReply,
   hasMovableKeys,
   hasRightArity,
-  helpOf,
   helpReply,
   type KeyAccess,
   keysOf,
@@ -101,9 +101,48 @@ function describeSubcommands(
   });
 }
 
-interface Query extends Pick<SubcommandSpec, 'help'> {
-  readonly run: (args: Args) => Reply;
-}
+const anyCount = { min: 0, max: namesMax };
+const fullCommand = { min: 2, max: namesMax };
+
+const queries = {
+  count: { help: ['', 'Counts the commands that this node knows.'] },
+  list: {
+    argCount: anyCount,
+    help: [
+      '[FILTERBY (MODULE|ACLCAT|PATTERN) <value>]',
+      'Lists the names of commands and subcommands: all, or those in an ACL\ncategory or matching a glob pattern. MODULE matches none.',
+    ],
+  },
+  info: {
+    argCount: anyCount,
+    help: [
+      '[<command-name> ...]',
+      'Shows the arity, flags, key positions and ACL categories of the named\ncommands, or of all. COMMAND alone also shows all.',
+    ],
+  },
+  docs: {
+    argCount: anyCount,
+    help: [
+      '[<command-name> ...]',
+      'Shows the summary, group and first version of the named commands, or of all.',
+    ],
+  },
+  getkeys: {
+    argCount: fullCommand,
+    help: [
+      '<full-command>',
+      'Picks out the arguments of a command that are keys, without running it.',
+    ],
+  },
+  getkeysandflags: {
+    argCount: fullCommand,
+    help: ['<full-command>', 'Like GETKEYS, and says how the command would access each key.'],
+  },
+} satisfies Record<string, SubcommandSpec>;
+
+const { subcommands: commandSubcommands, help } = containerFields('command', queries);
+
+export { commandSubcommands };
 
 export class CommandDocs {
   readonly #commands: readonly Description[];
@@ -112,47 +151,18 @@ export class CommandDocs {
 
   readonly #table: CommandTable;
 
-  readonly #queries: Readonly<Record<string, Query>> = {
-    count: {
-      help: ['', 'Counts the commands that this node knows.'],
-      run: () => integerReply(this.#commands.length),
-    },
-    list: {
-      help: [
-        '[FILTERBY (MODULE|ACLCAT|PATTERN) <value>]',
-        'Lists the names of commands and subcommands: all, or those in an ACL\ncategory or matching a glob pattern. MODULE matches none.',
-      ],
-      run: (args) => this.#list(args),
-    },
-    info: {
-      help: [
-        '[<command-name> ...]',
-        'Shows the arity, flags, key positions and ACL categories of the named\ncommands, or of all. COMMAND alone also shows all.',
-      ],
-      run: (args) => arrayReply((args.length > 0 ? this.#named(args) : this.#commands).map(infoOf)),
-    },
-    docs: {
-      help: [
-        '[<command-name> ...]',
-        'Shows the summary, group and first version of the named commands, or of all.',
-      ],
-      run: (args) => this.#docs(args),
-    },
-    getkeys: {
-      help: [
-        '<full-command>',
-        'Picks out the arguments of a command that are keys, without running it.',
-      ],
-      run: (args) => this.#findKeys('getkeys', args, ({ key }) => bulkReply(key)),
-    },
-    getkeysandflags: {
-      help: ['<full-command>', 'Like GETKEYS, and says how the command would access each key.'],
-      run: (args) =>
-        this.#findKeys('getkeysandflags', args, ({ key, flags }) =>
-          arrayReply([bulkReply(key), arrayReply(flags.split(' ').map(simpleReply), 'set')]),
-        ),
-    },
-  };
+  readonly #answers: Readonly<Record<string, (args: Args) => Reply>> = {
+    count: () => integerReply(this.#commands.length),
+    list: (args) => this.#list(args),
+    info: (args) => arrayReply((args.length > 0 ? this.#named(args) : this.#commands).map(infoOf)),
+    docs: (args) => this.#docs(args),
+    getkeys: (args) => this.#findKeys('getkeys', args, ({ key }) => bulkReply(key)),
+    getkeysandflags: (args) =>
+      this.#findKeys('getkeysandflags', args, ({ key, flags }) =>
+        arrayReply([bulkReply(key), arrayReply(flags.split(' ').map(simpleReply), 'set')]),
+      ),
+    help: () => helpReply(help),
+  } satisfies Record<keyof typeof queries | 'help', (args: Args) => Reply>;
 
   constructor(table: CommandTable) {
     this.#table = table;
@@ -164,9 +174,8 @@ export class CommandDocs {
   answer([name, ...args]: Args): Reply {
     if (args.length > namesMax) return tooManyNames;
     const word = name?.toLowerCase() ?? 'info';
-    if (word === 'help') return helpReply(helpOf('command', this.#queries));
-    const query = Object.hasOwn(this.#queries, word) ? this.#queries[word] : undefined;
-    return query?.run(args) ?? errorReply(`ERR unknown subcommand '${name}'. Try COMMAND HELP.`);
+    const answer = Object.hasOwn(this.#answers, word) ? this.#answers[word] : undefined;
+    return answer?.(args) ?? errorReply(`ERR unknown subcommand '${name}'. Try COMMAND HELP.`);
   }
 
   #list([word, ...filter]: Args): Reply {

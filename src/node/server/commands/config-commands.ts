@@ -155,7 +155,7 @@ export const configCommand: ServerCommand = {
   summary: "Reads this node's settings under Redis's names, and changes a few of them.",
   ...withSubcommands('config', {
     get: {
-      isAdmin: true,
+      categories: ['admin'],
       argCount: { min: 1, max: Number.POSITIVE_INFINITY },
       help: [
         '<pattern> [<pattern> ...]',
@@ -164,7 +164,7 @@ export const configCommand: ServerCommand = {
       run: runGet,
     },
     set: {
-      isAdmin: true,
+      categories: ['admin'],
       argCount: { min: 2, max: 2 * namesMax },
       help: [
         '<directive> <value> [<directive> <value> ...]',
@@ -173,12 +173,12 @@ export const configCommand: ServerCommand = {
       run: runSet,
     },
     resetstat: {
-      isAdmin: true,
+      categories: ['admin'],
       help: ['', "Restarts this node's INFO counters from zero."],
       run: resetStatistics,
     },
     rewrite: {
-      isAdmin: true,
+      categories: ['admin'],
       isRefused: true,
       help: ['', 'Always refused: CONFIG SET changes are not saved.'],
       run: () => errorReply('ERR The server is running without a config file'),

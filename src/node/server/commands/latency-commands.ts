@@ -132,7 +132,7 @@ export const latencyCommands: readonly ServerCommand[] = [
     summary: 'Shows the commands that this node was slow to answer.',
     ...withSubcommands('slowlog', {
       get: {
-        isAdmin: true,
+        categories: ['admin'],
         argCount: { min: 0, max: 1 },
         help: [
           '[<count>]',
@@ -141,12 +141,12 @@ export const latencyCommands: readonly ServerCommand[] = [
         run: showSlowCommands,
       },
       len: {
-        isAdmin: true,
+        categories: ['admin'],
         help: ['', 'Counts the slow commands that this node remembers.'],
         run: ({ node }) => integerReply(node.statistics.slowLog.commands.length),
       },
       reset: {
-        isAdmin: true,
+        categories: ['admin'],
         help: ['', 'Forgets all slow commands.'],
         run: ({ node }) => {
           node.statistics.slowLog.clear();
@@ -162,35 +162,35 @@ export const latencyCommands: readonly ServerCommand[] = [
     summary: "Shows this node's latency spikes, and how long its commands take.",
     ...withSubcommands('latency', {
       doctor: {
-        isAdmin: true,
+        categories: ['admin'],
         help: ['', 'Summarizes the spikes of each event in a sentence.'],
         run: diagnose,
       },
       graph: {
-        isAdmin: true,
+        categories: ['admin'],
         argCount: 1,
         help: ['<event>', 'Draws a bar for each second in which the event had a spike.'],
         run: drawGraph,
       },
       history: {
-        isAdmin: true,
+        categories: ['admin'],
         argCount: 1,
         help: ['<event>', "Lists an event's spikes, each as a Unix time and milliseconds."],
         run: showHistory,
       },
       latest: {
-        isAdmin: true,
+        categories: ['admin'],
         help: ['', "Shows each event's last spike, and its longest."],
         run: showLatest,
       },
       reset: {
-        isAdmin: true,
+        categories: ['admin'],
         argCount: anyNames,
         help: ['[<event> ...]', 'Forgets the spikes of the given events, or of all.'],
         run: ({ node }, events) => integerReply(node.statistics.latency.reset(events)),
       },
       histogram: {
-        isAdmin: true,
+        categories: ['admin'],
         argCount: anyNames,
         help: [
           '[<command> ...]',

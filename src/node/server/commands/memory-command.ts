@@ -102,6 +102,7 @@ export const memoryCommand: ServerCommand = {
       run: showStats,
     },
     usage: {
+      categories: ['read'],
       argCount: { min: 1, max: 3 },
       help: [
         '<key> [SAMPLES <count>]',

@@ -79,7 +79,7 @@ export const nodeCommands: readonly ServerCommand[] = [
     group: 'server',
     since: '5.0.0',
     summary: 'Draws a raft, and names the Redis version that the node reports.',
-    categories: ['fast'],
+    categories: ['fast', 'read'],
     run: lolwut,
   },
   {

@@ -137,16 +137,19 @@ export const operatorCommands: readonly ServerCommand[] = [
     summary: 'Reports that no modules are loaded. None can be.',
     ...withSubcommands('module', {
       list: {
+        categories: ['admin'],
         help: ['', 'Returns an empty list, because modules are not supported.'],
         run: () => arrayReply([]),
       },
       load: {
+        categories: ['admin'],
         argCount: { min: 1, max: Number.POSITIVE_INFINITY },
         isRefused: true,
         help: ['<path> [<arg> ...]', 'Always refused: modules are not supported.'],
         run: () => noModules,
       },
       unload: {
+        categories: ['admin'],
         argCount: 1,
         isRefused: true,
         help: ['<name>', 'Always refused: modules are not supported.'],

@@ -28,7 +28,6 @@ import { hostAndPort } from '../forward/redirection.js';
 import { knownLeader } from '../node-context.js';
 import { joinOnLeader, leaveOnLeader, memberCommands } from './member-commands.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
-import { adminNamesIn } from './subcommands.js';
 
 /** How many entries one answer of RAFT LOG holds at most. */
 const logEntriesMax = 1000;
@@ -349,7 +348,17 @@ export const raftCommands: readonly ServerCommand[] = [
     group: 'raft',
     summary: 'Inspects and controls Raft, and sets how this connection uses it.',
     isContainer: true,
-    adminSubcommands: adminNamesIn(raftSubcommands),
+    subcommands: Object.fromEntries(
+      [...raftSubcommands].map(([name, { summary, usage, isAdmin }]) => [
+        name,
+        {
+          // Each subcommand checks its own arguments.
+          argCount: { min: 0, max: Number.POSITIVE_INFINITY },
+          help: [usage.args, summary],
+          categories: isAdmin ? ['admin'] : [],
+        },
+      ]),
+    ),
     readsState: ([word = '']) => raftSubcommands.get(word.toLowerCase())?.readsState ?? false,
     run: (context, [name = '', ...args]) => {
       const subcommand = raftSubcommands.get(name.toLowerCase());

@@ -140,7 +140,7 @@ const sentinelSubcommands = withSubcommands('sentinel', {
     run: checkQuorum,
   },
   failover: {
-    isAdmin: true,
+    categories: ['admin'],
     argCount: 1,
     help: ['<name>', 'Transfers leadership to a follower, and replies when that is done.'],
     run: sentinelFailover,

@@ -4,7 +4,7 @@ import { bulkReply } from '../../../core/base/index.js';
 import { allCommands, findCommand } from '../../../core/kv/index.js';
 import { aclCommand } from './acl-commands.js';
 import { clusterCommands } from './cluster-commands.js';
-import { CommandDocs } from './command-docs.js';
+import { CommandDocs, commandSubcommands } from './command-docs.js';
 import { configCommand } from './config-commands.js';
 import { connectionCommands } from './connection-commands.js';
 import { infoText } from './info.js';
@@ -40,6 +40,7 @@ const ownCommands: readonly ServerCommand[] = [
     summary: 'Describes the commands that this node knows.',
     categories: ['connection'],
     isContainer: true,
+    subcommands: commandSubcommands,
     run: (_context, args) => {
       commandDocs ??= new CommandDocs(commandTable);
       return commandDocs.answer(args);

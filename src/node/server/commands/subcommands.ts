@@ -5,25 +5,19 @@ import { containerFields, helpReply, type SubcommandSpec } from '../../../core/k
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
 export interface Subcommand extends SubcommandSpec {
-  /** True when the subcommand is in the ACL category `admin`. */
-  readonly isAdmin?: boolean;
   readonly run: (context: CommandContext, args: Args) => Reply | null;
-}
-
-export function adminNamesIn(table: ReadonlyMap<string, Pick<Subcommand, 'isAdmin'>>): string[] {
-  return [...table].filter(([, { isAdmin }]) => isAdmin).map(([name]) => name);
 }
 
 /** Returns the `ServerCommand` fields that dispatch to these subcommands, and adds a HELP subcommand. */
 export function withSubcommands(
   name: string,
   subcommands: Readonly<Record<string, Subcommand>>,
-): ReturnType<typeof containerFields> & Required<Pick<ServerCommand, 'adminSubcommands' | 'run'>> {
+): ReturnType<typeof containerFields> & Pick<ServerCommand, 'run'> {
   const table = new Map(Object.entries(subcommands));
   const fields = containerFields(name, subcommands);
   const run: Subcommand['run'] = (context, [word = '', ...args]) => {
     const subcommand = table.get(word.toLowerCase());
     return subcommand ? subcommand.run(context, args) : helpReply(fields.help);
   };
-  return { ...fields, adminSubcommands: adminNamesIn(table), run };
+  return { ...fields, run };
 }

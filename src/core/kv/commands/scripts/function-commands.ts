@@ -90,6 +90,7 @@ const any = { min: 0, max: Number.POSITIVE_INFINITY };
 
 const subcommands: Readonly<Record<string, SubcommandSpec & { readonly run: Run }>> = {
   load: {
+    categories: ['write'],
     argCount: { ...any, min: 1 },
     help: [
       '[REPLACE] <code>',
@@ -97,7 +98,12 @@ const subcommands: Readonly<Record<string, SubcommandSpec & { readonly run: Run 
     ],
     run: load,
   },
-  delete: { argCount: 1, help: ['<library>', 'Uninstalls one library.'], run: remove },
+  delete: {
+    categories: ['write'],
+    argCount: 1,
+    help: ['<library>', 'Uninstalls one library.'],
+    run: remove,
+  },
   list: {
     argCount: any,
     help: [
@@ -108,6 +114,7 @@ const subcommands: Readonly<Record<string, SubcommandSpec & { readonly run: Run 
   },
   stats: { help: ['', 'Counts the libraries and the functions.'], run: showStats },
   flush: {
+    categories: ['write'],
     argCount: any,
     help: ['[ASYNC|SYNC]', 'Uninstalls all libraries. ASYNC and SYNC make no difference.'],
     run: flush,
@@ -123,6 +130,7 @@ const subcommands: Readonly<Record<string, SubcommandSpec & { readonly run: Run 
     run: refusePayload,
   },
   restore: {
+    categories: ['write'],
     argCount: { min: 1, max: 2 },
     isRefused: true,
     help: ['<payload> [FLUSH|APPEND|REPLACE]', 'Always refused: use FUNCTION LOAD.'],

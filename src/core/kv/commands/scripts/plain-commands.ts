@@ -72,6 +72,7 @@ const all: readonly PlainCommand[] = [
   {
     ...common,
     name: 'time',
+    group: 'server',
     argCount: [0, 0],
     cost: { elements: null, inScripts: ['lookUp'] },
     run: (_args, { nowMs, store }) => timeReply(nowMs + (store.owner.dateAheadMs ?? 0)),

@@ -22,6 +22,7 @@ import { outOfMemoryReply } from '../../costs/growth.js';
 import { isLimitReply } from '../../replies/refusal.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
+import { withOldCategories } from '../users/categories.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
 import { type Callee, Callees } from './callees.js';
 import { aclCheckSteps, commandSteps } from './command-steps.js';
@@ -281,8 +282,10 @@ function runPlainCommand(scope: ScriptScope, { name, spec }: Callee, args: Args)
   return denialFor(scope.store, command, args) ?? command.run(args, scope);
 }
 
-function denialFor(store: Store, command: JudgedCommand, args: Args): Reply | null {
+function denialFor(store: Store, called: JudgedCommand, args: Args): Reply | null {
   const { actor, readers } = store.owner.users;
+  if (!actor && !readers) return null;
+  const command = store.owner.rules.hasRedisCategories ? called : withOldCategories(called);
   const user = readers ? readers.users.find((each) => denialOf(each, command, args)) : actor;
   if (!user) return null;
   readers?.onDenied(user);

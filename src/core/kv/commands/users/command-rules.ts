@@ -1,0 +1,65 @@
+/**
+ * Checks the names in ACL rules such as `-config|set`, because a misspelt rule would deny nothing. Only the node that
+ * receives ACL SETUSER checks them: logs and snapshots may hold such rules, and must still load.
+ */
+
+import type { ByteString } from '../../../base/index.js';
+import type { AccessFacts } from '../../command-spec/command.js';
+import { isCategory } from './categories.js';
+
+type NamedCommand = AccessFacts & { readonly name: string; readonly arity: number };
+type Find = (name: string) => NamedCommand | undefined;
+
+const unknownName = 'Unknown command or category name in ACL';
+const emptyArgument = 'Syntax error';
+const argumentOfSubcommand = 'Allowing first-arg of a subcommand is not supported';
+
+/** The subcommands of Redis 7.2 that nodes lack. Rules may name them, so that users written for Redis carry over. */
+const absentSubcommands: ReadonlySet<string> = new Set(
+  Object.entries({
+    cluster:
+      'addslots addslotsrange bumpepoch count-failure-reports delslots delslotsrange flushslots forget ' +
+      'getkeysinslot meet myshardid replicate reset saveconfig set-config-epoch setslot',
+    memory: 'malloc-stats',
+    module: 'loadex',
+    sentinel:
+      'config debug flushconfig info-cache is-master-down-by-addr monitor pending-scripts remove reset set ' +
+      'simulate-failure',
+  }).flatMap(([name, words]) => words.split(' ').map((word) => `${name}|${word}`)),
+);
+
+/** Returns why a rule, or one inside a selector, names no command or category. Null if all is well. */
+export function commandRuleProblem(rule: ByteString, find: Find): string | null {
+  const rules = rule.startsWith('(') ? rule.slice(1, -1).split(' ') : [rule];
+  for (const each of rules.filter((one) => /^[+-]/.test(one))) {
+    const problem = nameProblem(each.slice(1).toLowerCase(), each.startsWith('+'), find);
+    if (problem) return problem;
+  }
+  return null;
+}
+
+function nameProblem(named: string, allows: boolean, find: Find): string | null {
+  if (named.startsWith('@'))
+    return named === '@all' || isCategory(named.slice(1)) ? null : unknownName;
+  const [name = '', ...words] = named.split('|');
+  const command = find(name);
+  // No rule affects an internal command: `-transaction` is a slip for `-@transaction`.
+  if (!command || command.internalTo) return unknownName;
+  return words.length === 0 ? null : argumentProblem(command, words, allows);
+}
+
+/** Checks the words that follow the command's name and a `|`. */
+function argumentProblem(
+  { name, subcommands, isContainer, arity }: NamedCommand,
+  [first = '', ...more]: readonly string[],
+  allows: boolean,
+): string | null {
+  const isSubcommand =
+    Object.hasOwn(subcommands ?? {}, first) || absentSubcommands.has(`${name}|${first}`);
+  if (more.length > 0)
+    return allows && isContainer && isSubcommand ? argumentOfSubcommand : unknownName;
+  if (first === '') return allows ? emptyArgument : unknownName;
+  if (isSubcommand || (allows && !isContainer)) return null;
+  // Unlike in Redis, a rule such as `-select|1` denies a first argument, unless the command takes none or only subcommands.
+  return subcommands || arity === 1 ? unknownName : null;
+}
