@@ -1,0 +1,222 @@
+/**
+ * Compares a cluster with a small model of ACL permissions. In each episode a client sends a request, its user changes, and
+ * it sends the request again: before and after its node has caught up. Exactly what the model allows must take effect or be
+ * revealed. `SEED=7` draws other users, changes and requests.
+ */
+
+import { describe, test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.js';
+import * as actions from './permission-actions.js';
+import { type HttpAction, RespUser, runOverHttp } from './permission-clients.js';
+import { PermissionCluster, type Place, places } from './permission-cluster.js';
+import { drawRules, drawUser, Rules } from './permission-model.js';
+
+type Action = actions.Action;
+type Draw = (prng: Prng) => Action;
+
+const { reads, writes, publications, readingScripts, writingScripts } = actions;
+const anyStep = [...reads, ...writes, ...publications, ...readingScripts];
+
+function overHttp(draw: Draw, ...lines: readonly string[]): Draw {
+  return (prng): HttpAction => {
+    const action = draw(prng);
+    return { ...action, http: prng.pick(lines).replace('KEY', action.line.split(' ')[1] ?? '') };
+  };
+}
+
+const status: Draw = (prng) => ({ ...actions.get(prng), kind: 'node' });
+
+/** Each kind of request: how it is sent, and what its commands are drawn from. */
+const requests: readonly (readonly [Episode['form'], ...(readonly Draw[])[]])[] = [
+  ['alone', reads],
+  ['alone', writes],
+  ['alone', publications],
+  ['alone', readingScripts],
+  ['alone', writingScripts],
+  ['alone', actions.serverCommands],
+  ['transaction', reads, [...reads, ...readingScripts]],
+  ['transaction', writes, anyStep],
+  ['transaction', publications, anyStep],
+  ['transaction', writingScripts, anyStep],
+  ['blocking', actions.blockingCommands],
+  ['listening', actions.listeningCommands],
+  ['http', [overHttp(actions.get, 'GET /db/KEY', 'GET /get?key=KEY')]],
+  ['http', [overHttp(actions.get, 'GET /db/KEY?relaxed=true'), overHttp(status, 'GET /status')]],
+  ['http', [overHttp(actions.set, 'PUT /db/KEY')]],
+  [
+    'http',
+    [overHttp(actions.set, 'POST /set?key=KEY&value=1'), overHttp(actions.del, 'DELETE /db/KEY')],
+  ],
+];
+
+interface Episode {
+  readonly form: 'alone' | 'transaction' | 'blocking' | 'listening' | 'http';
+  readonly actions: readonly Action[];
+  readonly name: string;
+  readonly password: string | null;
+  /** The ACL commands that set the user up, and that change it. */
+  readonly start: string;
+  readonly change: readonly string[];
+}
+
+type Aspect = keyof typeof drawRules | 'existence';
+const aspects = [...Object.keys(drawRules), 'existence'] as Aspect[];
+
+function drawEpisode(
+  prng: Prng,
+  [form, ...steps]: (typeof requests)[number],
+  aspect: Aspect,
+  isUnrestricted: boolean,
+): Episode {
+  const name = aspect !== 'existence' && prng.chance(0.25) ? 'default' : 'ann';
+  const start = `acl setuser ${name} ${drawUser(prng, isUnrestricted)}`;
+  const password = name === 'default' && start.includes('nopass') ? null : 'one';
+  const change =
+    aspect === 'existence'
+      ? [`acl deluser ${name}`, ...(prng.chance(0.7) ? [start] : [])]
+      : [`acl setuser ${name} ${drawRules[aspect](prng)}`];
+  const drawn = prng.shuffle(steps.map((draws) => prng.pick(draws)(prng)));
+  return { form, actions: drawn, name, password, start, change };
+}
+
+/** Says whether the request is allowed before the change, and after it. */
+function courseOf({ form, actions, name, password, start, change }: Episode): string {
+  const before = new Rules().after(start);
+  const after = change.reduce((rules, line) => rules.after(line), before);
+  const login = before.logIn(name, password);
+  const needs = actions.flatMap(({ need, call }) => (call ? [need, call] : [need]));
+  if (form === 'transaction') needs.push({ command: 'multi' }, { command: 'exec' });
+  return [before, after]
+    .map((rules) => (login && rules.accepts(login) && rules.allows(login, ...needs) ? 'yes' : 'no'))
+    .join(' ');
+}
+
+const drawsMax = 300;
+
+/**
+ * Few random changes affect a random request. So for each kind of request and each aspect of a user, this looks for a change
+ * of that aspect that revokes the permission. It adds changes that grant it, and that leave it as it is.
+ */
+function* drawEpisodes(prng: Prng): Generator<Episode> {
+  for (const request of requests) {
+    const goals = [
+      ...aspects.map((aspect) => ({ aspect, course: 'yes no', isUnrestricted: false })),
+      ...(['commands', 'keys', 'channels'] as const).map((aspect) => ({
+        aspect,
+        course: 'yes no',
+        isUnrestricted: true,
+      })),
+      { aspect: null, course: 'yes yes', isUnrestricted: prng.chance(0.5) },
+      { aspect: null, course: 'no yes', isUnrestricted: false },
+    ];
+    for (const { aspect, course, isUnrestricted } of goals)
+      for (let count = 0; count < drawsMax; count += 1) {
+        const episode = drawEpisode(prng, request, aspect ?? prng.pick(aspects), isUnrestricted);
+        if (courseOf(episode) !== course) continue;
+        yield episode;
+        break;
+      }
+  }
+}
+
+class Run {
+  #sentCount = 0;
+
+  constructor(
+    readonly cluster: PermissionCluster,
+    readonly prng: Prng,
+    readonly place: Place,
+  ) {}
+
+  async play(episode: Episode): Promise<void> {
+    const { cluster, prng, place } = this;
+    const { form, name, password } = episode;
+    await cluster.enter(place === 'leader' ? 'leader' : 'follower');
+    await cluster.change([episode.start]);
+    const logIn = async () => (form === 'http' ? null : RespUser.logIn(cluster, name, password));
+    let isChanged = false;
+    const change = async () => {
+      if (isChanged) return;
+      isChanged = true;
+      await cluster.enter(place);
+      await cluster.change(episode.change);
+    };
+    let user = await logIn();
+    const isInterrupted = form === 'blocking' || (form !== 'alone' && prng.chance(0.5));
+    // A follower keeps its connection to the leader, so the first request of a client takes another path than later ones.
+    if (form !== 'listening' && prng.chance(0.5)) await this.#send(episode, user);
+    if (place === 'cut-off follower' && prng.chance(0.8)) await this.#write(user);
+    if (isInterrupted) await this.#send(episode, user, change);
+    const wasChanged = isChanged;
+    await change();
+    const isAboutLogin = !cluster.latest.logIn(name, password);
+    if ((form === 'listening' && wasChanged) || prng.chance(isAboutLogin ? 0.7 : 0.1)) {
+      user?.close();
+      user = await logIn();
+    }
+    if (form !== 'blocking') await this.#send(episode, user);
+    const wasStale =
+      cluster.isStale || form === 'blocking' || place === places[2] || place === places[3];
+    await cluster.catchUp();
+    if (form !== 'listening' && wasStale) await this.#send(episode, user);
+    user?.close();
+  }
+
+  /** Sends some write that the user may run, if it finds one. */
+  async #write(user: RespUser | null): Promise<void> {
+    const candidates = [...writes, ...writingScripts].map((draw) => draw(this.prng));
+    const action = candidates.find(({ need }) => user?.isAllowed(need));
+    if (action) await user?.run(numbered(action, 0));
+  }
+
+  async #send(episode: Episode, user: RespUser | null, meanwhile?: () => Promise<void>) {
+    const { form, name, password } = episode;
+    this.#sentCount += 1;
+    const all = episode.actions.map((action) => numbered(action, this.#sentCount));
+    const first = all[0] as HttpAction;
+    if (form === 'http') await runOverHttp(this.cluster, first, [name, password], meanwhile);
+    else if (form === 'transaction') await user?.transact(all, meanwhile);
+    else if (form === 'blocking') await user?.block(first, meanwhile);
+    else if (form === 'listening') await user?.listen(first, meanwhile);
+    else await user?.run(first);
+  }
+}
+
+function numbered(action: Action, number: number): Action {
+  const fill = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(fill);
+    return typeof value === 'string' ? value.replaceAll('#', `${number}`) : value;
+  };
+  const fields = Object.entries(action).map(([name, value]) => [name, fill(value)]);
+  return Object.fromEntries(fields);
+}
+
+const seed = Number(process.env.SEED ?? 1);
+const episodeMsMax = 30_000;
+
+// The clusters run side by side, because a follower waits in real time before it forwards a command again.
+describe('the permission model', { concurrency: true }, () => {
+  for (const [at, place] of places.entries())
+    test(`the clients of the ${place} may do exactly what the model allows, with seed ${seed}`, async (t) => {
+      const prng = new Prng(seed * places.length + at);
+      const cluster = await PermissionCluster.start(t);
+      const run = new Run(cluster, prng, place);
+      for (const episode of prng.shuffle([...drawEpisodes(prng)])) {
+        cluster.steps.length = 0;
+        let timer: NodeJS.Timeout | undefined;
+        const overdue = new Promise((_, reject) => {
+          timer = setTimeout(() => reject(new Error('no progress')), episodeMsMax);
+        });
+        try {
+          await Promise.race([run.play(episode), overdue]);
+        } catch (error) {
+          const steps = cluster.steps.join('\n  ');
+          throw new Error(`${(error as Error).message}\nSEED=${seed}, after:\n  ${steps}`, {
+            cause: error,
+          });
+        } finally {
+          clearTimeout(timer);
+        }
+      }
+    });
+});
