@@ -23,14 +23,14 @@ export interface Action {
 
 type Draw = (prng: Prng) => Action;
 
-export const script = 'return(redis.call(unpack(ARGV)))';
+const script = 'return(redis.call(unpack(ARGV)))';
 export const library = `#!lua name=model
 local function call(keys, args) return redis.call(unpack(args)) end
 redis.register_function('call', call)
 redis.register_function{function_name='look', callback=call, flags={'no-writes'}}`;
 
 export const prefixes = ['a:', 'b:'];
-export const drawName = (prng: Prng, name: string) => prng.pick(prefixes) + name;
+const drawName = (prng: Prng, name: string) => prng.pick(prefixes) + name;
 const drawNewKey = (prng: Prng) => drawName(prng, `${prng.below(1e6)}-#`);
 
 /** The keys `a:secret` and `b:secret` always hold `secret`. */
@@ -94,11 +94,12 @@ function asScript(prng: Prng, command: string, inner: Action): Action {
 export const readingScripts: Draw[] = [
   (prng) => asScript(prng, prng.pick(['eval_ro', 'fcall_ro']), prng.pick(reads)(prng)),
 ];
-export const writingScripts = [...reads, ...writes, publish].map(
-  (inner): Draw =>
-    (prng) =>
-      asScript(prng, prng.pick(['eval', 'fcall']), inner(prng)),
-);
+const inWritingScript =
+  (inner: Draw): Draw =>
+  (prng) =>
+    asScript(prng, prng.pick(['eval', 'fcall']), inner(prng));
+export const writingScripts = [...reads, ...writes].map(inWritingScript);
+export const publishingScripts = publications.map(inWritingScript);
 
 const keyless = (line: string, command: string, kind: Action['kind'], reply: RegExp): Action => ({
   line,

@@ -12,7 +12,7 @@ import type { TestClient, Value } from './test-client.js';
 type Outcome = 'ran' | 'denied' | 'call denied' | 'logged out' | 'redirected';
 
 /** Changes the rules in the middle of a request. */
-export type Meanwhile = () => Promise<void>;
+type Meanwhile = () => Promise<void>;
 
 function outcomeOf(action: Action, reply: Value): string {
   const text = String(reply);
@@ -40,17 +40,29 @@ async function compare(
   }
 }
 
+/** What a connection was used for before its user logged in. */
+type Past = 'none' | 'admin' | 'admin, reads locally';
+
+async function actAsAdmin(cluster: PermissionCluster, client: TestClient, past: Past) {
+  const lines = ['auth admin admin'];
+  if (past === 'admin, reads locally') lines.push('raft reads local');
+  if (!cluster.isStale) lines.push('set visited 1');
+  cluster.steps.push(`on the next client's connection: ${lines.join(', ')}`);
+  await client.check(...lines.map((line) => [line, '+OK'] as const));
+}
+
 export class RespUser {
   readonly #cluster: PermissionCluster;
   readonly #client: TestClient;
   readonly #login: Login;
   /** True if the login succeeded only because the node had missed a change. */
   readonly #isLate: boolean;
-  #readsLocally = false;
+  readonly #readsLocally: boolean;
   /** A cut-off follower forwards only on the connection that an earlier write under the same rules has opened. */
   #forwardedUnder: Rules | null = null;
 
-  private constructor(cluster: PermissionCluster, client: TestClient, login: Login) {
+  private constructor(cluster: PermissionCluster, client: TestClient, login: Login, past: Past) {
+    this.#readsLocally = past === 'admin, reads locally';
     this.#cluster = cluster;
     this.#client = client;
     this.#login = login;
@@ -58,14 +70,21 @@ export class RespUser {
   }
 
   /** Resolves with null if the login is refused, as the model expects. */
-  static async logIn(cluster: PermissionCluster, name: string, password: string | null) {
+  static async logIn(
+    cluster: PermissionCluster,
+    name: string,
+    password: string | null,
+    past: Past,
+  ) {
     const client = await cluster.site.node.connect(cluster.t);
+    const hasPast = past !== 'none' && password !== null;
+    if (hasPast) await actAsAdmin(cluster, client, past);
     const login = cluster.known.logIn(name, password);
     cluster.steps.push(`a client logs in as ${name} with the password ${password}`);
     if (password !== null)
       await client.check([`auth ${name} ${password}`, login ? '+OK' : /^-WRONGPASS/]);
     else await client.check(['ping', login ? /^\+PONG|^-NOPERM/ : /^-NOAUTH/]);
-    if (login) return new RespUser(cluster, client, login);
+    if (login) return new RespUser(cluster, client, login, hasPast ? past : 'none');
     await client.check(['get a:secret', /^-NOAUTH/], ['publish a:news secret', /^-NOAUTH/]);
     client.socket.destroy();
     return null;
@@ -110,9 +129,7 @@ export class RespUser {
         ? this.#forwardedUnder !== cluster.known
         : kind === 'read';
     if (kind === 'write' && !cluster.isStale) this.#forwardedUnder = cluster.known;
-    return cluster.isStale && (isStuck || verdict !== 'ran')
-      ? cluster.withCatchUp(kind, send)
-      : send();
+    return cluster.isStale && (isStuck || verdict !== 'ran') ? cluster.withCatchUp(send) : send();
   }
 
   async run(action: Action): Promise<void> {
@@ -121,7 +138,8 @@ export class RespUser {
     if (action.setUp) await cluster.administer(action.setUp);
     const send = () => this.#ask(action.line);
     let verdict = this.#judge(known, action.need);
-    const isLocal = verdict !== 'ran' || action.kind === 'node' || this.#readsLocally;
+    const isLocal =
+      verdict !== 'ran' || action.kind === 'node' || (action.kind === 'read' && this.#readsLocally);
     if (!isLocal) verdict = this.#judge(latest, action.need);
     // A follower answers an ACL change only once it has applied that change.
     const isAclChange = verdict === 'ran' && action.line.startsWith('acl');
@@ -256,7 +274,7 @@ export async function runOverHttp(
     return reply;
   };
   const waits = isPassedOn && cluster.isStale;
-  const { status, text } = await (waits ? cluster.withCatchUp('read', send) : send());
+  const { status, text } = await (waits ? cluster.withCatchUp(send) : send());
   if (isPassedOn) verdict = judge(cluster.latest);
   await compare(cluster, [action], [outcomeByStatus[status] ?? `${status} ${text}`], [verdict]);
   assert.equal(text === 'secret', verdict === 'ran' && action.kind === 'read');

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
-import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { allRuleSets } from '../../../src/core/kv/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { HttpNode } from './http-node.js';
@@ -150,8 +150,8 @@ export class PermissionCluster {
    * Calls `send`, whose request a stale follower cannot answer, and lets the follower catch up once the request has got as
    * far as it can. A reply ends the wait too, so that the caller can report it.
    */
-  async withCatchUp<T>(kind: 'read' | 'write', send: () => Promise<T>): Promise<T> {
-    const hasArrived = await this.#watchArrival(kind);
+  async withCatchUp<T>(send: () => Promise<T>): Promise<T> {
+    const hasArrived = await this.#watchArrival();
     let isAnswered = false;
     const reply = send().finally(() => {
       isAnswered = true;
@@ -164,22 +164,17 @@ export class PermissionCluster {
     return reply;
   }
 
-  async #watchArrival(kind: 'read' | 'write'): Promise<() => Promise<boolean>> {
-    const statistic = async ({ admin }: Site, name: string) =>
-      Number((await admin.info('info stats'))[name]);
-    if (this.state === 'cut-off follower') {
-      // INFO counts itself.
-      let count = await statistic(this.follower, 'total_commands_processed');
-      return async () => (await statistic(this.follower, 'total_commands_processed')) > ++count;
-    }
-    if (kind === 'read') {
+  async #watchArrival(): Promise<() => Promise<boolean>> {
+    if (this.state === 'follower that is behind') {
+      // A follower asks the leader for its commit index before a read, and after a refusal.
       const before = this.#readIndexCount;
       return () => nextTurn().then(() => this.#readIndexCount > before);
     }
-    // A follower connects again after each refusal, but may also need a connection for its first attempt.
-    const connections = () => statistic(this.leader, 'total_connections_received');
-    const before = await connections();
-    return () => pause(10).then(async () => (await connections()) > before + 1);
+    const processed = async () =>
+      Number((await this.follower.admin.info('info stats')).total_commands_processed);
+    // INFO counts itself.
+    let count = await processed();
+    return async () => (await processed()) > ++count;
   }
 
   /** Resolves with the text of all messages that the two nodes have delivered since the last call. */

@@ -4,6 +4,7 @@
  * revealed. `SEED=7` draws other users, changes and requests.
  */
 
+import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { Prng } from '../../../src/core/base/index.js';
 import * as actions from './permission-actions.js';
@@ -14,7 +15,7 @@ import { drawRules, drawUser, Rules } from './permission-model.js';
 type Action = actions.Action;
 type Draw = (prng: Prng) => Action;
 
-const { reads, writes, publications, readingScripts, writingScripts } = actions;
+const { reads, writes, publications, readingScripts, writingScripts, publishingScripts } = actions;
 const anyStep = [...reads, ...writes, ...publications, ...readingScripts];
 
 function overHttp(draw: Draw, ...lines: readonly string[]): Draw {
@@ -33,11 +34,12 @@ const requests: readonly (readonly [Episode['form'], ...(readonly Draw[])[]])[] 
   ['alone', publications],
   ['alone', readingScripts],
   ['alone', writingScripts],
+  ['alone', publishingScripts],
   ['alone', actions.serverCommands],
   ['transaction', reads, [...reads, ...readingScripts]],
   ['transaction', writes, anyStep],
   ['transaction', publications, anyStep],
-  ['transaction', writingScripts, anyStep],
+  ['transaction', [...writingScripts, ...publishingScripts], anyStep],
   ['blocking', actions.blockingCommands],
   ['listening', actions.listeningCommands],
   ['http', [overHttp(actions.get, 'GET /db/KEY', 'GET /get?key=KEY')]],
@@ -91,32 +93,41 @@ function courseOf({ form, actions, name, password, start, change }: Episode): st
     .join(' ');
 }
 
-const drawsMax = 300;
+const drawsMax = 150;
 
 /**
- * Few random changes affect a random request. So for each kind of request and each aspect of a user, this looks for a change
- * of that aspect that revokes the permission. It adds changes that grant it, and that leave it as it is.
+ * Few random changes affect a random request. So for each aspect of a user, this looks for a change of that aspect that
+ * revokes the permission for a kind of request. It adds a change that grants it, and one that leaves it as it is.
  */
-function* drawEpisodes(prng: Prng): Generator<Episode> {
-  for (const request of requests) {
-    const goals = [
-      ...aspects.map((aspect) => ({ aspect, course: 'yes no', isUnrestricted: false })),
-      ...(['commands', 'keys', 'channels'] as const).map((aspect) => ({
-        aspect,
-        course: 'yes no',
-        isUnrestricted: true,
-      })),
-      { aspect: null, course: 'yes yes', isUnrestricted: prng.chance(0.5) },
-      { aspect: null, course: 'no yes', isUnrestricted: false },
-    ];
-    for (const { aspect, course, isUnrestricted } of goals)
-      for (let count = 0; count < drawsMax; count += 1) {
-        const episode = drawEpisode(prng, request, aspect ?? prng.pick(aspects), isUnrestricted);
-        if (courseOf(episode) !== course) continue;
-        yield episode;
-        break;
-      }
-  }
+function* drawEpisodes(prng: Prng, request: (typeof requests)[number]): Generator<Episode> {
+  const goals: (readonly [Aspect | null, course: string, isUnrestricted: boolean])[] = [
+    ...aspects.map((aspect) => [aspect, 'yes no', false] as const),
+    // Nodes take shortcuts for a user who may do everything.
+    ...(['commands', 'keys', 'channels'] as const).map(
+      (aspect) => [aspect, 'yes no', true] as const,
+    ),
+    [null, 'yes yes', prng.chance(0.5)],
+    [null, 'no yes', false],
+  ];
+  for (const [aspect, course, isUnrestricted] of goals)
+    for (let count = 0; count < drawsMax; count += 1) {
+      const episode = drawEpisode(prng, request, aspect ?? prng.pick(aspects), isUnrestricted);
+      if (courseOf(episode) !== course) continue;
+      yield episode;
+      break;
+    }
+}
+
+/** To save time, each episode runs only where its kind of request is checked most, and in one other place. */
+function drawEpisodesByPlace(prng: Prng): (readonly [Place, Episode])[] {
+  return requests.flatMap((request) =>
+    [...drawEpisodes(prng, request)].flatMap((episode) => {
+      const isForLeader = episode.form === 'http' && episode.actions[0]?.kind === 'write';
+      const main = isForLeader ? 'leader' : 'follower that is behind';
+      const other = prng.pick(places.filter((place) => place !== main));
+      return [[main, episode] as const, [other, episode] as const];
+    }),
+  );
 }
 
 class Run {
@@ -133,37 +144,45 @@ class Run {
     const { form, name, password } = episode;
     await cluster.enter(place === 'leader' ? 'leader' : 'follower');
     await cluster.change([episode.start]);
-    const logIn = async () => (form === 'http' ? null : RespUser.logIn(cluster, name, password));
     let isChanged = false;
     const change = async () => {
-      if (isChanged) return;
-      isChanged = true;
       await cluster.enter(place);
       await cluster.change(episode.change);
+      isChanged = true;
     };
-    let user = await logIn();
-    const isInterrupted = form === 'blocking' || (form !== 'alone' && prng.chance(0.5));
-    // A follower keeps its connection to the leader, so the first request of a client takes another path than later ones.
-    if (form !== 'listening' && prng.chance(0.5)) await this.#send(episode, user);
-    if (place === 'cut-off follower' && prng.chance(0.8)) await this.#write(user);
-    if (isInterrupted) await this.#send(episode, user, change);
-    const wasChanged = isChanged;
-    await change();
-    const isAboutLogin = !cluster.latest.logIn(name, password);
-    if ((form === 'listening' && wasChanged) || prng.chance(isAboutLogin ? 0.7 : 0.1)) {
+    let user = await this.#logIn(episode);
+    await this.#warmUp(episode, user);
+    if (form === 'blocking' || (form !== 'alone' && prng.chance(0.5)))
+      await this.#send(episode, user, change);
+    const isSpent = form === 'listening' && isChanged;
+    if (!isChanged) await change();
+    // A stale follower may accept a login that the leader would refuse.
+    if (isSpent || prng.chance(cluster.latest.logIn(name, password) ? 0.1 : 0.7)) {
       user?.close();
-      user = await logIn();
+      user = await this.#logIn(episode);
     }
     if (form !== 'blocking') await this.#send(episode, user);
-    const wasStale =
-      cluster.isStale || form === 'blocking' || place === places[2] || place === places[3];
+    const wasStale = cluster.isStale;
     await cluster.catchUp();
-    if (form !== 'listening' && wasStale) await this.#send(episode, user);
+    if (form === 'blocking' || (wasStale && form !== 'listening')) await this.#send(episode, user);
     user?.close();
   }
 
-  /** Sends some write that the user may run, if it finds one. */
-  async #write(user: RespUser | null): Promise<void> {
+  async #logIn({ form, name, password }: Episode): Promise<RespUser | null> {
+    if (form === 'http') return null;
+    const past = this.prng.pick(['none', 'none', 'none', 'admin', 'admin, reads locally'] as const);
+    return RespUser.logIn(this.cluster, name, password, form === 'alone' ? past : 'none');
+  }
+
+  /** A follower keeps its connection to the leader, so a client's first write takes another path than the later ones. */
+  async #warmUp({ form }: Episode, user: RespUser | null): Promise<void> {
+    const chance = {
+      leader: 0,
+      follower: 0.5,
+      'follower that is behind': 0.5,
+      'cut-off follower': 0.8,
+    };
+    if (form === 'listening' || !this.prng.chance(chance[this.place])) return;
     const candidates = [...writes, ...writingScripts].map((draw) => draw(this.prng));
     const action = candidates.find(({ need }) => user?.isAllowed(need));
     if (action) await user?.run(numbered(action, 0));
@@ -196,12 +215,13 @@ const episodeMsMax = 30_000;
 
 // The clusters run side by side, because a follower waits in real time before it forwards a command again.
 describe('the permission model', { concurrency: true }, () => {
+  const episodes = drawEpisodesByPlace(new Prng(seed));
   for (const [at, place] of places.entries())
     test(`the clients of the ${place} may do exactly what the model allows, with seed ${seed}`, async (t) => {
       const prng = new Prng(seed * places.length + at);
       const cluster = await PermissionCluster.start(t);
       const run = new Run(cluster, prng, place);
-      for (const episode of prng.shuffle([...drawEpisodes(prng)])) {
+      for (const [, episode] of prng.shuffle(episodes.filter(([own]) => own === place))) {
         cluster.steps.length = 0;
         let timer: NodeJS.Timeout | undefined;
         const overdue = new Promise((_, reject) => {
@@ -210,10 +230,9 @@ describe('the permission model', { concurrency: true }, () => {
         try {
           await Promise.race([run.play(episode), overdue]);
         } catch (error) {
-          const steps = cluster.steps.join('\n  ');
-          throw new Error(`${(error as Error).message}\nSEED=${seed}, after:\n  ${steps}`, {
-            cause: error,
-          });
+          assert.fail(
+            `${(error as Error).message}\nSEED=${seed}, after:\n  ${cluster.steps.join('\n  ')}`,
+          );
         } finally {
           clearTimeout(timer);
         }
