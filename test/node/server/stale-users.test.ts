@@ -222,7 +222,11 @@ test('a restarted node without a leader allows only what all rules in its log al
     ['auth bob new', /^-LOADING/],
   );
   const http = await HttpNode.start(t, node);
-  assert.equal((await http.ask('GET /db/a')).status, 503);
+  const waits = t.mock.method(ConfirmationWait.prototype, 'add').mock;
+  const overHttp = http.ask('GET /db/a');
+  await until(() => waits.callCount() > 0);
+  timers.fire(3000);
+  assert.equal((await overHttp).status, 503);
   await node.lead();
   await client.check(['auth bob new', '+OK']);
   assert.equal((await http.ask('GET /db/a')).status, 404);
@@ -248,10 +252,10 @@ test('a node that joins a cluster with users serves nobody until it has caught u
   const timers = watchTimers(t, 3000);
   const reply = http.ask('GET /db/a?relaxed=true');
   await node.until(() => timers.wasSet(3000));
-  const holds = t.mock.method(node.service.access, 'holds').mock;
+  const waits = t.mock.method(ConfirmationWait.prototype, 'add').mock;
   const client = await node.connect(t);
   client.send('auth default any');
-  await node.until(() => holds.callCount() > 0);
+  await until(() => waits.callCount() > 0);
   await node.lead();
   assert.equal((await reply).status, 404);
   assert.equal(await client.value(), '+OK');
