@@ -62,12 +62,12 @@ export {
   tryIntervalMs as passwordIntervalMs,
 } from '../../src/node/server/access/password-guesses.js';
 export { pipelineMax } from '../../src/node/server/client/answer-queue.js';
-export { smallBytesMax as smallClientBytesMax } from '../../src/node/server/client/client-memory.js';
 export { pushedBytesMax } from '../../src/node/server/client/connection.js';
 export { transactionBytesMax } from '../../src/node/server/client/transaction-queue.js';
 export { httpLimits } from '../../src/node/server/http/http-server.js';
 export { subscriptionsMax } from '../../src/node/server/pubsub/subscriptions.js';
 export { clientsMax } from '../../src/node/server/server-limits.js';
+export { smallBytesMax as smallClientBytesMax } from '../../src/node/server/sockets/client-memory.js';
 export {
   helloTimeoutMs,
   pendingHandshakesMax,

@@ -7,7 +7,7 @@ import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/in
 const processDescriptors = 25;
 /** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */
 const nodeDescriptors = 15;
-/** The fraction of the open-file limit at which nodes start to refuse clients (see node/server/descriptors.ts). */
+/** The fraction of the open-file limit at which nodes start to refuse clients (see node/server/sockets/descriptors.ts). */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
 /** From this limit on, the largest cluster fits with room to spare. */

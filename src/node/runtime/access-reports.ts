@@ -31,7 +31,7 @@ export class AccessReports {
 
   /** Call before the node opens its ports. */
   checkStart(): void {
-    this.#isOpen = this.#access.isOpen;
+    this.#isOpen = this.#access.logins.isOpen;
     if (this.#hasLostProtection()) this.#handlers.onOpen?.('atStart');
   }
 
@@ -48,7 +48,7 @@ export class AccessReports {
     if (this.#hasLostProtection()) this.#handlers.onOpen?.(this.#isStarting ? 'atStart' : 'later');
     this.#isStarting = false;
     this.#warnOfOverride();
-    if (this.#hasUsers || !this.#access.isUsed) return;
+    if (this.#hasUsers || !this.#access.known.hasUsers) return;
     this.#hasUsers = true;
     this.#handlers.onUsers();
   }
@@ -61,8 +61,8 @@ export class AccessReports {
   }
 
   #warnIfOpened(): void {
-    const hasOpened = !this.#isOpen && this.#access.isOpen;
-    this.#isOpen = this.#access.isOpen;
+    const hasOpened = !this.#isOpen && this.#access.logins.isOpen;
+    this.#isOpen = this.#access.logins.isOpen;
     if (hasOpened && this.#access.passwordOverride === null)
       this.#handlers.warn(
         'clients now need no password, because this node is configured with none',

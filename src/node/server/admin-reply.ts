@@ -4,8 +4,9 @@ import { errorReply, okReply, type Reply, unreachable } from '../../core/base/in
 import type { AdminCommand, AdminOutcome, AdminRefusal, NodeId } from '../../core/raft/index.js';
 import type { Connection } from './client/connection.js';
 import { PendingReply } from './client/pending-command.js';
+import { leaderWithAddress } from './forward/known-leader.js';
 import { notLeaderReply } from './forward/redirection.js';
-import { leaderWithAddress, type NodeContext } from './node-context.js';
+import type { NodeContext } from './node-context.js';
 
 const refusals = {
   notMember: errorReply('ERR no such voter in this cluster; see RAFT STATUS'),

@@ -15,28 +15,28 @@ import { findCommand } from '../../core/kv/index.js';
 import { isCaughtUp, type NodeId, type RaftState } from '../../core/raft/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { AccessControl } from './access/access-control.js';
-import { ClientMemory, smallBytesMax } from './client/client-memory.js';
+import { BackupReads, type ReadSnapshotChunk } from './backup-reads.js';
 import { ClientPause } from './client/client-pause.js';
 import { ClientState } from './client/client-state.js';
 import { Connection, type ConnectionHandlers } from './client/connection.js';
-import { ConnectionTurns } from './client/connection-turns.js';
 import type { PendingCommand } from './client/pending-command.js';
 import { ReplicaWaits } from './client/replica-waits.js';
 import { WaitingClients } from './client/waiting-clients.js';
-import { BackupReads, type ReadSnapshotChunk } from './commands/backup-reads.js';
+import { CommandRouter } from './command-router.js';
 import { commandTable, findServerCommand } from './commands/server-commands.js';
 import { dispatch } from './dispatch.js';
-import { CommandRouter } from './forward/command-router.js';
 import { MemberHealth } from './forward/member-health.js';
 import { SentinelEvents, switchMasterChannel } from './forward/sentinel-events.js';
 import { masterNamesOf, topologyOf } from './forward/topology.js';
+import { type NodeObserver, toCommandActivity } from './node-activity.js';
 import type { Counters, NodeContext, RaftCounters } from './node-context.js';
 import { KeyNotifications } from './pubsub/key-notifications.js';
 import { Subscriptions } from './pubsub/subscriptions.js';
 import { clientsMax } from './server-limits.js';
+import { ClientMemory, smallBytesMax } from './sockets/client-memory.js';
+import { ConnectionTurns } from './sockets/connection-turns.js';
 import { LastSave } from './statistics/last-save.js';
 import { Monitors } from './statistics/monitors.js';
-import { type NodeObserver, toCommandActivity } from './statistics/node-activity.js';
 import { Statistics } from './statistics/statistics.js';
 
 type GivenContext =
@@ -122,7 +122,6 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.access = new AccessControl({
       ...options,
       connections: this.connections,
-      monitors: () => this.monitors.connections,
       commands: commandTable,
     });
     const { clientBytes } = memoryBudget(this.settings.maxMemoryBytes);
@@ -226,10 +225,17 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     if (observer.wantsCommands) observer.observe(toCommandActivity(connection.client.id, request));
     if (!this.monitors.isEmpty) {
       // The previous command may have deleted a monitor's user.
-      this.access.update();
+      this.access.known.update();
       this.monitors.show(connection, request, Date.now());
     }
     dispatch(this, connection, request, this.#submitCommand);
+  }
+
+  awaitsRules(connection: Connection, request: readonly string[]): boolean {
+    const { known, gate } = this.access;
+    // This spares most requests a second check: `dispatch` asks the gate too.
+    if (known.state === 'confirmed') return false;
+    return gate.judge(connection.client, request, connection).type === 'wait';
   }
 
   readsState(request: readonly string[]): boolean {
@@ -273,7 +279,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
       performance.now(),
       socket.remotePort ?? 0,
       this.settings,
-      this.access,
+      this.access.logins,
     );
     const connection = new Connection(socket, client, this.#router, this);
     this.connections.add(connection);

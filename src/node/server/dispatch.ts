@@ -13,17 +13,19 @@ import {
   wrongArity,
 } from '../../core/kv/index.js';
 import type { RawRequest } from '../resp/index.js';
-import { changedSinceMulti, loginNameIn, notAuthenticated } from './access/access-control.js';
+import type { Verdict } from './access/gate.js';
+import { loginNameIn } from './access/login.js';
+import { withScriptsAs } from './access/script-permissions.js';
 import { noDatabaseReply } from './client/client-state.js';
 import type { Connection } from './client/connection.js';
 import { type PendingCommand, PendingReply } from './client/pending-command.js';
 import { pendingAlone } from './client/pending-transaction.js';
+import { reportRefusal, reportRefusalAtExec } from './client/refusals.js';
 import { queuedReply, TransactionQueue } from './client/transaction-queue.js';
 import { refuseRdbCommand } from './commands/operator-commands.js';
 import type { CommandContext, NodeCommand } from './commands/server-command.js';
 import { findServerCommand } from './commands/server-commands.js';
 import { followerServiceOf, scriptAsRead } from './forward/follower-service.js';
-import { otherUsersReply } from './forward/redirection.js';
 import type { NodeContext } from './node-context.js';
 
 const notInTransaction = errorReply('ERR Command not allowed inside a transaction');
@@ -44,9 +46,9 @@ export function dispatch(
   submit: (command: PendingCommand) => void,
 ): void {
   const { client } = connection;
-  node.access.update();
-  if (client.forwarded && node.access.refusesForwarded(client.forwarded, request)) {
-    connection.answer(otherUsersReply);
+  const verdict = node.access.gate.judge(client, request);
+  if (verdict.type === 'refuse' && verdict.reason === 'otherRules') {
+    connection.answer(verdict.reply);
     return;
   }
   const name = request[0] ?? '';
@@ -62,13 +64,21 @@ export function dispatch(
     name.toLowerCase() !== 'raft';
   const context = { node, connection, session: session === 'refused' ? null : session, submit };
   client.request = request;
-  const refusal = isRefused ? sessionRefused : run(context, name, args);
+  const refusal = isRefused ? sessionRefused : run(context, verdict, name, args);
   client.request = null;
   if (refusal) refuse(node, connection, request, refusal);
 }
 
-/** Looks up a command and starts it, or queues it inside MULTI. Returns an error reply if rejected, else null. */
-function run(context: CommandContext, name: ByteString, args: readonly ByteString[]): Reply | null {
+/**
+ * Looks up a command and starts it, or queues it inside MULTI. Returns an error reply if rejected, else null. As in Redis,
+ * a missing login is reported before a malformed command, and a missing permission after it.
+ */
+function run(
+  context: CommandContext,
+  verdict: Verdict,
+  name: ByteString,
+  args: readonly ByteString[],
+): Reply | null {
   const { client } = context.connection;
   if (
     client.subscribed.size > 0 &&
@@ -78,17 +88,20 @@ function run(context: CommandContext, name: ByteString, args: readonly ByteStrin
     return whileListening(name);
   if (client.transaction?.isRefused && !findServerCommand(name)?.isAllowedAfterRefusedMulti)
     return multiRefused;
-  const spec = client.isAuthenticated ? findCommand(name) : undefined;
-  return spec ? submitCommand(context, spec, args) : runServerCommand(context, name, args);
+  if (verdict.type === 'refuse' && verdict.reason === 'noLogin') return verdict.reply;
+  const spec = findCommand(name);
+  return spec
+    ? submitCommand(context, verdict, spec, args)
+    : runServerCommand(context, verdict, name, args);
 }
 
 function submitCommand(
   context: CommandContext,
+  verdict: Verdict,
   spec: CommandSpec,
   args: readonly ByteString[],
 ): Reply | null {
-  const { connection } = context;
-  const { access } = context.node;
+  const { connection, node } = context;
   const { client } = connection;
   const database = client.transaction ? client.transaction.database : client.database;
   client.lastCommand = spec.help ? calledName(spec.name, args) : spec.name;
@@ -96,12 +109,11 @@ function submitCommand(
   const malformed = spec.checkSubcommand?.(args);
   if (malformed) return malformed;
   if (database === null) return noDatabaseReply;
+  if (verdict.type === 'refuse') return reportRefusal(node.access.log, connection, verdict);
   const command = { spec, args, database };
-  const allowed = access.isUsed ? access.prepare(connection, command) : command;
-  if ('type' in allowed) return allowed;
   if (client.transaction)
     connection.answer(client.transaction.add({ command }, args) ?? queuedReply);
-  else submitAlone(context, command, allowed);
+  else submitAlone(context, command, withScriptsAs(verdict.user, command));
   return null;
 }
 
@@ -130,22 +142,19 @@ function submitAlone(
 
 function runServerCommand(
   context: CommandContext,
+  verdict: Verdict,
   name: ByteString,
   args: readonly ByteString[],
 ): Reply | null {
-  const { client } = context.connection;
+  const { connection, node } = context;
+  const { client } = connection;
   const command = findServerCommand(name);
-  if (!client.isAuthenticated && !command?.isAllowedBeforeAuth) return notAuthenticated;
   if (!command) return refuseRdbCommand(name) ?? unknownCommand(name, args);
   client.lastCommand = command.help ? calledName(command.name, args) : command.name;
   if (!hasRightArity(command.arity, args.length)) return wrongArity(command.name);
   const malformed = command.checkSubcommand?.(args);
   if (malformed) return malformed;
-  const { access } = context.node;
-  if (access.isUsed && !command.isAllowedBeforeAuth) {
-    const refusal = access.refuse(context.connection, command, args);
-    if (refusal) return refusal;
-  }
+  if (verdict.type === 'refuse') return reportRefusal(node.access.log, connection, verdict);
   if (client.transaction && command.inTransaction !== 'runs')
     return queue(client.transaction, command, context, args);
   runNow(context, command, args);
@@ -176,8 +185,8 @@ function queue(
   const inExec = { ...context, isInExec: true };
   const { node, connection } = context;
   const run = () => {
-    if (node.access.isUsed && node.access.refuse(connection, command, args))
-      return changedSinceMulti;
+    const verdict = node.access.gate.judge(connection.client, [command.name, ...args]);
+    if (verdict.type === 'refuse') return reportRefusalAtExec(node.access.log, connection, verdict);
     return command.run(inExec, args) ?? notInTransaction;
   };
   connection.answer(transaction.add({ run }, args) ?? queuedReply);

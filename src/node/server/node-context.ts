@@ -1,31 +1,25 @@
 /** The node state and services that the RESP and HTTP handlers can use. ClientService implements the interface. */
 
-import type { Address, NodeSettings } from '../../core/control/index.js';
-import type { AdminOutcome, NodeId } from '../../core/raft/index.js';
-import type { AdminRequest, Replica } from '../../core/replica/index.js';
+import type { AdminOutcome } from '../../core/raft/index.js';
+import type { AdminRequest } from '../../core/replica/index.js';
 import type { Publication } from '../transport/index.js';
 import type { AccessControl } from './access/access-control.js';
-import type { ClientMemory } from './client/client-memory.js';
+import type { BackupReads } from './backup-reads.js';
 import type { ClientPause } from './client/client-pause.js';
 import type { Connection } from './client/connection.js';
-import type { RunLong } from './client/long-copies.js';
 import type { ReplicaWaits } from './client/replica-waits.js';
 import type { WaitingClients } from './client/waiting-clients.js';
-import type { BackupReads } from './commands/backup-reads.js';
-import type { MemberHealth } from './forward/member-health.js';
+import type { MemberContext } from './forward/known-leader.js';
 import type { NodeRequest } from './node-request.js';
 import type { KeyNotifications } from './pubsub/key-notifications.js';
 import type { Subscriptions } from './pubsub/subscriptions.js';
+import type { ClientMemory } from './sockets/client-memory.js';
+import type { RunLong } from './sockets/long-copies.js';
 import type { LastSave } from './statistics/last-save.js';
 import type { Monitors } from './statistics/monitors.js';
 import type { CommandCounters, Statistics } from './statistics/statistics.js';
 
-export interface NodeContext {
-  readonly settings: NodeSettings;
-  readonly replica: Replica;
-  /** The addresses at which the members, including this node, serve clients. */
-  readonly addresses: ReadonlyMap<NodeId, Address>;
-  readonly health: MemberHealth;
+export interface NodeContext extends MemberContext {
   readonly connections: ReadonlySet<Connection>;
   readonly connectionsMax: number;
   readonly clientMemory: ClientMemory;
@@ -69,22 +63,4 @@ export interface RaftCounters {
   readonly syncedWrites: number;
   readonly messagesSent: number;
   readonly messagesReceived: number;
-}
-
-interface KnownLeader {
-  readonly id: NodeId;
-  readonly address: Address;
-}
-
-/** Returns the current leader's id and client address, or null if this node lacks either. */
-export function knownLeader({ replica, addresses }: NodeContext): KnownLeader | null {
-  return leaderWithAddress(replica.raftState.leaderId, addresses);
-}
-
-export function leaderWithAddress(
-  id: NodeId | null,
-  addresses: NodeContext['addresses'],
-): KnownLeader | null {
-  const address = id === null ? undefined : addresses.get(id);
-  return id === null || !address ? null : { id, address };
 }

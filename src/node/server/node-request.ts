@@ -1,6 +1,11 @@
 /** A client's request to the replica, and the delivery of its outcome, common to RESP and HTTP. */
 
+import type { Command } from '../../core/kv/index.js';
+import { beforeLog } from '../../core/raft/index.js';
 import type { Answer, Outcome, Request, RequestClient } from '../../core/replica/index.js';
+
+/** A version of RESP. */
+export type Protocol = 2 | 3;
 
 /** The source of requests: a RESP connection, or a single HTTP request. */
 export interface RequestOrigin {
@@ -19,6 +24,16 @@ export interface NodeRequest extends Request {
   readonly origin: RequestOrigin;
   /** Receives the request's result. `nowMs` is `performance.now()`, read once for a whole batch of results. */
   handleOutcome(outcome: Outcome, nowMs: number): void;
+}
+
+/** Returns a request that the node makes itself. `origin` is the connection that waits for it, if there is one. */
+export function ownRequest(
+  command: Command,
+  handleOutcome: NodeRequest['handleOutcome'],
+  origin: RequestOrigin = { proceed: () => {} },
+): NodeRequest {
+  const client = { port: 0, lastWriteIndex: beforeLog, readMode: 'linearizable' } as const;
+  return { command, client, session: null, origin, handleOutcome };
 }
 
 /** Gives each request its result, and then resumes each affected connection once, so that replies are batched. */

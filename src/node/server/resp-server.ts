@@ -3,11 +3,11 @@
 import type { Socket } from 'node:net';
 import { listen, readDescriptorsMax } from '../platform/index.js';
 import { createServer, withLeanReads } from '../transport/index.js';
-import { endThenDestroy } from './client/end-then-destroy.js';
-import { ClientPort } from './client-port.js';
 import type { ClientService } from './client-service.js';
-import { admit, clientsWithin, descriptorOf, keepReserve } from './descriptors.js';
 import { clientsMax, handshakesMax, tooManyClients } from './server-limits.js';
+import { ClientPort } from './sockets/client-port.js';
+import { admit, clientsWithin, descriptorOf, keepReserve } from './sockets/descriptors.js';
+import { endThenDestroy } from './sockets/end-then-destroy.js';
 
 /** The idle time before TCP keep-alive probes start to detect a dead client, as in Redis. */
 const keepAliveDelayMs = 300_000;

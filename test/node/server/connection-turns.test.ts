@@ -8,7 +8,7 @@ import {
   newClientsPerTurnMax,
   type TurnTaker,
   turnMsMax,
-} from '../../../src/node/server/client/connection-turns.js';
+} from '../../../src/node/server/sockets/connection-turns.js';
 import { startLeader } from './test-node.js';
 
 /** Fake connections with long pipelines. Serving one slice of a pipeline takes one millisecond. */

@@ -13,7 +13,7 @@ import {
   clientsWithin,
   keepReserve,
   reservedDescriptors,
-} from '../../../src/node/server/descriptors.js';
+} from '../../../src/node/server/sockets/descriptors.js';
 import { endWithTest } from '../../helpers/resources.js';
 
 test('parseDescriptorsMax reads the soft limit on open files', () => {

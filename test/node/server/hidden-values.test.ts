@@ -12,7 +12,7 @@ import {
 import { beforeLog, type Entry } from '../../../src/core/raft/index.js';
 import { ClientRequests } from '../../../src/core/telemetry/client-requests.js';
 import { describeEntry, describeRequest } from '../../../src/core/telemetry/log-lines.js';
-import { toCommandActivity } from '../../../src/node/server/statistics/node-activity.js';
+import { toCommandActivity } from '../../../src/node/server/node-activity.js';
 import { shownWords } from '../../../src/node/server/statistics/shown-words.js';
 import { inTransaction } from '../../core/fuzz/command-generator.js';
 import { fc } from '../../helpers/fast-check.js';

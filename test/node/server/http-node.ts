@@ -4,7 +4,7 @@ import type { TestContext } from 'node:test';
 import { toNodeStatus } from '../../../src/core/control/index.js';
 import { HttpServer, httpLimits } from '../../../src/node/server/http/http-server.js';
 import { loadHttp } from '../../../src/node/server/http/load-http.js';
-import { Metrics } from '../../../src/node/server/statistics/metrics.js';
+import { Metrics } from '../../../src/node/server/http/metrics.js';
 import { nodeView } from '../../core/control/fixtures.js';
 import { TestClient } from './test-client.js';
 import type { TestNode } from './test-node.js';

@@ -100,7 +100,7 @@ test('a client can still log in after being throttled for wrong passwords, and g
 test('wrong passwords sent over HTTP count towards the per-address limit on password attempts', async (t) => {
   const node = await startLeader(t, { settings: { password: 'sesame' } });
   const http = await HttpNode.start(t, node);
-  const { guesses } = node.service.access;
+  const { guesses } = node.service.access.logins;
   const wrongFrom = t.mock.method(guesses, 'wrongFrom');
   const get = async (password: string) => {
     const headers = { authorization: `Bearer ${password}` };
@@ -121,7 +121,7 @@ test('wrong passwords sent over HTTP count towards the per-address limit on pass
 test('a throttled HELLO is answered in the protocol that it chooses', async (t) => {
   const node = await startLeader(t, { settings: { password: 'sesame' } });
   const client = await node.connect(t);
-  t.mock.method(node.service.access.guesses, 'turnOf', () => 'later');
+  t.mock.method(node.service.access.logins.guesses, 'turnOf', () => 'later');
   assert.ok((await client.ask('hello 3 auth default sesame')) instanceof Map);
   assert.ok(Array.isArray(await client.ask('hello 2 auth default sesame')));
 });

@@ -77,7 +77,7 @@ test('an authenticated client is logged out when its next AUTH is refused with "
   const node = await withPassword(t);
   const client = await node.connect(t);
   await client.ask('auth sesame');
-  t.mock.method(node.service.access.guesses, 'turnOf', () => 'never');
+  t.mock.method(node.service.access.logins.guesses, 'turnOf', () => 'never');
   assert.match(String(await client.ask('auth bob x')), /^-ERR too many wrong passwords/);
   assert.equal(await client.ask('set a b'), noAuth);
 });
@@ -140,9 +140,9 @@ test('a 1 MiB command is accepted even if the client starts sending it before AU
 
 test('a node caches the AUTH command for logging in to the leader, and rebuilds the command when the password changes', async (t) => {
   const { access, settings } = (await startLeader(t, { settings: { password: 'first' } })).service;
-  const before = access.login();
+  const before = access.peers.words();
   assert.deepEqual(before, ['auth', 'first']);
-  assert.equal(access.login(), before);
+  assert.equal(access.peers.words(), before);
   Object.assign(settings, { password: 'second' });
-  assert.deepEqual(access.login(), ['auth', 'second']);
+  assert.deepEqual(access.peers.words(), ['auth', 'second']);
 });

@@ -313,10 +313,10 @@ test('a restarted node forgets the ACL changes in its log that the new leader ov
   const node = await TestNode.start(t, { restarts: old, send: (sent) => cluster.deliver(sent) });
   Object.assign(cluster.nodes, [node]);
   const { access } = node.service;
-  assert.equal(access.logIn('ann', 'old'), null);
+  assert.equal(access.logins.logIn('ann', 'old'), null);
   cluster.shouldDrop = () => false;
   next.clock.advance(settings.heartbeatIntervalMs);
-  await node.until(() => access.isConfirmed);
+  await node.until(() => access.known.state === 'confirmed');
   await (await node.connect(t)).check(['auth ann lost', /^-WRONGPASS/], ['auth ann old', '+OK']);
 });
 

@@ -284,7 +284,9 @@ test('only an ACL rule about passwords overrides the configured password, and re
   const admin = await node.connect(t);
   await admin.check(['auth raw', '+OK']);
   const accepted = () =>
-    ['raw', 'decoded', 'new', 'any'].filter((text) => access.logIn('default', text)).join(' ');
+    ['raw', 'decoded', 'new', 'any']
+      .filter((text) => access.logins.logIn('default', text))
+      .join(' ');
   for (const [rules, passwords, override] of [
     ['-get', 'raw decoded', null],
     ['off', '', null],
@@ -299,7 +301,7 @@ test('only an ACL rule about passwords overrides the configured password, and re
   ] as const) {
     await admin.check([`acl setuser default ${rules}`, '+OK']);
     assert.deepEqual(
-      [rules, accepted(), access.passwordOverride, access.isOpen],
+      [rules, accepted(), access.passwordOverride, access.logins.isOpen],
       [rules, passwords, override, override === 'open'],
     );
     assert.equal(await restoreDefaultUser(node.service), true);
@@ -329,13 +331,13 @@ test('a subscriber to patterns or shard channels stays connected only while its 
 test("the nodes' own user needs their shared secret, which exists only once there are users", async (t) => {
   const node = await startLeader(t);
   const { access } = node.service;
-  assert.equal(access.logInNode(' node', ''), null);
+  assert.equal(access.logins.logIn(' node', ''), null);
   await (await node.connect(t)).ask('acl setuser ann on');
-  const [, name = '', secret = ''] = access.login() ?? [];
+  const [, name = '', secret = ''] = access.peers.words() ?? [];
   assert.match(secret, /^[0-9a-f]{64}$/);
-  assert.ok(access.logInNode(name, secret));
+  assert.ok(access.logins.logIn(name, secret));
   assert.deepEqual(
-    [access.logInNode(name, 'wrong'), access.logInNode('ann', secret)],
+    [access.logins.logIn(name, 'wrong'), access.logins.logIn('ann', secret)],
     [null, null],
   );
 });

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
 import type { Message } from '../../../src/core/raft/index.js';
-import { CommandRouter } from '../../../src/node/server/forward/command-router.js';
+import { CommandRouter } from '../../../src/node/server/command-router.js';
 import { n1, n2 } from '../../core/raft/node.js';
 import { startElected } from './test-cluster.js';
 import { settings, type TestNode } from './test-node.js';

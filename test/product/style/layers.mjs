@@ -106,8 +106,7 @@ export const groups = {
 };
 
 /**
- * For the two largest folders of I/O-free code, the subfolders in import order: each may import only those listed
- * before it.
+ * For the largest folders, their subfolders and files in import order: each may import only those listed before it.
  */
 export const subfolders = {
   kv: [
@@ -136,6 +135,26 @@ export const subfolders = {
     'verbs',
     'planner',
     'keys',
+  ],
+  server: [
+    'server-limits',
+    'node-request',
+    'backup-reads',
+    'sockets',
+    'pubsub',
+    'access',
+    'forward',
+    'client',
+    'statistics',
+    'node-context',
+    'admin-reply',
+    'commands',
+    'http',
+    'node-activity',
+    'command-router',
+    'dispatch',
+    'client-service',
+    'resp-server',
   ],
 };
 

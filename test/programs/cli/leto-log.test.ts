@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nodeId } from '../../../src/core/control/index.js';
-import { toCommandActivity } from '../../../src/node/server/statistics/node-activity.js';
+import { toCommandActivity } from '../../../src/node/server/node-activity.js';
 import {
   humanLine,
   LetoLog,

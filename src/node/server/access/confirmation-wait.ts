@@ -11,13 +11,14 @@ const confirmationWaitMsMax = 3000;
 export class ConfirmationWait {
   /** At most one for each connection or HTTP request. */
   readonly #timers = new Map<RequestOrigin, NodeJS.Timeout>();
-  #overdue = new WeakSet<RequestOrigin>();
+  #overdue: WeakSet<RequestOrigin> | null = null;
 
   /** Calls `client.proceed` when its wait ends. Returns false instead if it has ended already. */
   add(client: RequestOrigin): boolean {
+    this.#overdue ??= new WeakSet();
     if (this.#overdue.has(client)) return false;
     const giveUp = () => {
-      this.#overdue.add(client);
+      this.#overdue?.add(client);
       this.#timers.delete(client);
       client.proceed();
     };
@@ -26,11 +27,12 @@ export class ConfirmationWait {
     return true;
   }
 
-  /** Call when the users have been confirmed. */
+  /** Call while the users are confirmed. */
   release(): void {
+    if (!this.#overdue) return;
     const waiting = [...this.#timers];
     this.#timers.clear();
-    this.#overdue = new WeakSet();
+    this.#overdue = null;
     for (const [client, timer] of waiting) {
       clearTimeout(timer);
       client.proceed();

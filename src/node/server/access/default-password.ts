@@ -6,7 +6,12 @@
 import { createHash } from 'node:crypto';
 import { type ByteString, toUtf8 } from '../../../core/base/index.js';
 import type { NodeSettings, PasswordOverride } from '../../../core/control/index.js';
-import { initialDefaultUser, type User, usesConfiguredPassword } from '../../../core/kv/index.js';
+import {
+  defaultUserName,
+  initialDefaultUser,
+  type User,
+  usesConfiguredPassword,
+} from '../../../core/kv/index.js';
 
 export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
 
@@ -19,6 +24,11 @@ export function withPassword(stored: User | undefined, configured: Passwords): U
   const user = stored ?? initialDefaultUser;
   if (configured.password === null || !usesConfiguredPassword(user)) return user;
   return { ...user, isOpen: false, passwords: readingsOf(configured).map(sha256) };
+}
+
+/** Like `withPassword`, for any user. */
+export function userAsMet(name: ByteString, stored: User | undefined, configured: Passwords) {
+  return name === defaultUserName ? withPassword(stored, configured) : stored;
 }
 
 /** Says how the stored default user conflicts with the configured password. Null if it does not. */

@@ -6,20 +6,36 @@
  * gives the client the error.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
 import {
   defaultUserName,
   findCommand,
   initialDefaultUser,
-  mayDoAll,
   transactionWords,
   type User,
   type Users,
 } from '../../../core/kv/index.js';
 import type { RawRequest } from '../../resp/index.js';
-import { type Passwords, sha256, withPassword } from './default-password.js';
-import type { Login } from './logins.js';
-import { accepts, acceptsAsConfigured, type Credentials, currentUser } from './logins.js';
+import { type Passwords, sha256, userAsMet, withPassword } from './default-password.js';
+import {
+  accepts,
+  acceptsAsConfigured,
+  type Credentials,
+  currentUser,
+  type Login,
+} from './login.js';
+
+/** The client whose commands arrive on a connection from another node. */
+export interface ForwardedClient {
+  /** Its password hash is disguised. */
+  readonly login: Credentials;
+  /** The digest of its permissions on the other node. */
+  readonly digest: string;
+  /** Once one command is refused, so are all later ones, to keep their order. */
+  isRefused: boolean;
+}
+
+/** How claims spell the admissions that have no time. Earlier releases read these words as numbers. */
+const timeWords = { inTime: '-Infinity', provisional: 'Infinity' };
 
 /** Users and logins are immutable, so what is derived from them can be cached. */
 const digests = new WeakMap<User, string>();
@@ -28,22 +44,23 @@ const claims = new WeakMap<
   { user: User; secret: string; isAnonymous: boolean; text: string }
 >();
 
-function permissionsDigest(user: User): string {
+export function permissionsDigest(user: User): string {
   const { commands, keys, channels, selectors } = user;
   const digest = digests.get(user) ?? sha256(JSON.stringify([commands, keys, channels, selectors]));
   digests.set(user, digest);
   return digest;
 }
 
-/** MONITOR and logs show the claims, so the hash of a password is disguised with the nodes' secret, or left out. */
-function disguised(passwordHash: string | null, secret: ByteString): string {
-  return passwordHash === null || secret === '' ? 'none' : sha256(secret + passwordHash);
+/** MONITOR shows the claims on a leader of an earlier release, so the hash of a password is disguised with the nodes' secret. */
+function disguised(passwordHash: string, { secret }: Users): string {
+  return sha256(secret + passwordHash);
 }
 
-/** Describes a client to the leader, in words that are separated by spaces. `ForwardedClient` reads them. */
-export function claimsOf(login: Login, users: Users, isAnonymous: boolean): string {
+/** Describes a client to the leader, in words that are separated by spaces. `readClaims` reads them. */
+export function claimsOf(login: Login, users: Users, { password }: Passwords): string {
   const user = currentUser(users, login) ?? initialDefaultUser;
   const { secret } = users;
+  const isAnonymous = password === null && login.isAsConfigured;
   const known = claims.get(login);
   if (known?.user === user && known.secret === secret && known.isAnonymous === isAnonymous)
     return known.text;
@@ -51,8 +68,8 @@ export function claimsOf(login: Login, users: Users, isAnonymous: boolean): stri
     login.name,
     login.birth,
     permissionsDigest(user),
-    login.at.logTimeMs,
-    disguised(login.passwordHash, secret),
+    typeof login.at === 'string' ? timeWords[login.at] : login.at.logTimeMs,
+    login.passwordHash === null || secret === '' ? 'none' : disguised(login.passwordHash, users),
     login.isAsConfigured ? 'configured' : 'acl',
     ...(isAnonymous ? ['anonymous'] : []),
   ].join(' ');
@@ -60,58 +77,33 @@ export function claimsOf(login: Login, users: Users, isAnonymous: boolean): stri
   return text;
 }
 
-/** The client whose commands arrive on a connection from another node. */
-export class ForwardedClient {
-  /** Its password hash is disguised. */
-  readonly login: Credentials;
-  /** True if the other node let the client in because it is configured with no password. */
-  readonly isAnonymous: boolean;
-  readonly #loginTimeMs: number;
-  readonly #digest: string;
-  /** This node's version of the user, if that may forbid what the other node has allowed. */
-  changedUser: User | null = null;
-  /** Once one command is refused, so are all later ones, to keep their order. */
-  isRefused = false;
-
-  constructor([
-    name = '',
-    birth,
-    digest = '',
-    timeMs,
-    passwordHash = '',
-    source,
-    anonymous,
-  ]: RawRequest) {
-    this.login = {
-      name,
-      birth: Number(birth),
-      passwordHash,
-      isAsConfigured: source === 'configured',
-    };
-    this.isAnonymous = anonymous === 'anonymous';
-    this.#loginTimeMs = Number(timeMs);
-    this.#digest = digest;
-  }
-
-  /** True if the login was valid when it was made, or has been valid since. */
-  hasValidLogin(users: Users, configured: Passwords): boolean {
-    const { login } = this;
-    if (this.#loginTimeMs === -Infinity) return true;
-    return users.versionsSince(login.name, this.#loginTimeMs).some((stored) => {
-      if (acceptsAsConfigured(stored, login)) return true;
-      const user = login.name === defaultUserName ? withPassword(stored, configured) : stored;
-      const passwords = user?.passwords.map((hash) => sha256(users.secret + hash)) ?? [];
-      return user !== undefined && accepts({ ...user, passwords }, login);
-    });
-  }
-
-  /** Call at first, and whenever the users have changed. */
-  follow(users: Users): void {
-    const user = currentUser(users, this.login);
-    this.isRefused ||= !user;
-    this.changedUser =
-      user && !mayDoAll(user) && permissionsDigest(user) !== this.#digest ? user : null;
-  }
+/** Returns the state of a connection from another node, given that node's claims about its client. */
+export function readClaims(
+  [name = '', birth, digest = '', time, passwordHash = '', source, anonymous]: RawRequest,
+  users: Users,
+  configured: Passwords,
+): { readonly forwarded: ForwardedClient; readonly isAuthenticated: boolean } {
+  const login = {
+    name,
+    birth: Number(birth),
+    passwordHash,
+    isAsConfigured: source === 'configured',
+  };
+  const versions =
+    time === timeWords.provisional ? [users.get(name)] : users.versionsSince(name, Number(time));
+  const wasValid = versions.some((stored) => {
+    if (acceptsAsConfigured(stored, login)) return true;
+    const user = userAsMet(name, stored, configured);
+    const passwords = user?.passwords.map((hash) => disguised(hash, users)) ?? [];
+    return user !== undefined && accepts({ ...user, passwords }, login);
+  });
+  // The other node may have been started without the password, which must not be a way around ours.
+  const { isOn, isOpen } = withPassword(users.get(defaultUserName), configured);
+  const needsPassword = configured.password !== null && !(isOn && isOpen);
+  return {
+    forwarded: { login, digest, isRefused: time !== timeWords.inTime && !wasValid },
+    isAuthenticated: !(needsPassword && anonymous === 'anonymous'),
+  };
 }
 
 /** What a node sends on its own behalf. */

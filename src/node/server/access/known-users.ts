@@ -1,22 +1,54 @@
-/** Follows the ACL users that this node enforces. */
+/** Follows the ACL users that this node enforces, and knows how fresh they are. */
 
-import type { ByteString } from '../../../core/base/index.js';
-import type { StateMachine, Users } from '../../../core/kv/index.js';
+import { assertPresent, type ByteString } from '../../../core/base/index.js';
+import type { ClusterClock, NodeSettings } from '../../../core/control/index.js';
+import { findCommand, type StateMachine, type Users } from '../../../core/kv/index.js';
 import { type LogIndex, noTerm } from '../../../core/raft/index.js';
 import type { Replica } from '../../../core/replica/index.js';
+import { type NodeRequest, ownRequest, type RequestOrigin } from '../node-request.js';
 import { UnconfirmedUsers, type UserVersion } from './unconfirmed-users.js';
 
+/** A time on the log's clock, and on the node's own. */
+export interface Moment {
+  readonly logTimeMs: number;
+  readonly ownMs: number;
+}
+
+/**
+ * When a node admitted a login or a monitor. It is `provisional` until the node has confirmed its users, and `inTime` once
+ * it is known to precede the ACL change that would have kept the client out.
+ */
+export type Admission = Moment | 'provisional' | 'inTime';
+
+export interface UsersChange {
+  readonly users: Users;
+  readonly now: Moment;
+  /**
+   * Until when the previous users are known to have held: until `now` on the leader that made the change, until the log
+   * time of its `entry` on other nodes, or at least until a given log time if the change came in a snapshot.
+   */
+  readonly heldUntil: 'now' | 'entry' | number;
+}
+
+export interface KnownUsersOptions {
+  /** The password in these settings may change at run time. */
+  readonly settings: NodeSettings;
+  readonly replica: Replica;
+  readonly clock: ClusterClock;
+  submit(request: NodeRequest): void;
+}
+
 interface Handlers {
-  /** Called when the users have changed. Up to the log time `currentUntilMs`, the previous ones are known to have held. */
-  onChanged(currentUntilMs: number): void;
-  /** Called when `isConfirmed` becomes true. */
-  onConfirmed(): void;
+  onChanged(change: UsersChange): void;
+  onConfirmed(now: Moment): void;
 }
 
 export class KnownUsers {
-  readonly #replica: Replica;
+  readonly #options: KnownUsersOptions;
   readonly #handlers: Handlers;
   #unconfirmed: UnconfirmedUsers | null;
+  #lacksUsers: boolean;
+  #isCatchingUp = false;
   /** The latest term in which this node, as a new leader, has looked for ACL changes that it has yet to apply. */
   #checkedTerm = noTerm;
   #users: Users;
@@ -24,11 +56,13 @@ export class KnownUsers {
   #appliedIndex: LogIndex;
   #machine: StateMachine;
   /** The log time of the latest message from a leader that found this node up to date. */
-  #upToDateMs = -Infinity;
+  #upToDateMs = 0;
 
-  constructor(replica: Replica, handlers: Handlers) {
-    this.#replica = replica;
+  constructor(options: KnownUsersOptions, handlers: Handlers) {
+    const { replica, settings } = options;
+    this.#options = options;
     this.#handlers = handlers;
+    this.#lacksUsers = settings.joinsClusterWithUsers ?? false;
     this.#machine = replica.machine;
     this.#unconfirmed = new UnconfirmedUsers(replica);
     this.#unconfirmed.follow();
@@ -37,59 +71,101 @@ export class KnownUsers {
     this.#appliedIndex = replica.raftState.lastApplied;
   }
 
-  /** The users as of the last `update`. */
+  /** The latest users. Reading them may check the open connections again. */
   get users(): Users {
+    this.update();
     return this.#users;
   }
 
-  /** False while the node cannot tell which ACL changes in its log are committed. See `UnconfirmedUsers`. */
-  get isConfirmed(): boolean {
-    return this.#unconfirmed === null;
+  /**
+   * The users are `unconfirmed` while the node cannot tell which ACL changes in its log are committed. They are `unknown`
+   * to a new member of a cluster with users until it has caught up, because its own log does not show them yet.
+   */
+  get state(): 'confirmed' | 'unconfirmed' | 'unknown' {
+    if (this.#unconfirmed === null) return 'confirmed';
+    return this.#lacksUsers ? 'unknown' : 'unconfirmed';
   }
 
-  /** Returns the versions of a user, besides the current one, that may be the true one. */
-  otherVersionsOf(name: ByteString): UserVersion[] {
-    const current = this.#users.get(name);
-    return this.#unconfirmed?.versionsOf(name).filter((user) => user !== current) ?? [];
+  /** True once any ACL user has been set. Until then, every authenticated client may run every command. */
+  get hasUsers(): boolean {
+    return this.users.births > 0 || this.#lacksUsers;
   }
 
-  /** Must be called before each decision. It is cheap if nothing changed. */
+  /** What to record for a login or a monitor that begins now. */
+  get admission(): Admission {
+    return this.state === 'confirmed' ? this.#now : 'provisional';
+  }
+
+  /** Returns the latest version of a user, and then the others that may be the true one. */
+  versionsOf(name: ByteString): UserVersion[] {
+    const latest = this.#users.get(name);
+    return [
+      latest,
+      ...(this.#unconfirmed?.versionsOf(name).filter((user) => user !== latest) ?? []),
+    ];
+  }
+
+  /** Takes in what the replica has done. It is cheap if nothing changed. */
   update(): void {
-    const { machine, raftState } = this.#replica;
-    const { leadership, lastApplied, currentTerm } = raftState;
+    const { replica } = this.#options;
+    const { leadership, lastApplied, currentTerm } = replica.raftState;
     if (leadership && lastApplied < leadership.noopIndex && this.#checkedTerm !== currentTerm) {
       this.#checkedTerm = currentTerm;
-      this.#unconfirmed ??= new UnconfirmedUsers(this.#replica);
+      this.#unconfirmed ??= new UnconfirmedUsers(replica);
     }
     this.#unconfirmed?.follow();
     const isConfirmedNow = this.#unconfirmed?.isOver === true;
-    if (isConfirmedNow) this.#unconfirmed = null;
-    const users = this.#unconfirmed?.latest ?? machine.keyspace.users;
-    const appliedBefore = this.#appliedIndex;
-    const machineBefore = this.#machine;
-    this.#appliedIndex = lastApplied;
-    this.#machine = machine;
-    if (users !== this.#users || users.version !== this.#version) {
-      this.#users = users;
-      this.#version = users.version;
-      this.#handlers.onChanged(this.#currentUntilMs(machineBefore, appliedBefore));
+    if (isConfirmedNow) {
+      this.#unconfirmed = null;
+      this.#lacksUsers = false;
     }
-    if (isConfirmedNow) this.#handlers.onConfirmed();
+    const users = this.#unconfirmed?.latest ?? replica.machine.keyspace.users;
+    const hasChanged = users !== this.#users || users.version !== this.#version;
+    const change = hasChanged && { users, now: this.#now, heldUntil: this.#heldUntil };
+    this.#appliedIndex = lastApplied;
+    this.#machine = replica.machine;
+    this.#users = users;
+    this.#version = users.version;
+    if (change) this.#handlers.onChanged(change);
+    if (isConfirmedNow) this.#handlers.onConfirmed(this.#now);
   }
 
   /** Call after each turn in which the replica may have applied entries. */
   turnEnded(): void {
     this.update();
-    const { catchUp, lastApplied, nowMs } = this.#replica.raftState;
+    const { replica } = this.#options;
+    const { catchUp, lastApplied, nowMs } = replica.raftState;
     if (catchUp.goalAtMs === nowMs && lastApplied >= catchUp.goal)
-      this.#upToDateMs = this.#replica.logTimeMs;
+      this.#upToDateMs = replica.logTimeMs;
   }
 
-  #currentUntilMs(machineBefore: StateMachine, appliedBefore: LogIndex): number {
-    // Unlike an entry, a snapshot does not say when the users changed.
-    if (machineBefore !== this.#machine) return Math.max(this.#upToDateMs, machineBefore.logTimeMs);
-    // The leader that made a change cannot have learned of it late.
-    const { leadership } = this.#replica.raftState;
-    return leadership && appliedBefore >= leadership.noopIndex ? Infinity : -Infinity;
+  /** Calls `then` once this node has applied every ACL change committed before the call, or has failed to sync. */
+  whenUpToDate(then: () => void, origin?: RequestOrigin): void {
+    // Use a linearizable read as a barrier: it is answered only after all committed entries have been applied.
+    const command = { spec: assertPresent(findCommand('dbsize'), 'no command reads'), args: [] };
+    this.#options.submit(ownRequest(command, then, origin));
+  }
+
+  /** Asks the leader for its latest ACL changes, which would otherwise arrive with the next heartbeat. */
+  catchUp(): void {
+    if (this.#isCatchingUp) return;
+    this.#isCatchingUp = true;
+    this.whenUpToDate(() => {
+      this.#isCatchingUp = false;
+    });
+  }
+
+  get #heldUntil(): UsersChange['heldUntil'] {
+    const { machine, raftState } = this.#options.replica;
+    if (machine !== this.#machine) return Math.max(this.#upToDateMs, this.#machine.logTimeMs);
+    const { leadership } = raftState;
+    return leadership && this.#appliedIndex >= leadership.noopIndex ? 'now' : 'entry';
+  }
+
+  /** The replica's own reading dates from its latest turn, which may be long ago on a node that is cut off. */
+  get #now(): Moment {
+    const { replica, clock } = this.#options;
+    const ownMs = clock.nowMs;
+    return { logTimeMs: replica.logTimeMs + Math.floor(ownMs - replica.raftState.nowMs), ownMs };
   }
 }

@@ -1,70 +1,71 @@
-/** A client's login, and whether a version of an ACL user accepts it. */
+/** Logs clients in. What they may do afterwards is up to the gate. */
 
-import { timingSafeEqual } from 'node:crypto';
 import type { ByteString } from '../../../core/base/index.js';
 import {
   defaultUserName,
   initialDefaultUser,
   type User,
-  type Users,
   usesConfiguredPassword,
 } from '../../../core/kv/index.js';
-import type { UserVersion } from './unconfirmed-users.js';
+import { type Passwords, sha256, userAsMet } from './default-password.js';
+import type { KnownUsers } from './known-users.js';
+import { accepts, type Login, nodeUserName } from './login.js';
+import { PasswordGuesses } from './password-guesses.js';
+import type { PeerLogin } from './peer-login.js';
 
-/** When a node admitted a client. */
-export interface Moment {
-  /** Infinity while the node has not confirmed the users under which it did so. */
-  readonly logTimeMs: number;
-  /** The time on the node's own clock. */
-  readonly ownMs: number;
-}
+const nodeLogin: Login = {
+  name: nodeUserName,
+  birth: 0,
+  passwordHash: null,
+  isAsConfigured: false,
+  at: 'inTime',
+};
 
-/** Stands for a moment that is known to precede the ACL change that would have kept the client out. */
-export const longAgo: Moment = { logTimeMs: -Infinity, ownMs: -Infinity };
+export class Logins {
+  readonly guesses = new PasswordGuesses(() => performance.now());
+  readonly #known: KnownUsers;
+  readonly #configured: Passwords;
+  readonly #peers: PeerLogin;
 
-/** How a client has logged in. */
-export interface Login {
-  readonly name: ByteString;
-  /** Tells the client's ACL user apart from one later recreated under the same name; 0 for the default user. */
-  readonly birth: number;
-  /** Null if the client gave no password. */
-  readonly passwordHash: string | null;
-  /** True for the default user, if no ACL rule overrode the configured password at the time. */
-  readonly isAsConfigured: boolean;
-  readonly at: Moment;
-}
+  constructor(known: KnownUsers, configured: Passwords, peers: PeerLogin) {
+    this.#known = known;
+    this.#configured = configured;
+    this.#peers = peers;
+  }
 
-type Identity = Pick<Login, 'name' | 'birth'>;
-export type Credentials = Omit<Login, 'at'>;
+  /** Looks up a user. The default user always exists, even if it has never been stored. */
+  userOf(name: ByteString): User | undefined {
+    return userAsMet(name, this.#known.users.get(name), this.#configured);
+  }
 
-/** Returns the user to whom a login belongs in a stored version. Undefined if that user was deleted. */
-export function ownUser(stored: UserVersion, { name, birth }: Identity): User | undefined {
-  if (name === defaultUserName) return stored ?? initialDefaultUser;
-  return stored?.birth === birth ? stored : undefined;
-}
+  /** True when new clients need no password. */
+  get isOpen(): boolean {
+    return this.isValid(this.anonymous);
+  }
 
-export function currentUser(users: Users, login: Identity): User | undefined {
-  return ownUser(users.get(login.name), login);
-}
+  /** The login of a client that gives no password. It is valid only if `isOpen`. */
+  get anonymous(): Login {
+    return this.#newLogin(defaultUserName, null);
+  }
 
-/** `user` must have the configured password filled in. */
-export function accepts(user: User, login: Credentials): boolean {
-  const { passwordHash } = login;
-  if (!user.isOn || !ownUser(user, login)) return false;
-  return (
-    user.isOpen ||
-    (passwordHash !== null && user.passwords.some((own) => isSame(own, passwordHash)))
-  );
-}
+  /** Checks the name and password of a user, or of another node. Returns null if they are wrong. */
+  logIn(name: ByteString, password: ByteString): Login | null {
+    if (name === nodeUserName) return this.#peers.accepts(password) ? nodeLogin : null;
+    const login = this.#newLogin(name, sha256(password));
+    return this.isValid(login) ? login : null;
+  }
 
-/** True if a login was made with the configured password, and `stored` asks for that. Its text may have changed since. */
-export function acceptsAsConfigured(stored: UserVersion, { isAsConfigured }: Credentials): boolean {
-  const user = stored ?? initialDefaultUser;
-  return isAsConfigured && user.isOn && usesConfiguredPassword(user);
-}
+  /** True if a new client could log in like this now. */
+  isValid(login: Login): boolean {
+    const user = this.userOf(login.name);
+    return user !== undefined && accepts(user, login);
+  }
 
-export function isSame(a: string, b: string): boolean {
-  return (
-    a.length === b.length && timingSafeEqual(Buffer.from(a, 'latin1'), Buffer.from(b, 'latin1'))
-  );
+  #newLogin(name: ByteString, passwordHash: string | null): Login {
+    const stored = this.#known.users.get(name);
+    const isDefault = name === defaultUserName;
+    const birth = isDefault ? 0 : (stored?.birth ?? 0);
+    const isAsConfigured = isDefault && usesConfiguredPassword(stored ?? initialDefaultUser);
+    return { name, birth, passwordHash, isAsConfigured, at: this.#known.admission };
+  }
 }

@@ -1,87 +1,83 @@
 /** Checks a node's open connections again when the ACL users have changed, and closes those that have lost their access. */
 
 import type { ByteString } from '../../../core/base/index.js';
-import { mayUseChannel, type User, type Users } from '../../../core/kv/index.js';
-import { type ClientState, nodeUserName } from '../client/client-state.js';
-import type { Connection } from '../client/connection.js';
-import { currentUser, type Login, longAgo, type Moment } from './logins.js';
+import { mayUseChannel, type User } from '../../../core/kv/index.js';
+import type { RequestOrigin } from '../node-request.js';
+import type { SubscribedNames } from '../pubsub/subscriptions.js';
+import { type Passwords, userAsMet } from './default-password.js';
+import { type Caller, denialIn, type KnownCommands } from './gate.js';
+import type { Admission, Moment, UsersChange } from './known-users.js';
+import { accepts, acceptsAsConfigured, currentUser, nodeUserName, ownUser } from './login.js';
 import type { UserVersion } from './unconfirmed-users.js';
 
-interface Checks {
-  acceptsLogin(stored: UserVersion, login: Login): boolean;
-  mayMonitor(stored: UserVersion, login: Login): boolean;
-  /** The clients that monitor, and since when. */
-  monitors(): Map<Connection, Moment>;
-  now(): Moment;
+export interface CheckedConnection extends RequestOrigin {
+  readonly client: Caller & {
+    readonly subscribed: SubscribedNames;
+    monitorSince: Admission | null;
+  };
+  readonly isWaiting: boolean;
+  stopPushes(): void;
+  closeNow(): void;
+  closeSoon(): void;
 }
 
 export class OpenConnections {
-  readonly #connections: ReadonlySet<Connection>;
-  readonly #checks: Checks;
   /** Closing a connection may run other clients' commands, so it waits for the end of the node's turn. */
-  readonly #forbidden = new Set<Connection>();
+  readonly #forbidden = new Set<CheckedConnection>();
+  readonly #connections: ReadonlySet<CheckedConnection>;
+  readonly #configured: Passwords;
+  readonly #commands: KnownCommands;
 
-  constructor(connections: ReadonlySet<Connection>, checks: Checks) {
+  constructor(
+    connections: ReadonlySet<CheckedConnection>,
+    configured: Passwords,
+    commands: KnownCommands,
+  ) {
     this.#connections = connections;
-    this.#checks = checks;
+    this.#configured = configured;
+    this.#commands = commands;
+  }
+
+  usersChanged(change: UsersChange): void {
+    for (const connection of this.#connections) {
+      const { client } = connection;
+      if (client.login.name === nodeUserName) continue;
+      const user = currentUser(change.users, client.login);
+      if (!user || !this.#wasInTime(client, change)) client.isAuthenticated = false;
+      else if (mayHearAll(user, client.subscribed)) continue;
+      connection.stopPushes();
+      this.#forbidden.add(connection);
+    }
   }
 
   /**
    * As in Redis, a client stays logged in when its password changes, and a monitor goes on when it loses the permission.
    * But one that began after the change succeeded only because this node did not know of the change yet.
    */
-  usersChanged(users: Users, currentUntilMs: number): void {
-    const { acceptsLogin, mayMonitor } = this.#checks;
-    const now = this.#checks.now();
-    /** Returns null for what should not have been admitted `at` that moment, and otherwise the moment to keep. */
-    const review = (login: Login, at: Moment, allows: Checks['acceptsLogin']) => {
-      if (allows(users.get(login.name), login)) return at;
-      // A delayed message sets the log time back, so the later of two estimates is the better one.
-      const atMs = Math.max(at.logTimeMs, now.logTimeMs - Math.ceil(now.ownMs - at.ownMs));
-      const wasAllowed =
-        atMs <= currentUntilMs ||
-        users.versionsSince(login.name, atMs).some((stored) => allows(stored, login));
-      return wasAllowed ? longAgo : null;
+  #wasInTime(client: CheckedConnection['client'], change: UsersChange): boolean {
+    const { login, monitorSince } = client;
+    const keepsLogin = (stored: UserVersion) => {
+      const user = userAsMet(login.name, stored, this.#configured);
+      return acceptsAsConfigured(stored, login) || (user !== undefined && accepts(user, login));
     };
-    this.#reviewMonitors((login, began) => review(login, began, mayMonitor));
-    for (const connection of this.#connections) {
-      const { client } = connection;
-      const { login } = client;
-      client.forwarded?.follow(users);
-      if (login.name === nodeUserName) continue;
-      const user = currentUser(users, login);
-      const at = client.isAuthenticated ? review(login, login.at, acceptsLogin) : login.at;
-      if (!user || !at) this.#revoke(connection);
-      else if (!mayHearAll(user, client)) this.#forbid(connection);
-      else if (at !== login.at) client.login = { ...login, at };
-    }
-  }
-
-  #reviewMonitors(review: (login: Login, began: Moment) => Moment | null): void {
-    const monitors = this.#checks.monitors();
-    for (const [connection, began] of monitors) {
-      const at = review(connection.client.login, began);
-      if (at) monitors.set(connection, at);
-      else this.#revoke(connection);
-    }
-  }
-
-  #revoke(connection: Connection): void {
-    connection.client.isAuthenticated = false;
-    this.#forbid(connection);
-  }
-
-  #forbid(connection: Connection): void {
-    connection.stopPushes();
-    this.#forbidden.add(connection);
+    const mayMonitor = (stored: UserVersion) => {
+      const user = ownUser(stored, login);
+      return user !== undefined && !denialIn(this.#commands, user, ['monitor']);
+    };
+    const at = client.isAuthenticated ? review(change, login.name, login.at, keepsLogin) : login.at;
+    const since = monitorSince && review(change, login.name, monitorSince, mayMonitor);
+    if (at === 'tooLate' || since === 'tooLate') return false;
+    if (at !== login.at) client.login = { ...login, at };
+    client.monitorSince = since;
+    return true;
   }
 
   /** Counts what was admitted under unconfirmed users as admitted now. */
-  usersConfirmed(): void {
-    const at = this.#checks.now();
-    for (const { client } of this.#connections)
-      if (client.login.at.logTimeMs === Infinity) client.login = { ...client.login, at };
-    this.#reviewMonitors((_, began) => (began.logTimeMs === Infinity ? at : began));
+  usersConfirmed(now: Moment): void {
+    for (const { client } of this.#connections) {
+      if (client.login.at === 'provisional') client.login = { ...client.login, at: now };
+      if (client.monitorSince === 'provisional') client.monitorSince = now;
+    }
   }
 
   closeForbidden(): void {
@@ -95,10 +91,25 @@ export class OpenConnections {
   }
 }
 
-function mayHearAll(user: User, { subscribed }: ClientState): boolean {
+/** Returns what becomes of an admission of the user `name`. `allows` says which versions of that user would grant it. */
+function review(
+  { users, now, heldUntil }: UsersChange,
+  name: ByteString,
+  at: Admission,
+  allows: (stored: UserVersion) => boolean,
+): Admission | 'tooLate' {
+  if (allows(users.get(name))) return at;
+  if (at === 'inTime' || heldUntil === 'now') return 'inTime';
+  if (at === 'provisional') return 'tooLate';
+  // A delayed message sets the log time back, so the later of two estimates is the better one.
+  const atMs = Math.max(at.logTimeMs, now.logTimeMs - Math.ceil(now.ownMs - at.ownMs));
+  if (heldUntil !== 'entry' && atMs <= heldUntil) return 'inTime';
+  return users.versionsSince(name, atMs).some(allows) ? 'inTime' : 'tooLate';
+}
+
+function mayHearAll(user: User, { channel, pattern, shard }: SubscribedNames): boolean {
   const mayHear = (name: ByteString, isPattern: boolean) =>
     [user, ...user.selectors].some((selector) => mayUseChannel(selector, name, isPattern));
-  const { channel, pattern, shard } = subscribed;
   return (
     [...channel, ...shard].every((name) => mayHear(name, false)) &&
     [...pattern].every((name) => mayHear(name, true))

@@ -10,12 +10,13 @@ import { randomBytes } from 'node:crypto';
 import type { ByteString } from '../../../core/base/index.js';
 import { isMember, type NodeId } from '../../../core/raft/index.js';
 import type { Replica } from '../../../core/replica/index.js';
-import { nodeUserName } from '../client/client-state.js';
 import { type Passwords, readingsOf, sha256 } from './default-password.js';
-import { isSame } from './logins.js';
+import { claimsOf } from './forwarded-client.js';
+import type { KnownUsers } from './known-users.js';
+import { isSame, type Login, nodeUserName } from './login.js';
 
 /** An AUTH command, or null if none is needed. */
-export type LoginWords = readonly ByteString[] | null;
+type LoginWords = readonly ByteString[] | null;
 
 export function newSecret(): ByteString {
   return randomBytes(32).toString('hex');
@@ -24,16 +25,18 @@ export function newSecret(): ByteString {
 export class PeerLogin {
   readonly #token = newSecret();
   readonly tokenHash = sha256(this.#token);
-  readonly #settings: Passwords;
-  readonly #replica: Replica;
   /** The hash that each peer has announced. Null for a release that has no tokens. */
   readonly #peerHashes = new Map<NodeId, string | null>();
   /** The AUTH commands to try in turn, and what they were built from. Null when they must be built again. */
   #offers: { secret: ByteString; password: string | null; all: LoginWords[]; at: number } | null =
     null;
+  readonly #known: KnownUsers;
+  readonly #configured: Passwords;
+  readonly #replica: Replica;
 
-  constructor(settings: Passwords, replica: Replica) {
-    this.#settings = settings;
+  constructor(known: KnownUsers, configured: Passwords, replica: Replica) {
+    this.#known = known;
+    this.#configured = configured;
     this.#replica = replica;
   }
 
@@ -43,10 +46,11 @@ export class PeerLogin {
   }
 
   /** True if `password` is the nodes' secret, or the token of a current member. */
-  accepts(password: ByteString, secret: ByteString): boolean {
+  accepts(password: ByteString): boolean {
+    const { secret } = this.#known.users;
     const hash = sha256(password);
-    const known = [...this.#memberHashes, secret === '' ? null : sha256(secret)];
-    return known.some((each) => each !== null && isSame(each, hash));
+    const hashes = [...this.#memberHashes, secret === '' ? null : sha256(secret)];
+    return hashes.some((each) => each !== null && isSame(each, hash));
   }
 
   get #memberHashes(): (string | null)[] {
@@ -57,16 +61,24 @@ export class PeerLogin {
   }
 
   /** Returns the AUTH command for the leader. It stays the same array until there is a reason to log in anew. */
-  words(secret: ByteString): LoginWords {
-    const { password } = this.#settings;
+  words(): LoginWords {
+    const { secret } = this.#known.users;
+    const { password } = this.#configured;
     if (secret !== this.#offers?.secret || password !== this.#offers.password)
       this.#offers = { secret, password, all: this.#allWords(secret), at: 0 };
     return this.#offers.all[this.#offers.at] ?? null;
   }
 
+  /** Describes a client to the leader. A node that logs in as the default user is checked like any client instead. */
+  claimsOf(login: Login): string {
+    return isNodeLogin(this.words())
+      ? claimsOf(login, this.#known.users, this.#configured)
+      : 'none';
+  }
+
   #allWords(secret: ByteString): LoginWords[] {
     if (secret !== '') return [['auth', nodeUserName, secret]];
-    const passwords = readingsOf(this.#settings).map((reading) => ['auth', reading]);
+    const passwords = readingsOf(this.#configured).map((reading) => ['auth', reading]);
     const hashes = this.#memberHashes;
     const offersToken = passwords.length > 0 && hashes.length > 0 && !hashes.includes(null);
     return offersToken ? [['auth', nodeUserName, this.#token], ...passwords] : passwords;
@@ -83,6 +95,6 @@ export class PeerLogin {
   }
 }
 
-export function isNodeLogin(words: LoginWords): boolean {
-  return words?.length === 3;
+function isNodeLogin(words: LoginWords): boolean {
+  return words?.length === 3 && words[1] === nodeUserName;
 }

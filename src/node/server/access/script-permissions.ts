@@ -1,6 +1,5 @@
 /** Applies a user's permissions to scripts, whose commands are known only while they run. */
 
-import type { Reply } from '../../../core/base/index.js';
 import {
   type Command,
   type CommandSpec,
@@ -8,11 +7,14 @@ import {
   onBehalfOf,
   transactionWords,
   type User,
-  type Users,
 } from '../../../core/kv/index.js';
+import { type Caller, unconfirmed } from './gate.js';
+import type { KnownUsers } from './known-users.js';
+import { nodeUserName, ownUser } from './login.js';
 
-/** Wraps a script, or each script of a transaction, to run as `user`. */
-export function withScriptsAs(user: User, command: Command): Command {
+/** Wraps a script, or each script of a transaction, to run as the user that the gate has named, if any. */
+export function withScriptsAs(user: User | null, command: Command): Command {
+  if (!user) return command;
   const { spec, args } = command;
   if (!spec.internalTo)
     return spec.runsScript?.(args) ? onBehalfOf(user, command, findCommand) : command;
@@ -32,18 +34,22 @@ export function withScriptsAs(user: User, command: Command): Command {
 
 /**
  * Makes the scripts of a read obey the permissions that hold when it runs, which may be after its node has caught up.
- * `versionsIn` returns the latest version of the user, and then the others that may be the true one. If only one of those
- * denies a call, the whole read gets the reply `inDoubt`, even if the script has caught the error.
+ * If a call is denied only by a version of the user that may not be the true one, the whole read gets LOADING, even if the
+ * script has caught the error.
  */
-export function withCheckedCalls(
-  command: Command,
-  versionsIn: (applied: Users) => readonly User[],
-  inDoubt: Reply,
-): Command {
+export function withCheckedCalls(known: KnownUsers, caller: Caller, command: Command): Command {
+  const { login } = caller.forwarded ?? caller;
+  if (login.name === nodeUserName) return command;
   const run: CommandSpec['run'] = (store, args, nowMs) => {
     const { users } = store.owner;
-    const versions = versionsIn(users);
-    if (versions.length === 0) return inDoubt;
+    const applied = users.get(login.name);
+    const [latest, ...others] = known.versionsOf(login.name);
+    const stored =
+      known.state === 'confirmed'
+        ? [applied]
+        : [latest, applied, ...(caller.forwarded ? [] : others)];
+    const versions = stored.flatMap((each) => ownUser(each, login) ?? []);
+    if (versions.length === 0) return unconfirmed.reply;
     let isInDoubt = false;
     const onDenied = (user: User) => {
       isInDoubt ||= user !== versions[0];
@@ -51,7 +57,7 @@ export function withCheckedCalls(
     users.readers = { users: versions, onDenied };
     try {
       const reply = command.spec.run(store, args, nowMs);
-      return isInDoubt ? inDoubt : reply;
+      return isInDoubt ? unconfirmed.reply : reply;
     } finally {
       users.readers = null;
     }

@@ -11,9 +11,9 @@ import {
   restoringRules,
   usesConfiguredPassword,
 } from '../../../core/kv/index.js';
-import { beforeLog } from '../../../core/raft/index.js';
-import type { NodeContext } from '../node-context.js';
+import { ownRequest } from '../node-request.js';
 import { type Passwords, passwordRules, sha256 } from './default-password.js';
+import type { KnownUsers, KnownUsersOptions } from './known-users.js';
 import { newSecret } from './peer-login.js';
 
 /** `rules` must give passwords as hashes. */
@@ -38,23 +38,20 @@ function commandOf(name: string, args: readonly ByteString[]): Command {
  * beside a working one stay. This needs no login: only the thread that started the node can ask for it.
  * Resolves with false if this node does not lead, or the write fails.
  */
-export async function restoreDefaultUser(node: NodeContext): Promise<boolean> {
+export async function restoreDefaultUser(
+  node: Omit<KnownUsersOptions, 'clock'> & { readonly access: { readonly known: KnownUsers } },
+): Promise<boolean> {
   const { leadership, lastApplied } = node.replica.raftState;
   if (!leadership || lastApplied < leadership.noopIndex) return false;
-  const user = node.access.users.get(defaultUserName) ?? initialDefaultUser;
+  const user = node.access.known.users.get(defaultUserName) ?? initialDefaultUser;
   const { password } = node.settings;
   const keepsPasswords =
     usesConfiguredPassword(user) ||
     (password !== null && user.passwords.includes(sha256(toUtf8(password))));
   if (keepsPasswords && user.isOn && mayDoAll(user)) return true;
   const rules = keepsPasswords ? restoringRules : [...restoringRules, configuredPasswordRule];
+  const command = setUserCommand(defaultUserName, rules, node.settings);
   return new Promise((resolve) =>
-    node.submit({
-      command: setUserCommand(defaultUserName, rules, node.settings),
-      client: { port: 0, lastWriteIndex: beforeLog, readMode: 'linearizable' },
-      session: null,
-      origin: { proceed: () => {} },
-      handleOutcome: ({ type }) => resolve(type === 'simple'),
-    }),
+    node.submit(ownRequest(command, ({ type }) => resolve(type === 'simple'))),
   );
 }

@@ -1,6 +1,6 @@
 /** Formats a line of CLIENT LIST. */
 
-import { descriptorOf } from '../descriptors.js';
+import { descriptorOf } from '../sockets/descriptors.js';
 import type { Connection } from './connection.js';
 
 /** Returns a connection's CLIENT LIST line. Clients expect all of Redis's fields, so unused ones are 0. */

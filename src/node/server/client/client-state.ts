@@ -9,8 +9,10 @@ import { databaseCount, type SessionSerial } from '../../../core/kv/index.js';
 import { beforeLog, type LogIndex, type ReadMode } from '../../../core/raft/index.js';
 import type { RawRequest } from '../../resp/index.js';
 import type { ForwardedClient } from '../access/forwarded-client.js';
-import type { Login } from '../access/logins.js';
-import type { NodeClient } from '../node-request.js';
+import type { Caller } from '../access/gate.js';
+import type { Admission } from '../access/known-users.js';
+import { type Login, nodeUserName } from '../access/login.js';
+import type { NodeClient, Protocol } from '../node-request.js';
 import { SubscribedNames } from '../pubsub/subscriptions.js';
 import { type TransactionQueue, Watch } from './transaction-queue.js';
 
@@ -18,11 +20,6 @@ import { type TransactionQueue, Watch } from './transaction-queue.js';
 export const noDatabaseReply = errorReply(
   `ERR no database is selected, because SELECT was refused; there are ${databaseCount}, from 0 on`,
 );
-
-/** The name by which the other nodes log in when they forward commands; no user can have it. */
-export const nodeUserName = ' node';
-
-export type Protocol = 2 | 3;
 
 /** What decides how a new connection is logged in. */
 interface InitialAccess {
@@ -41,7 +38,7 @@ export function writeOrderIn(mode: FollowerMode): 'kept' | null {
   return mode === 'proxy' ? 'kept' : null;
 }
 
-export class ClientState implements NodeClient {
+export class ClientState implements NodeClient, Caller {
   lastWriteIndex: LogIndex = beforeLog;
   readMode: ReadMode;
   followerMode: FollowerMode;
@@ -50,8 +47,9 @@ export class ClientState implements NodeClient {
   login: Login;
   /** The request that is being dispatched. A command that has to wait keeps it, to be authorized again. */
   request: RawRequest | null = null;
-  /** For a node that forwards commands, the client that has sent them. Otherwise null. */
   forwarded: ForwardedClient | null = null;
+  /** When the client sent MONITOR. Null if it is not a monitor. */
+  monitorSince: Admission | null = null;
   protocol: Protocol = 2;
   name = '';
   libName = '';

@@ -14,17 +14,17 @@ import {
   sizeOfReply,
   unauthenticatedLimits,
 } from '../../resp/index.js';
-import type { Login } from '../access/logins.js';
+import type { Login } from '../access/login.js';
 import type { LeaderRoutes } from '../forward/leader-routes.js';
 import type { Subscriber } from '../pubsub/subscriptions.js';
+import type { ClientMemory } from '../sockets/client-memory.js';
+import type { ConnectionTurns, TurnTaker } from '../sockets/connection-turns.js';
+import { endThenDestroy } from '../sockets/end-then-destroy.js';
+import { LongCopies, type RunLong } from '../sockets/long-copies.js';
+import { UndecodedBytes } from '../sockets/undecoded-bytes.js';
 import { AnswerQueue, type AnswerSlot } from './answer-queue.js';
-import type { ClientMemory } from './client-memory.js';
 import type { ClientState } from './client-state.js';
-import type { ConnectionTurns, TurnTaker } from './connection-turns.js';
-import { endThenDestroy } from './end-then-destroy.js';
-import { LongCopies, type RunLong } from './long-copies.js';
 import { type CommandOrigin, PendingCommand, type Router } from './pending-command.js';
-import { UndecodedBytes } from './undecoded-bytes.js';
 
 /** How many requests one connection may run in a row before the next connection is served. */
 export const requestsPerSlice = 64;
@@ -46,7 +46,7 @@ export interface ConnectionHandlers {
   /** Decides whether CLIENT PAUSE currently postpones a request. */
   readonly clientPause: { holds(client: ClientState, request: RawRequest): boolean };
   /** Decides whether a request must wait until the node has confirmed its ACL rules. */
-  readonly access: { holds(connection: Connection, request: RawRequest): boolean };
+  awaitsRules(connection: Connection, request: RawRequest): boolean;
   /** Returns whether a request reports or saves what earlier commands have changed, and so must wait for them. */
   readsState(request: RawRequest): boolean;
   /** Called for a request that a web page made a browser send (`POST`, `Host:`); it is not run. */
@@ -356,7 +356,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     if (this.submittedCount > 0 && this.routes.isBusy) return false;
     if (!this.#answers.isEmpty && this.#handlers.readsState(next)) return false;
     if (this.#handlers.clientPause.holds(this.client, next)) return false;
-    if (this.#handlers.access.holds(this, next)) return false;
+    if (this.#handlers.awaitsRules(this, next)) return false;
     return this.#mayAnswerMore;
   }
 

@@ -11,9 +11,9 @@ import { defaultReplicaOptions, type Outcome } from '../../../core/replica/index
 import { type RawRequest, sizeOfReply } from '../../resp/index.js';
 import type { ProxiedCommand } from '../forward/leader-proxy.js';
 import type { LeaderRoutes } from '../forward/leader-routes.js';
-import type { NodeRequest, RequestOrigin } from '../node-request.js';
+import type { NodeRequest, Protocol, RequestOrigin } from '../node-request.js';
 import type { AnswerSlot } from './answer-queue.js';
-import type { ClientState, Protocol } from './client-state.js';
+import type { ClientState } from './client-state.js';
 
 /** Estimated memory per command argument beyond its bytes: the string object, plus a short value in the reply. */
 const wordOverheadBytes = 192;

@@ -30,6 +30,7 @@ import {
   isCategory,
   refusalIn,
   type Selector,
+  type User,
   wrongArity,
 } from '../../../core/kv/index.js';
 import type { AccessControl } from '../access/access-control.js';
@@ -75,7 +76,7 @@ class UserChange extends PendingCommand {
   }
 
   override settle(reply: Reply): void {
-    this.#access.whenUpToDate(this.origin, () => super.settle(reply));
+    this.#access.known.whenUpToDate(() => super.settle(reply), this.origin);
   }
 }
 
@@ -132,7 +133,7 @@ function setUser(
   // The entry may switch the cluster to the latest rule set. Under an older one, applying it may still refuse it.
   const latest = replica.machine.ruleSets.at(-1);
   const refusal = refusalIn(() =>
-    access.users.preview(name, rules, passwordRules(settings), latest),
+    access.known.users.preview(name, rules, passwordRules(settings), latest),
   );
   if (refusal) return withPlainRule(refusal, plain, rules);
   return change(context, setUserCommand(name, rules, settings));
@@ -152,12 +153,18 @@ function deleteUsers(context: CommandContext, names: Args): Reply | null {
   return change(context, deleteUsersCommand(names));
 }
 
+/** Returns all users in the order of their names, the default user included. */
+function allUsers({ known, logins }: AccessControl): User[] {
+  const names = new Set([defaultUserName, ...known.users.all().map(({ name }) => name)]);
+  return [...names].sort().flatMap((name) => logins.userOf(name) ?? []);
+}
+
 function describeSelector({ commands, keys, channels }: Selector): Record<string, string> {
   return { commands: commands.join(' '), keys: keys.join(' '), channels: channels.join(' ') };
 }
 
 function getUser({ node: { access } }: CommandContext, [name = '']: Args): Reply {
-  const user = access.userOf(name);
+  const user = access.logins.userOf(name);
   if (!user) return nullReply;
   const flags = [user.isOn ? 'on' : 'off', ...(user.isOpen ? ['nopass'] : [])];
   return fieldsReply({
@@ -210,7 +217,7 @@ function tryCommand(
   { node: { access } }: CommandContext,
   [name = '', word = '', ...args]: Args,
 ): Reply {
-  const user = access.userOf(name);
+  const user = access.logins.userOf(name);
   if (!user) return errorReply(`ERR User '${name}' not found`);
   const command = commands.find(word);
   if (!command) return errorReply(`ERR Command '${word}' not found`);
@@ -279,7 +286,7 @@ const otherSubcommands: Readonly<Record<string, Subcommand>> = {
   list: {
     categories: ['admin'],
     help: ['', 'Shows every user as a line of rules.'],
-    run: ({ node: { access } }) => arrayReply(access.all().map(describeUser).map(bulkReply)),
+    run: ({ node: { access } }) => arrayReply(allUsers(access).map(describeUser).map(bulkReply)),
   },
   load: {
     categories: ['admin'],
@@ -304,7 +311,7 @@ const otherSubcommands: Readonly<Record<string, Subcommand>> = {
   users: {
     categories: ['admin'],
     help: ['', 'Lists the names of all users.'],
-    run: ({ node: { access } }) => arrayReply(access.all().map(({ name }) => bulkReply(name))),
+    run: ({ node: { access } }) => arrayReply(allUsers(access).map(({ name }) => bulkReply(name))),
   },
   whoami: {
     help: ['', 'Returns the user that this connection is logged in as.'],

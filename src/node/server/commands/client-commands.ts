@@ -76,7 +76,7 @@ function filterOf(word: string, value: ByteString, { access }: NodeContext): Fil
     case 'laddr':
       return ({ socket }) => value === `${socket.localAddress}:${socket.localPort}`;
     case 'user':
-      if (!access.userOf(value)) return errorReply(`ERR No such user '${value}'`);
+      if (!access.logins.userOf(value)) return errorReply(`ERR No such user '${value}'`);
       return ({ client }) => client.isAuthenticated && client.login.name === value;
     case 'type':
       return typeFilter(value);

@@ -13,7 +13,8 @@ import {
   syntaxErrorReply,
 } from '../../../core/base/index.js';
 import { defaultUserName, fieldsReply, findDatabase, wrongArity } from '../../../core/kv/index.js';
-import { loginNameIn, unconfirmedReply } from '../access/access-control.js';
+import { loginNameIn } from '../access/login.js';
+import { describeClient } from '../client/client-list.js';
 import type { ClientState } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
 import { clientCommand, refuseName } from './client-commands.js';
@@ -36,15 +37,17 @@ function authenticate(
   user: ByteString,
   password: ByteString,
 ): Reply | null {
-  const { access } = node;
-  const login = access.logInNode(user, password) ?? access.logIn(user, password);
-  if (login && access.isUnconfirmed(login, null)) return unconfirmedReply;
+  const { logins, gate, log } = node.access;
+  const login = logins.logIn(user, password);
   if (login) {
+    const verdict = gate.judge({ login, isAuthenticated: true, forwarded: null }, []);
+    if (verdict.type === 'refuse') return verdict.reply;
     connection.authenticate(login);
     return null;
   }
-  access.guesses.wrongFrom(connection.socket.remoteAddress ?? '');
-  access.logWrongPassword(connection, user);
+  logins.guesses.wrongFrom(connection.socket.remoteAddress ?? '');
+  const [object, clientInfo] = [connection.client.lastCommand, describeClient(connection)];
+  log.add({ reason: 'auth', context: 'toplevel', object, username: user, clientInfo });
   return wrongPassword;
 }
 
@@ -63,12 +66,12 @@ function whenMayGuess(context: CommandContext, logIn: () => Reply): Reply | null
   };
   const { socket } = connection;
   const address = socket.remoteAddress ?? '';
-  const turn = node.access.guesses.turnOf(address);
+  const turn = node.access.logins.guesses.turnOf(address);
   if (turn === 'now') return run();
   if (turn === 'never') return refuseLogin(context, tooManyWrong);
   const pending = new PendingReply(connection);
   connection.waitFor(pending);
-  node.access.guesses.wait(address, {
+  node.access.logins.guesses.wait(address, {
     check: () => {
       const reply = run();
       // HELLO is answered in the protocol that it has just chosen.
@@ -84,7 +87,7 @@ function runAuth(context: CommandContext, args: Args): Reply | null {
   const [first = '', second] = args;
   const { node, connection } = context;
   if (args.length > 2) return refuseLogin(context, syntaxErrorReply);
-  if (second === undefined && node.access.userOf(defaultUserName)?.isOpen) {
+  if (second === undefined && node.access.logins.userOf(defaultUserName)?.isOpen) {
     const isDefault = connection.client.login.name === defaultUserName;
     return isDefault ? noPassword : refuseLogin(context, noPassword);
   }
@@ -198,7 +201,7 @@ function runPing({ connection }: CommandContext, args: Args): Reply {
 function runReset({ connection, node }: CommandContext): Reply {
   node.subscriptions.forget(connection);
   node.monitors.delete(connection);
-  connection.client.reset(node.settings, node.access);
+  connection.client.reset(node.settings, node.access.logins);
   return { type: 'simple', text: 'RESET' };
 }
 

@@ -7,8 +7,9 @@ import { createHash } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { release, totalmem, type } from 'node:os';
 import { type MemoryBudget, memoryBudget } from '../../../core/control/index.js';
+import { knownLeader } from '../forward/known-leader.js';
 import { hostAndPort } from '../forward/redirection.js';
-import { knownLeader, type NodeContext } from '../node-context.js';
+import type { NodeContext } from '../node-context.js';
 import { replicationSection } from './replication-report.js';
 
 /** The version of Redis whose commands and texts we follow; clients adapt to it. */

@@ -121,7 +121,7 @@ export const latencyCommands: readonly ServerCommand[] = [
     summary: 'Shows each command that this node receives, without passwords.',
     categories: ['admin'],
     run: ({ connection, node }) => {
-      node.monitors.add(connection, node.access.admittedAt);
+      node.monitors.add(connection, node.access.known.admission);
       return okReply;
     },
   },

@@ -21,11 +21,13 @@ import {
   type SnapshotChunk,
 } from '../../../core/raft/index.js';
 import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
+import { readClaims } from '../access/forwarded-client.js';
+import { nodeUserName } from '../access/login.js';
 import { submitAdminCommand } from '../admin-reply.js';
-import { nodeUserName, writeOrderIn } from '../client/client-state.js';
+import { writeOrderIn } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
+import { knownLeader } from '../forward/known-leader.js';
 import { hostAndPort } from '../forward/redirection.js';
-import { knownLeader } from '../node-context.js';
 import { joinOnLeader, leaveOnLeader, memberCommands } from './member-commands.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
@@ -255,7 +257,9 @@ function setFollower(
   if (!mode) return errorReply(`ERR RAFT FOLLOWER takes one of ${followerModes.join(', ')}`);
   client.followerMode = mode;
   client.writeOrder = role === 'forwarder' ? 'kept' : writeOrderIn(mode);
-  if (role === 'forwarder' && claims.length > 0) node.access.admitForwarded(client, claims);
+  const mayClaim = role === 'forwarder' && client.login.name === nodeUserName && !client.forwarded;
+  if (mayClaim && claims.length > 0)
+    Object.assign(client, readClaims(claims, node.access.known.users, node.settings));
   return okReply;
 }
 

@@ -11,8 +11,9 @@ import { beforeLog, bestTransferTarget, type NodeId } from '../../../core/raft/i
 import { submitAdminCommand } from '../admin-reply.js';
 import type { Connection } from '../client/connection.js';
 import { PendingReply } from '../client/pending-command.js';
+import { knownLeader } from '../forward/known-leader.js';
 import { notLeaderReply } from '../forward/redirection.js';
-import { knownLeader, type NodeContext } from '../node-context.js';
+import type { NodeContext } from '../node-context.js';
 import { parseInteger } from './integers.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 

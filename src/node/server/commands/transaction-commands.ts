@@ -2,8 +2,10 @@
 
 import { errorReply, nullArrayReply, okReply, type Reply } from '../../../core/base/index.js';
 import { allKeys } from '../../../core/kv/index.js';
+import { withScriptsAs } from '../access/script-permissions.js';
 import { noDatabaseReply } from '../client/client-state.js';
 import { PendingExec, PendingWatch } from '../client/pending-transaction.js';
+import { reportRefusalAtExec } from '../client/refusals.js';
 import { TransactionQueue, Watch } from '../client/transaction-queue.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
@@ -43,8 +45,14 @@ function runExec({ node, connection, submit, session }: CommandContext): Reply |
   connection.client.endTransaction();
   if (transaction.isAborted || watch.isRefused) return aborted;
   if (watch.isChanged) return nullArrayReply;
-  if (node.access.isUsed)
-    transaction.prepare((command) => node.access.prepareAtExec(connection, command));
+  const { known, gate, log } = node.access;
+  // The ACL rules may have changed since a command was queued.
+  if (known.hasUsers)
+    transaction.prepare((command) => {
+      const verdict = gate.judge(connection.client, [command.spec.name, ...command.args]);
+      if (verdict.type === 'refuse') return reportRefusalAtExec(log, connection, verdict);
+      return withScriptsAs(verdict.user, command);
+    });
   if (transaction.commands.length + watch.keys.length === 0) return transaction.answer([]);
   const exec = new PendingExec(transaction, watch.keys, connection, session);
   connection.awaitOutcome(exec);

@@ -4,22 +4,25 @@
  */
 
 import { assertPresent } from '../../../core/base/index.js';
+import type { FollowerMode } from '../../../core/control/index.js';
 import {
   type Command,
   type CommandSpec,
   findCommand,
   mayChangeKeys,
 } from '../../../core/kv/index.js';
-import type { ClientState } from '../client/client-state.js';
-import { knownLeader, type NodeContext } from '../node-context.js';
+import { knownLeader, type MemberContext } from './known-leader.js';
 import { readonlyReply } from './redirection.js';
 
 type FollowerService = 'asRead' | 'asReadUnlessItWrites' | 'atLeader';
 
 /** Decides if a follower runs a command such as EVAL locally or forwards it. Null means route it as usual. */
 export function followerServiceOf(
-  node: NodeContext,
-  { followerMode, isForwarder }: ClientState,
+  node: MemberContext,
+  {
+    followerMode,
+    isForwarder,
+  }: { readonly followerMode: FollowerMode; readonly isForwarder: boolean },
   command: Command,
 ): FollowerService | null {
   const { raftState, machine } = node.replica;

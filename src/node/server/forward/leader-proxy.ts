@@ -7,9 +7,10 @@ import { errorReply, type Reply } from '../../../core/base/index.js';
 import type { Address } from '../../../core/control/index.js';
 import type { SessionSerial } from '../../../core/kv/index.js';
 import { failureText, outOfMemoryText } from '../../../core/replica/index.js';
+import { otherRulesText } from '../access/gate.js';
 import { tooManyClients } from '../server-limits.js';
 import type { ForwardingSessions } from './forwarding-sessions.js';
-import { noLeaderReply, otherUsersText } from './redirection.js';
+import { noLeaderReply } from './redirection.js';
 import {
   isFullReply,
   type Login,
@@ -207,7 +208,7 @@ export class LeaderProxy {
   #receive(reply: Reply): void {
     const failure = reply.type === 'error' ? reply.text : '';
     const isUncertain = failure.startsWith('UNCERTAIN') && !this.#isOverdue;
-    if (failure === otherUsersText) this.#context.access?.catchUp();
+    if (failure === otherRulesText) this.#context.access?.catchUp();
     if (isUncertain || failure.startsWith('not leader')) {
       this.#startOver(isUncertain ? this.#sentCount : this.#countBehindRefusal());
       return;

@@ -5,11 +5,11 @@
 
 import type { Address } from '../../../core/control/index.js';
 import { isMember } from '../../../core/raft/index.js';
-import { knownLeader, type NodeContext } from '../node-context.js';
+import { knownLeader, type MemberContext } from './known-leader.js';
 import { leaderWaitMsMax } from './leader-proxy.js';
 
 export class LeaderSearch {
-  readonly #node: NodeContext;
+  readonly #node: MemberContext;
   #missCount = 0;
   /**
    * The time at which this node, having been removed from the cluster, gives up looking for the leader. Null while it
@@ -17,7 +17,7 @@ export class LeaderSearch {
    */
   #endMs: number | null = null;
 
-  constructor(node: NodeContext) {
+  constructor(node: MemberContext) {
     this.#node = node;
   }
 

@@ -17,12 +17,6 @@ export interface Redirection {
 /** Redis's exact message. Clients match on READONLY and reconnect. */
 export const readonlyReply = errorReply("READONLY You can't write against a read only replica.");
 export const noLeaderReply = errorReply('CLUSTERDOWN no leader');
-/**
- * The leader's reply to a command that another node has allowed, but the leader's ACL rules do not. As after any
- * `not leader`, that node sends the command again, unless its own rules refuse it by then.
- */
-export const otherUsersText = 'not leader for a node with other ACL rules';
-export const otherUsersReply = errorReply(otherUsersText);
 
 /** Returns the error or redirect with which a non-leader rejects a command. The command will never take effect. */
 export function notLeaderReply({ follower, leader, key }: Redirection): Reply {

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import type { Address, NodeSettings } from '../../../core/control/index.js';
 import { usualMasterName } from '../../../core/control/index.js';
 import { majority, type NodeId } from '../../../core/raft/index.js';
-import type { NodeContext } from '../node-context.js';
+import type { MemberContext } from './known-leader.js';
 
 export interface RedisNode {
   readonly id: NodeId;
@@ -41,7 +41,7 @@ export interface Topology {
   readonly isInMinority: boolean;
 }
 
-export function topologyOf(node: NodeContext): Topology {
+export function topologyOf(node: MemberContext): Topology {
   const { health, addresses } = node;
   const { configuration, leaderId, id: self } = node.replica.raftState;
   const { voters, learners } = configuration;
@@ -70,13 +70,13 @@ export function topologyOf(node: NodeContext): Topology {
  * Guesses a master when the last leader is unknown, as after a restart, or has left the cluster. A guess is better than
  * none, because some clients forget all nodes when no slot has an owner.
  */
-function presumedMaster({ replica }: NodeContext, all: readonly RedisNode[]): RedisNode | null {
+function presumedMaster({ replica }: MemberContext, all: readonly RedisNode[]): RedisNode | null {
   const { votedFor, currentTerm } = replica.raftState;
   if (currentTerm === 0) return null;
   return all.find(({ id }) => id === votedFor) ?? all[0] ?? null;
 }
 
-function toRedisNode(node: NodeContext, id: NodeId, address: Address): RedisNode {
+function toRedisNode(node: MemberContext, id: NodeId, address: Address): RedisNode {
   const { id: self, configuration, leadership, commitIndex } = node.replica.raftState;
   const isDown = node.health.isDown(id);
   return {
@@ -92,7 +92,7 @@ function toRedisNode(node: NodeContext, id: NodeId, address: Address): RedisNode
 }
 
 /** Returns a Redis-style node id. It is a hash, so as not to reveal clusterId, which unlocks the Raft port. */
-export function hexIdOf({ settings: { clusterId } }: NodeContext, id: NodeId): string {
+export function hexIdOf({ settings: { clusterId } }: MemberContext, id: NodeId): string {
   return createHash('sha1').update(`${clusterId} ${id}`).digest('hex');
 }
 

@@ -13,13 +13,13 @@ import { longCopyUs, type SessionSerial } from '../../../core/kv/index.js';
 import { readDescriptorsMax } from '../../platform/index.js';
 import { encodeRequest, encodeRequestPieces, ReplyDecoder } from '../../resp/index.js';
 import { dial, onceReady } from '../../transport/index.js';
-import type { ClientMemory } from '../client/client-memory.js';
-import type { Protocol } from '../client/client-state.js';
-import type { ConnectionTurns, TurnTaker } from '../client/connection-turns.js';
-import type { RunLong } from '../client/long-copies.js';
-import { PacedInput } from '../client/paced-input.js';
-import { admit, descriptorOf } from '../descriptors.js';
+import type { Protocol } from '../node-request.js';
 import { tooManyClients } from '../server-limits.js';
+import type { ClientMemory } from '../sockets/client-memory.js';
+import type { ConnectionTurns, TurnTaker } from '../sockets/connection-turns.js';
+import { admit, descriptorOf } from '../sockets/descriptors.js';
+import type { RunLong } from '../sockets/long-copies.js';
+import { PacedInput } from '../sockets/paced-input.js';
 
 /** The process's open file limit. Near it, new connections to the leader are closed to spare storage and peers. */
 const descriptorsMax = readDescriptorsMax();

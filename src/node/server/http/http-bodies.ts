@@ -2,7 +2,7 @@
 
 import type { IncomingMessage } from 'node:http';
 import { type ByteString, valueBytesMax } from '../../../core/base/index.js';
-import type { ClientMemory } from '../client/client-memory.js';
+import type { ClientMemory } from '../sockets/client-memory.js';
 import { type HttpAnswer, textAnswer } from './http-answer.js';
 
 const tooLarge = textAnswer(413, `a value can have at most ${valueBytesMax} bytes`);

@@ -4,8 +4,10 @@ import type { IncomingMessage } from 'node:http';
 import { isIPv4 } from 'node:net';
 import { isLoopback } from '../../../core/control/index.js';
 import { defaultUserName } from '../../../core/kv/index.js';
-import { type AccessControl, unconfirmedText } from '../access/access-control.js';
-import type { Login } from '../access/logins.js';
+import type { AccessControl } from '../access/access-control.js';
+import { type Caller, unconfirmedText } from '../access/gate.js';
+import type { Login } from '../access/login.js';
+import type { Logins } from '../access/logins.js';
 import { type HttpAnswer, textAnswer } from './http-answer.js';
 import type { HttpRoute } from './http-routes.js';
 
@@ -79,17 +81,17 @@ function isOwnHost(host: string, localAddress: string | undefined, rules: HostRu
  */
 export function loginOf(
   { headers: { authorization = '' }, socket }: IncomingMessage,
-  access: AccessControl,
+  logins: Logins,
 ): Login | HttpAnswer | Promise<Login | HttpAnswer> {
-  const { guesses } = access;
+  const { guesses } = logins;
   const [scheme = '', ...credentials] = authorization.split(' ');
   const given = givenPassword(scheme.toLowerCase(), credentials.join(' '));
-  if (given === null) return access.isOpen ? access.anonymous : noPassword;
+  if (given === null) return logins.isOpen ? logins.anonymous : noPassword;
   const [name, password] = given.map((text) => Buffer.from(text).toString('latin1'));
-  const named = access.userOf(name ?? '') ? name : defaultUserName;
+  const named = logins.userOf(name ?? '') ? name : defaultUserName;
   const address = socket.remoteAddress ?? '';
   const check = () => {
-    const login = access.logIn(named ?? '', password ?? '');
+    const login = logins.logIn(named ?? '', password ?? '');
     if (login) return login;
     guesses.wrongFrom(address);
     return noPassword;
@@ -108,11 +110,10 @@ export function refuseDenied(
   login: Login,
   route: HttpRoute,
 ): HttpAnswer | null {
-  if (!access.isUsed) return null;
-  const request = requestOf(route);
-  if (!access.allows(login, null)) return noPassword;
-  if (!access.allows(login, request)) return denied;
-  return access.isUnconfirmed(login, request) ? unconfirmed : null;
+  const verdict = access.gate.judge(callerOf(access, login), requestOf(route));
+  if (verdict.type === 'allow') return null;
+  if (verdict.reason === 'noLogin') return noPassword;
+  return verdict.reason === 'unconfirmed' ? unconfirmed : denied;
 }
 
 /** Like `refuseDenied`, but first waits a moment if the node has yet to confirm the rules that allow the request. */
@@ -121,13 +122,21 @@ export async function refuseOnceConfirmed(
   login: Login,
   route: HttpRoute,
 ): Promise<HttpAnswer | null> {
-  if (access.isUnconfirmed(login, requestOf(route))) await access.untilConfirmed();
+  await new Promise<void>((proceed) => {
+    const verdict = access.gate.judge(callerOf(access, login), requestOf(route), { proceed });
+    if (verdict.type !== 'wait') proceed();
+  });
   return refuseDenied(access, login, route);
 }
 
-/** Returns the Redis command whose permission a route needs, or null. */
-function requestOf(route: HttpRoute): readonly string[] | null {
-  if (route.type !== 'get' && route.type !== 'set' && route.type !== 'delete') return null;
+/** Unlike a connection, an HTTP request does not stay logged in when an ACL rule replaces its password. */
+function callerOf({ known, logins }: AccessControl, login: Login): Caller {
+  return { login, isAuthenticated: !known.hasUsers || logins.isValid(login), forwarded: null };
+}
+
+/** Returns the Redis command whose permission a route needs, if any. */
+function requestOf(route: HttpRoute): readonly string[] {
+  if (route.type !== 'get' && route.type !== 'set' && route.type !== 'delete') return [];
   return [route.type === 'delete' ? 'del' : route.type, route.key];
 }
 

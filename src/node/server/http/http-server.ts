@@ -25,12 +25,13 @@ import {
 import type { Outcome } from '../../../core/replica/index.js';
 import { listen, readDescriptorsMax } from '../../platform/index.js';
 import { paceHandshakes, toTlsServerOptions } from '../../transport/index.js';
-import { ConnectionTurns } from '../client/connection-turns.js';
-import { PacedInput } from '../client/paced-input.js';
-import { ClientPort } from '../client-port.js';
-import { keepReserve } from '../descriptors.js';
-import { leaderWithAddress, type NodeContext } from '../node-context.js';
+import { leaderWithAddress } from '../forward/known-leader.js';
+import type { NodeContext } from '../node-context.js';
 import type { NodeClient, RequestOrigin } from '../node-request.js';
+import { ClientPort } from '../sockets/client-port.js';
+import { ConnectionTurns } from '../sockets/connection-turns.js';
+import { keepReserve } from '../sockets/descriptors.js';
+import { PacedInput } from '../sockets/paced-input.js';
 import { ConnectionLimiter } from './connection-limiter.js';
 import { untilHandedOver } from './hand-over.js';
 import {
@@ -189,7 +190,7 @@ export class HttpServer extends ClientPort<Server> {
     if (foreign) return foreign;
     if (isProbe(route)) return this.#runRoute(route, incoming);
     const { access } = this.#node;
-    const login = await loginOf(incoming, access);
+    const login = await loginOf(incoming, access.logins);
     if ('status' in login) return login;
     const refusal = await refuseOnceConfirmed(access, login, route);
     if (refusal) return refusal;
@@ -218,7 +219,7 @@ export class HttpServer extends ClientPort<Server> {
   #refuseForeign(incoming: IncomingMessage, route: HttpRoute): HttpAnswer | null {
     // A password or TLS protects against DNS rebinding. The attacker's web page does not know the password, and the
     // attacker's host name is not in this node's certificate.
-    const isProtected = !this.#node.access.isOpen || this.#scheme === 'https';
+    const isProtected = !this.#node.access.logins.isOpen || this.#scheme === 'https';
     return refuseForeign(incoming, {
       scheme: this.#scheme,
       ownHosts: [this.#node.settings.httpHost, this.#advertisedHost],

@@ -1,15 +1,14 @@
 /** The clients that sent MONITOR, and so see each command that this node receives. */
 
 import { type ByteString, escapeByte } from '../../../core/base/index.js';
-import type { Moment } from '../access/logins.js';
+import type { Admission } from '../access/known-users.js';
 import type { Connection } from '../client/connection.js';
 import { shownWords } from './shown-words.js';
 
 const bellAndBackspace: Readonly<Record<string, string>> = { '\u0007': '\\a', '\b': '\\b' };
 
 export class Monitors {
-  /** When each one began to monitor. */
-  readonly connections = new Map<Connection, Moment>();
+  readonly #connections = new Set<Connection>();
   readonly #hidesValues: boolean;
 
   constructor(hidesValues: boolean) {
@@ -17,15 +16,17 @@ export class Monitors {
   }
 
   get isEmpty(): boolean {
-    return this.connections.size === 0;
+    return this.#connections.size === 0;
   }
 
-  add(connection: Connection, at: Moment): void {
-    this.connections.set(connection, at);
+  add(connection: Connection, at: Admission): void {
+    connection.client.monitorSince = at;
+    this.#connections.add(connection);
   }
 
   delete(connection: Connection): void {
-    this.connections.delete(connection);
+    connection.client.monitorSince = null;
+    this.#connections.delete(connection);
   }
 
   /** Sends a command to all monitors. A monitor that reads too slowly is disconnected, like a slow subscriber. */
@@ -33,7 +34,7 @@ export class Monitors {
     const shown = shownWords(words, this.#hidesValues).map(quoted).join(' ');
     const time = (dateMs / 1000).toFixed(6);
     const text = `${time} [${client.database ?? 0} ${address}] ${shown}`;
-    for (const connection of this.connections.keys()) connection.push({ type: 'simple', text });
+    for (const connection of this.#connections) connection.push({ type: 'simple', text });
   }
 }
 

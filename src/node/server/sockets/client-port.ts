@@ -3,8 +3,8 @@
 import { once } from 'node:events';
 import type { Server } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import type { NodeSettings } from '../../core/control/index.js';
-import { renewCertificates } from '../transport/index.js';
+import type { NodeSettings } from '../../../core/control/index.js';
+import { renewCertificates } from '../../transport/index.js';
 
 /** How long a node that stops gracefully waits for its clients to move to the new leader. */
 const clientsLeaveMsMax = 1000;

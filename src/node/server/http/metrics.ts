@@ -6,9 +6,9 @@
 import type { Histogram, Registry } from 'prom-client';
 import { hasSlowDisk } from '../../../core/raft/index.js';
 import type { Answer } from '../../../core/replica/index.js';
-import type { HttpModules } from '../http/load-http.js';
 import type { NodeContext } from '../node-context.js';
 import type { NodeRequest } from '../node-request.js';
+import type { HttpModules } from './load-http.js';
 
 /** The bucket bounds of the latency histograms, in seconds. */
 const durationBuckets = [

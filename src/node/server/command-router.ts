@@ -1,19 +1,22 @@
 /**
  * Routes a RESP client's commands to the local replica or to the leader, and handles their outcomes. The connection to
- * the leader is in leader-proxy.ts.
+ * the leader is in forward/leader-proxy.ts.
  */
 
-import type { Reply } from '../../../core/base/index.js';
-import type { NodeId } from '../../../core/raft/index.js';
-import type { Outcome } from '../../../core/replica/index.js';
-import type { ClientState } from '../client/client-state.js';
-import type { ConnectionTurns } from '../client/connection-turns.js';
-import type { PendingCommand, Router, WaitingRequest } from '../client/pending-command.js';
-import { leaderWithAddress, type NodeContext } from '../node-context.js';
-import { ForwardingSessions } from './forwarding-sessions.js';
-import { LeaderRoutes } from './leader-routes.js';
-import { LeaderSearch } from './leader-search.js';
-import { replyTo } from './outcome-reply.js';
+import type { Reply } from '../../core/base/index.js';
+import type { NodeId } from '../../core/raft/index.js';
+import type { Outcome } from '../../core/replica/index.js';
+import { requestBehind } from './access/forwarded-client.js';
+import { withCheckedCalls, withScriptsAs } from './access/script-permissions.js';
+import type { ClientState } from './client/client-state.js';
+import type { PendingCommand, Router, WaitingRequest } from './client/pending-command.js';
+import { ForwardingSessions } from './forward/forwarding-sessions.js';
+import { leaderWithAddress } from './forward/known-leader.js';
+import { LeaderRoutes } from './forward/leader-routes.js';
+import { LeaderSearch } from './forward/leader-search.js';
+import { replyTo } from './forward/outcome-reply.js';
+import type { NodeContext } from './node-context.js';
+import type { ConnectionTurns } from './sockets/connection-turns.js';
 
 export class CommandRouter implements Router {
   readonly #node: NodeContext;
@@ -30,8 +33,7 @@ export class CommandRouter implements Router {
   /** Acts on the local replica's outcome: replies, blocks the client (as in BLPOP), or forwards to the leader. */
   handleOutcome(command: PendingCommand, given: Outcome, nowMs: number): void {
     // A read may have waited for this node to catch up, and must not reveal what was written after its user lost access.
-    const isChecked =
-      command.isRepeatable && given.type !== 'notLeader' && this.#node.access.isUsed;
+    const isChecked = command.isRepeatable && given.type !== 'notLeader';
     const outcome = (isChecked && command.refusal()) || given;
     const { isClosed, routes } = command.origin;
     if (outcome.type === 'null' && outcome.wait && !isClosed) {
@@ -52,7 +54,19 @@ export class CommandRouter implements Router {
   }
 
   refuseAfterWait(waiting: WaitingRequest): Reply | null {
-    return this.#node.access.refuseAfterWait(waiting);
+    const { known, gate } = this.#node.access;
+    if (!known.hasUsers) return null;
+    const { client, request, command, parts = [] } = waiting;
+    const verdict = gate.judge(client, request ?? []);
+    if (verdict.type === 'refuse') return verdict.reply;
+    if (!verdict.user) return null;
+    for (const { spec, args } of parts) {
+      const ofPart = gate.judge(client, requestBehind([spec.name, ...args]));
+      if (ofPart.type === 'refuse') return ofPart.reply;
+    }
+    // The user may have been unrestricted when the command arrived.
+    if (command) waiting.command = withScriptsAs(verdict.user, command);
+    return null;
   }
 
   /** Records statistics. Blocking commands count as 0 ms, because waiting for data is not server latency. */
@@ -95,7 +109,7 @@ export class CommandRouter implements Router {
     }
     const { runsScript, internalTo } = command.command.spec;
     if ((runsScript || internalTo === 'EXEC') && command.isRepeatable)
-      command.command = this.#node.access.prepareRead(command.client, command.command);
+      command.command = withCheckedCalls(this.#node.access.known, command.client, command.command);
     this.submitHere(command);
   }
 
@@ -114,7 +128,7 @@ export class CommandRouter implements Router {
   }
 
   newRoutes(client: ClientState): LeaderRoutes {
-    const { settings, access } = this.#node;
+    const { settings, access, replica } = this.#node;
     return new LeaderRoutes({
       leaderAddress: () => this.#search.address(),
       memory: this.#node.clientMemory,
@@ -123,12 +137,12 @@ export class CommandRouter implements Router {
       sessions: this.#forwardingSessions,
       onLeaderMissed: (address) => this.#search.missed(address),
       // Read lazily, because the credentials and TLS settings may change before the leader is dialled.
-      login: () => this.#node.access.login(),
-      onLoginRefused: (login) => this.#node.access.handleRefusedLogin(login),
+      login: () => access.peers.words(),
+      onLoginRefused: (login) => access.peers.handleRefusal(login),
       access: {
-        claims: () => access.claimsOf(client),
-        hasSessionOwners: () => access.hasSessionOwners,
-        catchUp: () => access.catchUp(),
+        claims: () => access.peers.claimsOf(client.login),
+        hasSessionOwners: () => replica.machine.keyspace.rules.hasSessionOwners,
+        catchUp: () => access.known.catchUp(),
       },
       get tls() {
         return settings.tls;

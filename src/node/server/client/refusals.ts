@@ -1,0 +1,34 @@
+/** Turns the gate's refusal of a client's command into a reply, and an entry of ACL LOG. */
+
+import { errorReply, type Reply } from '../../../core/base/index.js';
+import type { AccessLog } from '../access/access-log.js';
+import type { Refuse } from '../access/gate.js';
+import { describeClient } from './client-list.js';
+import type { Connection } from './connection.js';
+
+const changedSinceMulti = errorReply(
+  'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. This ' +
+    'command is no longer allowed for the following reason: no permission to execute the command or subcommand',
+);
+
+export function reportRefusal(
+  log: AccessLog,
+  connection: Connection,
+  { denial, reply }: Refuse,
+): Reply {
+  const { transaction, login } = connection.client;
+  const context = transaction ? 'multi' : 'toplevel';
+  if (denial)
+    log.add({ ...denial, context, username: login.name, clientInfo: describeClient(connection) });
+  return reply;
+}
+
+/** Like `reportRefusal`, for a command that was allowed when it was queued. */
+export function reportRefusalAtExec(
+  log: AccessLog,
+  connection: Connection,
+  refusal: Refuse,
+): Reply {
+  reportRefusal(log, connection, refusal);
+  return changedSinceMulti;
+}
