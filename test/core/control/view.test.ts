@@ -189,6 +189,17 @@ test('a leader serves until most voters are in a later term, and a Redis master 
   assert.equal(servingLeaderOf({ ...clusterView(later('n2')), supports: [] }), null);
 });
 
+test('a leader serves only once it has applied the entries of earlier terms', () => {
+  const [leader] = clusterView().nodes;
+  assert.ok(leader?.report);
+  const withApplied = (lastApplied: number) => {
+    const indexes = { termStartIndex: 9, commitIndex: 9, lastApplied };
+    return { ...clusterView(), nodes: [{ ...leader, report: { ...leader.report, ...indexes } }] };
+  };
+  assert.equal(servingLeaderOf(withApplied(8) as never), null);
+  assert.equal(servingLeaderOf(withApplied(9) as never)?.id, 'n1');
+});
+
 test('a member is ready once it has applied the wanted index or, on Redis, received the wanted offset', () => {
   const behind = report({ lastApplied: 6 as LogIndex, lastLogIndex: 8 as LogIndex });
   const view = clusterView(

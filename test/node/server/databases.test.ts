@@ -80,3 +80,27 @@ test('a node configured to redirect with MOVED, as Redis Cluster does, rejects S
   assert.equal(await client.ask('select 0'), '+OK');
   assert.equal(await client.ask('set k 1'), '+OK');
 });
+
+test('commands on keys fail after a refused SELECT, whatever the reason', async (t) => {
+  const node = await startLeader(t, { settings: { password: 'pw' } });
+  const admin = await node.connect(t);
+  await admin.check(
+    ['auth pw', '+OK'],
+    ['acl setuser ann on >pw ~* +@all -select +select|2', '+OK'],
+  );
+  for (const lines of [
+    ['auth pw', 'select 16'],
+    ['auth pw', 'select'],
+    ['auth pw', 'select 1 2'],
+    ['select 1', 'auth pw'],
+    ['auth ann pw', 'select 1'],
+    ['auth pw', 'raft session a b', 'select 1'],
+    ['auth pw', 'subscribe news', 'select 1', 'unsubscribe'],
+  ]) {
+    const client = await node.connect(t);
+    for (const line of lines) await client.ask(line);
+    assert.match(String(await client.ask('set k 1')), /^-ERR no database is selected/, `${lines}`);
+    await client.check(['select 2', '+OK'], ['set k 1', '+OK']);
+  }
+  await admin.check(['get k', null]);
+});

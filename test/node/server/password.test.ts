@@ -58,6 +58,7 @@ test('HELLO without AUTH is refused with a hint', async (t) => {
 });
 
 for (const line of [
+  'auth',
   'auth open',
   'auth bob sesame',
   'auth default sesame x',

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.js';
 import { ConfirmationWait } from '../../../src/node/server/access/confirmation-wait.js';
+import { unconfirmed } from '../../../src/node/server/access/gate.js';
 import { restoreDefaultUser } from '../../../src/node/server/index.js';
 import { until } from '../../helpers/leto.js';
 import { watchTimers } from '../runtime/stopped-time.js';
@@ -338,6 +339,28 @@ test('a new leader enforces an ACL change of its predecessor before it knows tha
   await ann.check(['echo a', /^-NOPERM/], ['ping', '+PONG']);
   assert.equal(await restoreDefaultUser(next.service), false);
   assert.ok(raftState.commitIndex < changeIndex);
+});
+
+test('a new leader does not grant an unconfirmed permission to a client whose password the same change replaces', async (t) => {
+  const { cluster, leader: old, follower, admin, logIn } = await setUp(t);
+  const [, next] = cluster.nodes;
+  const { raftState } = next.replica;
+  await admin.ask('acl setuser ann -echo');
+  const ann = await logIn(next);
+  await ann.check(['get a', null], ['echo a', /^-NOPERM/]);
+  const changeIndex = raftState.log.lastIndex + 1;
+  cluster.shouldDrop = ({ type }) => type === 'AppendEntriesReply';
+  admin.send('acl setuser ann resetpass >new +echo');
+  await next.until(() => raftState.log.lastIndex === changeIndex);
+  await old.stop();
+  follower.clock.advance(settings.electionTimeoutMsMin);
+  next.clock.advance(settings.electionTimeoutMsMax);
+  await next.until(() => raftState.role === 'leader');
+  const { gate } = next.service.access;
+  const caller = [...next.service.connections].find(({ client }) => client.login.name === 'ann');
+  assert.ok(caller);
+  assert.equal(gate.judge(caller.client, ['echo', 'a']), unconfirmed);
+  await ann.check(['ping', '+PONG']);
 });
 
 test('each client waits for 3 s of its own, once for each time that the users are unconfirmed', (t) => {

@@ -128,3 +128,19 @@ test('a snapshot that brings a password closes only the connections made while t
   await early.check(['ping', '+PONG']);
   await until(() => cluster.view().events.some(({ event }) => event === 'snapshotInstalled'));
 });
+
+test("the waiting command of a user's client runs after a restart of all nodes, even if another login has given up", async (t) => {
+  const { cluster, admin, ask } = await setUp(t);
+  await admin.ask('acl setuser shop on >pw ~shop:* +@all');
+  const client = cluster.client({ username: 'shop', password: 'pw' });
+  for (let round = 0; round < 100; round += 1)
+    await client.eval('for i = 1, 500 do redis.call("incr", KEYS[1]) end', 1, 'shop:n');
+  await cluster.kill('all');
+  const waiting = client.incr('shop:n');
+  await cluster.partition(['n1'], ['n2'], ['n3']);
+  await cluster.restart('all');
+  for (const reply of await Promise.all(['n1', 'n2', 'n3'].map((id) => ask(id, 'auth shop pw'))))
+    assert.match(reply, /^-LOADING/);
+  await cluster.heal();
+  assert.equal(await waiting, 50_001);
+});

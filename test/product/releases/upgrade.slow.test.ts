@@ -20,7 +20,7 @@ const unsteadyReleases = ['7d4de23', 'eeee35a', 'e392ced'];
 class MixedCluster {
   readonly processes = new Map<number, LetoProcess>();
 
-  private constructor(
+  constructor(
     readonly nodes: LetoNodes,
     readonly oldProgram: string,
     readonly flags: readonly string[],
@@ -30,13 +30,15 @@ class MixedCluster {
     const oldProgram = join(await releaseBuild(commit), 'bin', 'leto.js');
     const nodes = await LetoNodes.create(t, { isSteady: !unsteadyReleases.includes(commit) });
     const cluster = new MixedCluster(nodes, oldProgram, flags);
-    cluster.run(1, 'old');
-    await cluster.nodes.leader(1);
-    for (const number of [2, 3])
-      await cluster
-        .run(number, 'old', '-join', `:${cluster.nodes.respPort(1)}`)
-        .waitForLog(/has joined/);
+    await cluster.form();
     return cluster;
+  }
+
+  async form(): Promise<void> {
+    this.run(1, 'old');
+    await this.nodes.leader(1);
+    for (const number of [2, 3])
+      await this.run(number, 'old', '-join', `:${this.nodes.respPort(1)}`).waitForLog(/has joined/);
   }
 
   run(number: number, version: 'old' | 'new', ...args: string[]): LetoProcess {
@@ -170,5 +172,68 @@ test("a user's forwarded write runs once at each step of an upgrade from release
       client.send('auth app s', `raft session till ${at}`, 'incr n');
       assert.deepEqual(await client.values(3), ['+OK', '+OK', at + 1]);
     }
+  }
+});
+
+test('users keep their permissions for forwarded writes at each step of an upgrade from release 79c388d', async (t) => {
+  const cluster = await MixedCluster.start(t, '79c388d', '-follower', 'proxy');
+  const { nodes } = cluster;
+  await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s0', '~app:*', '+@all');
+  let count = 0;
+  const write = async (client: TestClient) => {
+    count += 1;
+    await client.check(
+      ['incr app:n', count],
+      ['incr other', /^-NOPERM/],
+      ["eval redis.call('incr','other') 0", /can't access/],
+    );
+  };
+  for (const [at, upgraded] of [3, 2, 1].entries()) {
+    await cluster.replace(upgraded, 'new');
+    // The first time, a new leader serves old followers. The second time, it is the other way round.
+    await cluster.lead(at === 0 ? 3 : 1);
+    const clients = await Promise.all(
+      numbers.map((number) => TestClient.connect(t, nodes.respPort(number))),
+    );
+    for (const client of clients) await client.check([`auth app s${at}`, '+OK']);
+    for (const client of clients) await write(client);
+    await nodes.command(1, 'acl', 'setuser', 'app', 'resetpass', `>s${at + 1}`);
+    await nodes.ready(...numbers);
+    for (const client of clients) await write(client);
+  }
+});
+
+test('followers forward writes during an upgrade from release 79c388d with a password, and while it is changed afterwards', async (t) => {
+  const file = join(temporaryFolder(t), 'password');
+  writeFileSync(file, 'old', { mode: 0o600 });
+  const oldProgram = join(await releaseBuild('79c388d'), 'bin', 'leto.js');
+  const nodes = await LetoNodes.create(t, { client: { password: 'old' } });
+  const cluster = new MixedCluster(nodes, oldProgram, [
+    '-follower',
+    'proxy',
+    '-password-file',
+    file,
+  ]);
+  await cluster.form();
+  const passwords = new Map(numbers.map((number) => [number, 'old']));
+  let count = 0;
+  const writeThroughAll = async () => {
+    for (const [number, password] of passwords) {
+      const client = await TestClient.connect(t, nodes.respPort(number));
+      count += 1;
+      await client.check([`auth ${password}`, '+OK'], ['incr n', count]);
+    }
+  };
+  for (const [at, upgraded] of [3, 2, 1].entries()) {
+    await cluster.replace(upgraded, 'new');
+    await cluster.lead(at === 0 ? 3 : 1);
+    await writeThroughAll();
+  }
+  writeFileSync(file, 'new');
+  for (const number of [2, 1, 3]) {
+    cluster.processes.get(number)?.signal('SIGHUP');
+    await cluster.processes.get(number)?.waitForLog(/password and log level again/);
+    passwords.set(number, 'new');
+    await writeThroughAll();
   }
 });

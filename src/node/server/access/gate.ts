@@ -128,11 +128,16 @@ export class Gate {
   #isInDoubt(login: Login, request: RawRequest): boolean {
     if (login.name === nodeUserName) return false;
     if (this.#known.state === 'unknown') return true;
-    const [latest, ...others] = this.#known.versionsOf(login.name).map((stored) => {
-      const user = userAsMet(login.name, stored, this.#configured);
-      return user !== undefined && accepts(user, login) && !denialIn(this.#commands, user, request);
-    });
-    return latest === true && others.includes(false);
+    const [latest, ...others] = this.#versionsOf(login.name);
+    if (!latest || denialIn(this.#commands, latest, request)) return false;
+    // A login that the latest version rejects has outlived its password, and needs none in the others either.
+    const needsPassword = accepts(latest, login);
+    return others.some(
+      (user) =>
+        !user ||
+        denialIn(this.#commands, user, request) ||
+        (needsPassword && !accepts(user, login)),
+    );
   }
 
   /** True if a request may have another result once the users are confirmed. */
@@ -148,11 +153,14 @@ export class Gate {
   }
 
   #hasOtherPasswords(name: ByteString): boolean {
-    const texts = this.#known.versionsOf(name).map((stored) => {
-      const user = userAsMet(name, stored, this.#configured);
-      return user?.isOn ? `${user.isOpen} ${user.passwords}` : '';
-    });
+    const texts = this.#versionsOf(name).map((user) =>
+      user?.isOn ? `${user.isOpen} ${user.passwords}` : '',
+    );
     return new Set(texts).size > 1;
+  }
+
+  #versionsOf(name: ByteString): (User | undefined)[] {
+    return this.#known.versionsOf(name).map((stored) => userAsMet(name, stored, this.#configured));
   }
 }
 

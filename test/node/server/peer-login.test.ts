@@ -1,0 +1,101 @@
+/** Tests how a follower logs in to the leader while the cluster has a password, but no ACL users. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { nodeId } from '../../../src/core/raft/index.js';
+import { encodeRequest } from '../../../src/node/resp/index.js';
+import { sha256 } from '../../../src/node/server/access/default-password.js';
+import { startElected } from './test-cluster.js';
+import type { TestNode } from './test-node.js';
+
+const otherPassword = /^-NOAUTH the leader asks for a password that this node does not have/;
+
+function introduce(
+  node: TestNode,
+  peer: TestNode,
+  hash: string | null = peer.service.access.peers.tokenHash,
+) {
+  node.service.access.peers.peerConnected(peer.id, hash);
+}
+
+function reload(node: TestNode, password: string | null): void {
+  Object.assign(node.service.settings, { password });
+}
+
+async function setUp(t: TestContext) {
+  const cluster = await startElected(t, { settings: { follower: 'proxy', password: 'old' } });
+  const [leader, other, follower] = cluster.nodes;
+  for (const node of cluster.nodes)
+    for (const peer of cluster.nodes) if (peer !== node) introduce(node, peer);
+  const logIn = async (password: string, node = follower) => {
+    const client = await node.connect(t);
+    await client.check([`auth ${password}`, '+OK']);
+    return client;
+  };
+  return { cluster, leader, other, follower, logIn };
+}
+
+for (const first of ['leader', 'follower'] as const)
+  test(`a follower goes on forwarding when the ${first} gets a new password first`, async (t) => {
+    const nodes = await setUp(t);
+    const early = await nodes.logIn('old');
+    await early.check(['incr n', 1]);
+    reload(nodes[first], 'new');
+    await early.check(['incr n', 2]);
+    await (await nodes.logIn(first === 'leader' ? 'old' : 'new')).check(['incr n', 3]);
+    const admin = await nodes.logIn(first === 'leader' ? 'new' : 'old', nodes.leader);
+    await admin.check(['acl log', []]);
+  });
+
+test('a follower logs in with the password while a member has no tokens, and says so if that fails', async (t) => {
+  const { leader, other, follower, logIn } = await setUp(t);
+  introduce(follower, other, null);
+  assert.deepEqual(follower.service.access.peers.words(), ['auth', 'old']);
+  await (await logIn('old')).check(['incr n', 1]);
+  reload(leader, 'new');
+  await (await logIn('old')).check(['incr n', otherPassword]);
+  introduce(follower, other);
+  await (await logIn('old')).check(['incr n', 2]);
+});
+
+test('a follower falls back on the password if the leader does not know its token, and then on the token', async (t) => {
+  const { leader, follower, logIn } = await setUp(t);
+  introduce(leader, follower, sha256('the token before a restart'));
+  await (await logIn('old')).check(['incr n', 1]);
+  introduce(leader, follower);
+  reload(leader, 'new');
+  await (await logIn('old')).check(['incr n', 2]);
+});
+
+test("a follower without a password does not get its clients past the leader's, and says why", async (t) => {
+  const { follower } = await setUp(t);
+  reload(follower, null);
+  await (await follower.connect(t)).check(['incr n', otherPassword]);
+});
+
+test('only the token of a member logs in as a node', async (t) => {
+  const { leader, follower } = await setUp(t);
+  const { peers } = follower.service.access;
+  const token = peers.words()?.at(-1) ?? '';
+  leader.service.access.peers.peerConnected(nodeId('removed'), sha256('its token'));
+  const client = await leader.connect(t);
+  for (const [name, password, reply] of [
+    [' node', token, /^\+OK/],
+    ['default', token, /^-WRONGPASS/],
+    ...[peers.tokenHash, 'its token', 'old', ''].map(
+      (wrong) => [' node', wrong, /^-WRONGPASS/] as const,
+    ),
+  ] as const) {
+    client.write(encodeRequest(['auth', name, password]));
+    assert.match(await client.line(), reply);
+  }
+});
+
+test('the leader applies its rules to a follower that logs in with its token, because it has missed the first user', async (t) => {
+  const { cluster, leader, follower, logIn } = await setUp(t);
+  const client = await logIn('old');
+  await client.check(['incr n', 1]);
+  cluster.isolate(follower.id);
+  await (await logIn('old', leader)).check(['acl setuser default -set', '+OK']);
+  await client.check(['incr n', 2], ["eval redis.call('set','a',1) 0", /can't run this command/]);
+});
