@@ -171,14 +171,18 @@ export class RespUser {
     const kind = data.some(({ kind }) => kind === 'write') ? 'write' : 'read';
     const send = () => this.#ask('exec');
     const reply = await (isLocal ? send() : this.#submit(kind, whole, send));
-    const expected = actions.map((action) => {
-      if (whole !== 'ran') return whole;
-      if (action.kind === 'node') return this.#judge(cluster.known, action.need);
-      return isKept(action) ? this.#judgeCall(latest, action) : 'denied';
-    });
     const outcomes = actions.map((action, at) =>
       outcomeOf(action, Array.isArray(reply) ? reply[at] : reply),
     );
+    const expected = actions.map((action, at) => {
+      if (whole !== 'ran') return whole;
+      if (action.kind !== 'node')
+        return isKept(action) ? this.#judgeCall(latest, action) : 'denied';
+      // The node runs these when it has the leader's reply, which may overtake the entries with which it catches up.
+      const before = this.#judge(known, action.need);
+      const mayBeEarly = kind === 'write' && outcomes[at] === before;
+      return mayBeEarly ? before : this.#judge(cluster.known, action.need);
+    });
     await compare(cluster, actions, outcomes, expected);
   }
 

@@ -10,7 +10,7 @@ import { library, prefixes } from './permission-actions.js';
 import { Rules } from './permission-model.js';
 import type { TestClient, Value } from './test-client.js';
 import { startElected, type TestCluster } from './test-cluster.js';
-import { settings, type TestNode } from './test-node.js';
+import { settings, type TestNode, type TestNodeOptions } from './test-node.js';
 
 /** Where a client connects. A follower that is behind gets no entries, and one that is cut off has lost its leader. */
 export const places = [
@@ -71,8 +71,11 @@ export class PermissionCluster {
     readonly follower: Site,
   ) {}
 
-  static async start(t: TestContext): Promise<PermissionCluster> {
-    const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+  static async start(
+    t: TestContext,
+    raft: TestNodeOptions['raft'] = {},
+  ): Promise<PermissionCluster> {
+    const cluster = await startElected(t, { settings: { follower: 'proxy' }, raft });
     const [leader, , follower] = cluster.nodes;
     for (const { id: peer } of cluster.nodes.slice(1))
       leader.replica.handle({ type: 'peerRuleSet', peer, ruleSetMax: allRuleSets.length });

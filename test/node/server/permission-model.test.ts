@@ -25,6 +25,7 @@ function overHttp(draw: Draw, ...lines: readonly string[]): Draw {
   };
 }
 
+/** Stands for a route that needs only a login. */
 const status: Draw = (prng) => ({ ...actions.get(prng), kind: 'node' });
 
 /** Each kind of request: how it is sent, and what its commands are drawn from. */
@@ -43,7 +44,9 @@ const requests: readonly (readonly [Episode['form'], ...(readonly Draw[])[]])[] 
   ['blocking', actions.blockingCommands],
   ['listening', actions.listeningCommands],
   ['http', [overHttp(actions.get, 'GET /db/KEY', 'GET /get?key=KEY')]],
-  ['http', [overHttp(actions.get, 'GET /db/KEY?relaxed=true'), overHttp(status, 'GET /status')]],
+  ['http', [overHttp(actions.get, 'GET /db/KEY?relaxed=true')]],
+  ['http', [overHttp(status, 'GET /status')]],
+  ['http', [overHttp(status, 'GET /metrics')]],
   ['http', [overHttp(actions.set, 'PUT /db/KEY')]],
   [
     'http',
@@ -87,6 +90,7 @@ function courseOf({ form, actions, name, password, start, change }: Episode): st
   const after = change.reduce((rules, line) => rules.after(line), before);
   const login = before.logIn(name, password);
   const needs = actions.flatMap(({ need, call }) => (call ? [need, call] : [need]));
+  if (form === 'http' && actions[0]?.kind === 'node') needs.length = 0;
   if (form === 'transaction') needs.push({ command: 'multi' }, { command: 'exec' });
   return [before, after]
     .map((rules) => (login && rules.accepts(login) && rules.allows(login, ...needs) ? 'yes' : 'no'))

@@ -164,23 +164,31 @@ function applyToUser(user: User, rule: string): void {
   } else applyToSelector(user.selectors[0], rule);
 }
 
-function applyToSelector(selector: Selector, rule: string): void {
-  const [, modes = 'RW', pattern] = /^(?:%(\w))?~(.*)$/.exec(rule) ?? [];
-  const name = rule.slice(1);
-  const isNamed = (command: string) =>
-    name.startsWith('@')
-      ? name === '@all' || categoriesByCommand[command]?.includes(name.slice(1))
-      : name === command || command.startsWith(`${name}|`);
-  if (pattern) selector.keys = [...selector.keys, { modes, pattern }];
-  else if (rule === 'resetkeys') selector.keys = [];
-  else if (rule === 'resetchannels') selector.channels = [];
-  else if (rule.startsWith('&')) selector.channels = [...selector.channels, name];
-  else if (rule.startsWith('+'))
-    selector.commands = [...selector.commands, ...commands.filter(isNamed)];
-  else selector.commands = selector.commands.filter((command) => !isNamed(command));
-}
+/** The commands that each name in a rule stands for. */
+const commandsByName = new Map<string, readonly string[]>([
+  ...commands.map((command) => [command, [command]] as const),
+  ...categories.map(
+    (name) =>
+      [`@${name}`, commands.filter((each) => categoriesByCommand[each]?.includes(name))] as const,
+  ),
+  ['acl', commands.filter((each) => each.startsWith('acl|'))],
+  ['@all', commands],
+]);
+const commandNames = [...commandsByName.keys()];
 
-const commandNames = [...commands, 'acl', ...['all', ...categories].map((name) => `@${name}`)];
+function applyToSelector(selector: Selector, rule: string): void {
+  const [sign, name] = [rule[0], rule.slice(1)];
+  const named = commandsByName.get(name) ?? [];
+  const { commands, keys, channels } = selector;
+  if (rule === 'resetkeys') selector.keys = [];
+  else if (rule === 'resetchannels') selector.channels = [];
+  else if (sign === '~') selector.keys = [...keys, { modes: 'RW', pattern: name }];
+  else if (sign === '%')
+    selector.keys = [...keys, { modes: rule.charAt(1), pattern: rule.slice(3) }];
+  else if (sign === '&') selector.channels = [...channels, name];
+  else if (sign === '+') selector.commands = commands.concat(named);
+  else selector.commands = commands.filter((command) => !named.includes(command));
+}
 
 function drawCommands(prng: Prng): string {
   return prng.pick(['+', '-']) + prng.pick(commandNames);
