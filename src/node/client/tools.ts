@@ -50,7 +50,7 @@ export function loginAdvice({ user }: Named, tool: Tool): string {
   const { userFlag, passwordFlag, userPasswordFlag = passwordFlag } = tool;
   return user && user !== 'default'
     ? `the user "${user}" was refused; check that it exists and is on, and give its password with ${userPasswordFlag}`
-    : `the user "default" was refused; if it is off, name another with ${userFlag}; otherwise give its client password with ${passwordFlag}`;
+    : `the user "default" was refused; if it is off, name another with ${userFlag}; otherwise give its client password with ${user ? userPasswordFlag : passwordFlag}`;
 }
 
 export function permissionAdvice({ user }: Named, { rules }: Tool): string {

@@ -80,11 +80,7 @@ function run(
   args: readonly ByteString[],
 ): Reply | null {
   const { client } = context.connection;
-  if (
-    client.subscribed.size > 0 &&
-    client.protocol === 2 &&
-    !findServerCommand(name)?.isAllowedWhileSubscribed
-  )
+  if (client.isOnlyListening && !findServerCommand(name)?.isAllowedWhileSubscribed)
     return whileListening(name);
   if (client.transaction?.isRefused && !findServerCommand(name)?.isAllowedAfterRefusedMulti)
     return multiRefused;
@@ -209,8 +205,10 @@ function refuse(
   const reply = name === 'exec' ? discarded(refusal) : refusal;
   node.statistics.commands.refused(name, reply);
   if (client.transaction) client.transaction.abort();
-  else if (name === 'select') client.database = null;
-  else if (loginNameIn(request) !== null) client.isAuthenticated = false;
+  // Many libraries send SELECT 0 unasked. If that is refused, their commands still run where they should.
+  else if (name === 'select' && subcommand !== `${client.database}`) client.database = null;
+  // A listening client could neither log in again nor unsubscribe.
+  else if (loginNameIn(request) !== null && !client.isOnlyListening) client.isAuthenticated = false;
   if (name === 'watch') client.watch.isRefused = true;
   if (name === 'multi' && client.isAuthenticated) client.transaction ??= TransactionQueue.refused();
   if (name === 'exec') client.endTransaction();

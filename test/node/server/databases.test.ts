@@ -103,4 +103,6 @@ test('commands on keys fail after a refused SELECT, whatever the reason', async 
     await client.check(['select 2', '+OK'], ['set k 1', '+OK']);
   }
   await admin.check(['get k', null]);
+  const ann = await node.connect(t);
+  await ann.check(['auth ann pw', '+OK'], ['select 0', /^-NOPERM/], ['set k 0', '+OK']);
 });

@@ -74,6 +74,15 @@ for (const line of [
   });
 }
 
+test('a subscriber that may not send AUTH stays logged in when it does', async (t) => {
+  const client = await (await withPassword(t)).connect(t);
+  await client.ask('auth sesame');
+  await client.ask('subscribe news');
+  await client.check(['auth sesame', /^-ERR Can't execute 'auth'/]);
+  await client.ask('unsubscribe');
+  await client.check(['set a b', '+OK']);
+});
+
 test('an authenticated client is logged out when its next AUTH is refused with "too many wrong passwords"', async (t) => {
   const node = await withPassword(t);
   const client = await node.connect(t);

@@ -2,9 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { nodeId } from '../../../src/core/raft/index.js';
+import { isMember, nodeId } from '../../../src/core/raft/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { sha256 } from '../../../src/node/server/access/default-password.js';
+import { until } from '../../helpers/leto.js';
 import { startElected } from './test-cluster.js';
 import type { TestNode } from './test-node.js';
 
@@ -56,6 +57,25 @@ test('a follower logs in with the password while a member has no tokens, and say
   await (await logIn('old')).check(['incr n', otherPassword]);
   introduce(follower, other);
   await (await logIn('old')).check(['incr n', 2]);
+});
+
+test('a follower offers its token once the member without tokens has left', async (t) => {
+  const { leader, other, follower, logIn } = await setUp(t);
+  introduce(follower, other, null);
+  await (await logIn('old')).check(['incr n', 1]);
+  await (await logIn('old', leader)).check([`leave ${other.id}`, '+OK']);
+  await until(() => !isMember(follower.replica.raftState.configuration, other.id));
+  reload(leader, 'new');
+  await (await logIn('old')).check(['incr n', 2]);
+});
+
+test('a follower that logs in with its token is listed as the default user', async (t) => {
+  const { leader, logIn } = await setUp(t);
+  await (await logIn('old')).check(['incr n', 1]);
+  await (await logIn('old', leader)).check(
+    ['client list', / cmd=incr user=default /],
+    ['client kill user default', 1],
+  );
 });
 
 test('a follower falls back on the password if the leader does not know its token, and then on the token', async (t) => {

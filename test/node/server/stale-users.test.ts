@@ -64,6 +64,19 @@ test('a login with a password that the cluster had already replaced ends when th
   assert.equal(await late.closed(), '');
 });
 
+for (const line of ['monitor', 'subscribe news'])
+  test(`a failed AUTH does not save "${line}" of a login that came too late`, async (t) => {
+    const { cluster, follower, admin, logIn, catchUp } = await setUp(t);
+    cluster.isolate(follower.id);
+    await admin.ask('acl setuser ann resetpass >new');
+    follower.clock.advance(5);
+    const late = await logIn(follower);
+    late.send('hello 3', line, 'auth ann wrong');
+    while (!(await late.line()).startsWith('-WRONGPASS'));
+    await catchUp();
+    await late.closed();
+  });
+
 test('a client of a follower stays logged in when its password is replaced after its login', async (t) => {
   const { follower, admin, logIn, catchUp } = await setUp(t);
   const ann = await logIn(follower);

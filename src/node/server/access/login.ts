@@ -19,6 +19,8 @@ export const nodeUserName = ' node';
 /** How a client has logged in. */
 export interface Login {
   readonly name: ByteString;
+  /** What CLIENT LIST and CLIENT KILL use instead of `name`. Only a node's login has it. */
+  readonly shownName?: ByteString;
   /** Tells the client's ACL user apart from one later recreated under the same name; 0 for the default user. */
   readonly birth: number;
   /** Null if the client gave no password. */

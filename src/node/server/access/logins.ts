@@ -13,14 +13,6 @@ import { accepts, type Login, nodeUserName } from './login.js';
 import { PasswordGuesses } from './password-guesses.js';
 import type { PeerLogin } from './peer-login.js';
 
-const nodeLogin: Login = {
-  name: nodeUserName,
-  birth: 0,
-  passwordHash: null,
-  isAsConfigured: false,
-  at: 'inTime',
-};
-
 export class Logins {
   readonly guesses = new PasswordGuesses(() => performance.now());
   readonly #known: KnownUsers;
@@ -50,7 +42,7 @@ export class Logins {
 
   /** Checks the name and password of a user, or of another node. Returns null if they are wrong. */
   logIn(name: ByteString, password: ByteString): Login | null {
-    if (name === nodeUserName) return this.#peers.accepts(password) ? nodeLogin : null;
+    if (name === nodeUserName) return this.#peers.accepts(password) ? this.#nodeLogin : null;
     const login = this.#newLogin(name, sha256(password));
     return this.isValid(login) ? login : null;
   }
@@ -59,6 +51,13 @@ export class Logins {
   isValid(login: Login): boolean {
     const user = this.userOf(login.name);
     return user !== undefined && accepts(user, login);
+  }
+
+  /** `(superuser)` is Redis's name for unrestricted clients. Without ACL users, every client is `default`. */
+  get #nodeLogin(): Login {
+    const shownName = this.#known.hasUsers ? '(superuser)' : defaultUserName;
+    const credentials = { name: nodeUserName, birth: 0, passwordHash: null, isAsConfigured: false };
+    return { ...credentials, shownName, at: 'inTime' };
   }
 
   #newLogin(name: ByteString, passwordHash: string | null): Login {

@@ -64,7 +64,9 @@ export class OpenConnections {
       const user = ownUser(stored, login);
       return user !== undefined && !denialIn(this.#commands, user, ['monitor']);
     };
-    const at = client.isAuthenticated ? review(change, login.name, login.at, keepsLogin) : login.at;
+    // A failed AUTH logs a client out, but does not end the pushes that it got with its last login.
+    const isInUse = client.isAuthenticated || monitorSince !== null || client.subscribed.size > 0;
+    const at = isInUse ? review(change, login.name, login.at, keepsLogin) : login.at;
     const since = monitorSince && review(change, login.name, monitorSince, mayMonitor);
     if (at === 'tooLate' || since === 'tooLate') return false;
     if (at !== login.at) client.login = { ...login, at };

@@ -8,7 +8,7 @@
 
 import { randomBytes } from 'node:crypto';
 import type { ByteString } from '../../../core/base/index.js';
-import { isMember, type NodeId } from '../../../core/raft/index.js';
+import { type Configuration, isMember, type NodeId } from '../../../core/raft/index.js';
 import type { Replica } from '../../../core/replica/index.js';
 import { type Passwords, readingsOf, sha256 } from './default-password.js';
 import { claimsOf } from './forwarded-client.js';
@@ -17,6 +17,15 @@ import { isSame, type Login, nodeUserName } from './login.js';
 
 /** An AUTH command, or null if none is needed. */
 type LoginWords = readonly ByteString[] | null;
+
+/** The AUTH commands to try in turn, and what they were built from. */
+interface Offers {
+  readonly secret: ByteString;
+  readonly password: string | null;
+  readonly configuration: Configuration;
+  readonly all: readonly LoginWords[];
+  at: number;
+}
 
 export function newSecret(): ByteString {
   return randomBytes(32).toString('hex');
@@ -27,9 +36,8 @@ export class PeerLogin {
   readonly tokenHash = sha256(this.#token);
   /** The hash that each peer has announced. Null for a release that has no tokens. */
   readonly #peerHashes = new Map<NodeId, string | null>();
-  /** The AUTH commands to try in turn, and what they were built from. Null when they must be built again. */
-  #offers: { secret: ByteString; password: string | null; all: LoginWords[]; at: number } | null =
-    null;
+  /** Null when they must be built again. */
+  #offers: Offers | null = null;
   readonly #known: KnownUsers;
   readonly #configured: Passwords;
   readonly #replica: Replica;
@@ -64,8 +72,13 @@ export class PeerLogin {
   words(): LoginWords {
     const { secret } = this.#known.users;
     const { password } = this.#configured;
-    if (secret !== this.#offers?.secret || password !== this.#offers.password)
-      this.#offers = { secret, password, all: this.#allWords(secret), at: 0 };
+    const { configuration } = this.#replica.raftState;
+    const old = this.#offers;
+    const isCurrent =
+      old?.secret === secret && old.password === password && old.configuration === configuration;
+    this.#offers = isCurrent
+      ? old
+      : { secret, password, configuration, all: this.#allWords(secret), at: 0 };
     return this.#offers.all[this.#offers.at] ?? null;
   }
 

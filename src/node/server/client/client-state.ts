@@ -11,7 +11,7 @@ import type { RawRequest } from '../../resp/index.js';
 import type { ForwardedClient } from '../access/forwarded-client.js';
 import type { Caller } from '../access/gate.js';
 import type { Admission } from '../access/known-users.js';
-import { type Login, nodeUserName } from '../access/login.js';
+import type { Login } from '../access/login.js';
 import type { NodeClient, Protocol } from '../node-request.js';
 import { SubscribedNames } from '../pubsub/subscriptions.js';
 import { type TransactionQueue, Watch } from './transaction-queue.js';
@@ -110,9 +110,14 @@ export class ClientState implements NodeClient, Caller {
     return this.followerMode === 'proxy';
   }
 
-  /** The user name to show in replies. A peer node appears as `(superuser)`, Redis's name for unrestricted clients. */
+  /** True for a subscriber that speaks RESP2, in which most commands are not allowed. */
+  get isOnlyListening(): boolean {
+    return this.subscribed.size > 0 && this.protocol === 2;
+  }
+
+  /** The user name to show in replies. */
   get shownUserName(): ByteString {
-    return this.login.name === nodeUserName ? '(superuser)' : this.login.name;
+    return this.login.shownName ?? this.login.name;
   }
 
   /** True when this client is really another node, which is forwarding the commands of one of its own clients. */

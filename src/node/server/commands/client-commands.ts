@@ -77,7 +77,7 @@ function filterOf(word: string, value: ByteString, { access }: NodeContext): Fil
       return ({ socket }) => value === `${socket.localAddress}:${socket.localPort}`;
     case 'user':
       if (!access.logins.userOf(value)) return errorReply(`ERR No such user '${value}'`);
-      return ({ client }) => client.isAuthenticated && client.login.name === value;
+      return ({ client }) => client.isAuthenticated && client.shownUserName === value;
     case 'type':
       return typeFilter(value);
     default:

@@ -191,8 +191,7 @@ function databaseFor({ followerMode }: ClientState, text = ''): number | Reply {
 function runPing({ connection }: CommandContext, args: Args): Reply {
   const [message] = args;
   if (args.length > 1) return wrongArity('ping');
-  const { subscribed, protocol } = connection.client;
-  if (subscribed.size > 0 && protocol === 2) {
+  if (connection.client.isOnlyListening) {
     return arrayReply([bulkReply('pong'), bulkReply(message ?? '')]);
   }
   return message === undefined ? pong : bulkReply(message);
