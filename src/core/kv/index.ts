@@ -35,7 +35,7 @@ export {
   type JudgedCommand,
   mayUseChannel,
 } from './commands/users/permissions.js';
-export { changesUsers, onBehalfOf } from './commands/users/user-commands.js';
+export { changesUsers, onBehalfOf, scriptOwnerOf } from './commands/users/user-commands.js';
 export { argsAfterWait, mayWait } from './commands/waiting.js';
 export { isScript, mayMultiply, outOfMemoryText } from './costs/growth.js';
 export {

@@ -79,6 +79,12 @@ export interface RuleSet {
    * @internal
    */
   readonly hasRedisCategories: boolean;
+  /**
+   * Whether the entry of a restricted user's script has that user's creation number, and not only the name. If not, the
+   * script runs as whoever has the name when the entry is applied.
+   * @internal
+   */
+  readonly hasScriptOwners: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -100,6 +106,7 @@ export const firstRuleSet: RuleSet = {
   hasSessionOwners: false,
   readsNumbersAsC: false,
   hasRedisCategories: false,
+  hasScriptOwners: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -136,6 +143,7 @@ export const latestRuleSet: RuleSet = {
   number: 6,
   readsNumbersAsC: true,
   hasRedisCategories: true,
+  hasScriptOwners: true,
 };
 
 export const allRuleSets: readonly RuleSet[] = [

@@ -65,7 +65,7 @@ export class CommandRouter implements Router {
       if (ofPart.type === 'refuse') return ofPart.reply;
     }
     // The user may have been unrestricted when the command arrived.
-    if (command) waiting.command = withScriptsAs(verdict.user, command);
+    if (command) waiting.command = withScriptsAs(verdict.user, command, this.#node.replica);
     return null;
   }
 

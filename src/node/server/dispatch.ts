@@ -109,7 +109,7 @@ function submitCommand(
   const command = { spec, args, database };
   if (client.transaction)
     connection.answer(client.transaction.add({ command }, args) ?? queuedReply);
-  else submitAlone(context, command, withScriptsAs(verdict.user, command));
+  else submitAlone(context, command, withScriptsAs(verdict.user, command, node.replica));
   return null;
 }
 

@@ -205,6 +205,7 @@ test('a command is allowed only if one selector permits it with all its keys and
       'sort b get r*': 'key *',
     },
     '+sort %R~*': { 'sort a by w*': null },
+    '+sort ~a %W~*': { 'sort a by w*': 'key *', 'sort a get w*': 'key *' },
     '+@all ~* &n*': {
       'publish news a': null,
       'publish a news': 'channel a',

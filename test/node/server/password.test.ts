@@ -63,6 +63,8 @@ for (const line of [
   'auth bob sesame',
   'auth default sesame x',
   'hello 3 auth bob x',
+  'hello 3 setname a auth bob x',
+  'hello 3 auth default sesame auth bob x',
 ]) {
   test(`a failed attempt to log in again ("${line}") logs out an authenticated client`, async (t) => {
     const client = await (await withPassword(t)).connect(t);

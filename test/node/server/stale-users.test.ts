@@ -189,6 +189,31 @@ test("a follower without a password does not carry its anonymous clients past th
   await anonymous.check(['auth ann old', '+OK'], ['set a 1', '+OK']);
 });
 
+test('a script does not run as a new user of the same name whose creation is before it in the log', async (t) => {
+  const { cluster, leader, admin, logIn, catchUp } = await setUp(t);
+  await admin.ask('acl setuser ann resetkeys ~ann:*');
+  const [ann, other] = [await logIn(leader), await leader.connect(t)];
+  const lastIndex = () => leader.replica.raftState.log.lastIndex;
+  cluster.shouldDrop = () => true;
+  for (const [client, line] of [
+    [admin, 'acl deluser ann'],
+    [other, 'acl setuser ann on >new ~* +@all'],
+    [ann, "eval return(redis.call('set','secret','x')) 0"],
+  ] as const) {
+    const before = lastIndex();
+    client.send(line);
+    await until(() => lastIndex() > before);
+  }
+  await catchUp();
+  await until(() => {
+    for (const node of cluster.nodes) node.clock.advance(25);
+    return leader.replica.raftState.lastApplied === lastIndex();
+  });
+  assert.match(await ann.closed(), /NOPERM the user .* does not exist/);
+  assert.equal(await admin.value(), 1);
+  await admin.check(['get secret', null]);
+});
+
 test('EXEC refuses a queued PUBLISH whose permission was revoked', async (t) => {
   const { leader, admin, logIn } = await setUp(t);
   const ann = await logIn(leader);
@@ -214,6 +239,7 @@ async function restartWithUsers(t: TestContext) {
     'default +get -set',
     'bob on >old ~* +@all',
     'bob resetpass >new',
+    'eve on >pw ~* +@all',
   ])
     await admin.check([`acl setuser ${rules}`, '+OK']);
   await before.stop();
@@ -234,6 +260,7 @@ test('a restarted node without a leader allows only what all rules in its log al
     ["eval_ro redis.pcall('get','a') 0", /^-LOADING/],
     ['auth bob old', /^-WRONGPASS/],
     ['auth bob new', /^-LOADING/],
+    ['auth eve pw', /^-LOADING/],
   );
   const http = await HttpNode.start(t, node);
   const waits = t.mock.method(ConfirmationWait.prototype, 'add').mock;
@@ -249,6 +276,7 @@ test('a restarted node without a leader allows only what all rules in its log al
 test('a login at a restarted node waits until the node has confirmed its users, whether the password is right or wrong', async (t) => {
   for (const [line, reply] of [
     ['hello 2 auth bob new', /^server,redis/],
+    ['hello 2 setname auth auth bob old', /^-WRONGPASS/],
     ['auth bob old', /^-WRONGPASS/],
   ] as const)
     await t.test(line, async (t) => {

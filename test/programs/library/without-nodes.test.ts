@@ -107,7 +107,7 @@ test('a quorum is more than half of the voters, which run, follow the leader and
     oneDead(nodeView('n2', { state: 'paused' })),
     oneDead(reporting('n2', { leader: null })),
     oneDead(reporting('n1', { voters: [n1, n3], learners: [n2] })),
-    oneDead(reporting('n1', { commitIndex: 4 })),
+    oneDead(reporting('n1', { lastApplied: 4 })),
     { ...oneDead(), links: [cutLink(n2, n1)] },
     { ...oneDead(), speed: 0 },
   ])

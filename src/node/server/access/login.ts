@@ -63,8 +63,15 @@ export function acceptsAsConfigured(stored: UserVersion, { isAsConfigured }: Cre
 export function loginNameIn([word = '', ...args]: RawRequest): ByteString | null {
   const name = word.toLowerCase();
   if (name === 'auth') return args.length > 1 ? (args[0] ?? '') : defaultUserName;
-  const at = name === 'hello' ? args.findIndex((arg) => arg.toLowerCase() === 'auth') : -1;
-  return at < 0 ? null : (args[at + 1] ?? '');
+  if (name !== 'hello') return null;
+  // The last AUTH counts, and the word after SETNAME is no option.
+  let user: ByteString | null = null;
+  for (let at = 0; at < args.length; at++) {
+    const option = args[at]?.toLowerCase();
+    if (option === 'auth') user = args[at + 1] ?? '';
+    at += option === 'auth' ? 2 : Number(option === 'setname');
+  }
+  return user;
 }
 
 export function isSame(a: string, b: string): boolean {

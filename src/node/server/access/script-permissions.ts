@@ -1,31 +1,37 @@
 /** Applies a user's permissions to scripts, whose commands are known only while they run. */
 
+import type { ByteString } from '../../../core/base/index.js';
 import {
   type Command,
   type CommandSpec,
   findCommand,
   onBehalfOf,
+  scriptOwnerOf,
   transactionWords,
   type User,
 } from '../../../core/kv/index.js';
+import type { Replica } from '../../../core/replica/index.js';
 import { type Caller, unconfirmed } from './gate.js';
 import type { KnownUsers } from './known-users.js';
 import { nodeUserName, ownUser } from './login.js';
 
 /** Wraps a script, or each script of a transaction, to run as the user that the gate has named, if any. */
-export function withScriptsAs(user: User | null, command: Command): Command {
-  if (!user) return command;
+export function withScriptsAs(user: User | null, command: Command, replica: Replica): Command {
+  return user ? withOwner(scriptOwnerOf(user, replica.machine.keyspace.rules), command) : command;
+}
+
+function withOwner(owner: ByteString, command: Command): Command {
   const { spec, args } = command;
   if (!spec.internalTo)
-    return spec.runsScript?.(args) ? onBehalfOf(user, command, findCommand) : command;
+    return spec.runsScript?.(args) ? onBehalfOf(owner, command, findCommand) : command;
   // A client may have wrapped the script itself, under another user's name.
-  if (spec.runsScript) return { ...command, args: [user.name, ...args.slice(1)] };
+  if (spec.runsScript) return { ...command, args: [owner, ...args.slice(1)] };
   const parts = transactionWords(spec.name, args);
   if (!parts?.some(([name = '']) => findCommand(name)?.runsScript)) return command;
   const watchedWords = parts.reduce((left, words) => left - 1 - words.length, args.length);
   const wrapped = parts.flatMap(([name = '', ...rest]) => {
     const inner = findCommand(name);
-    const part = inner?.runsScript && withScriptsAs(user, { spec: inner, args: rest });
+    const part = inner?.runsScript && withOwner(owner, { spec: inner, args: rest });
     const words = part ? [part.spec.name, ...part.args] : [name, ...rest];
     return [`${words.length}`, ...words];
   });

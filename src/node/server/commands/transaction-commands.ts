@@ -51,7 +51,7 @@ function runExec({ node, connection, submit, session }: CommandContext): Reply |
     transaction.prepare((command) => {
       const verdict = gate.judge(connection.client, [command.spec.name, ...command.args]);
       if (verdict.type === 'refuse') return reportRefusalAtExec(log, connection, verdict);
-      return withScriptsAs(verdict.user, command);
+      return withScriptsAs(verdict.user, command, node.replica);
     });
   if (transaction.commands.length + watch.keys.length === 0) return transaction.answer([]);
   const exec = new PendingExec(transaction, watch.keys, connection, session);

@@ -18,6 +18,8 @@ import {
   hasRightArity,
   mayGrowMemory,
 } from '../../command-spec/command.js';
+import type { RuleSet } from '../../rule-sets.js';
+import { defaultUserName } from '../../store/default-user.js';
 import type { Store } from '../../store/store.js';
 import { countWords, ruleCountsOf, type User } from '../../store/user.js';
 
@@ -93,10 +95,29 @@ export function changedUserNames({ spec, args }: Command): readonly ByteString[]
 /** The internal wrapper commands that run a script with an ACL user's permissions. */
 const behalfNames = { write: 'for_user', read: 'for_user_ro' } as const;
 
-/** Wraps `command` in an internal command that runs it with the ACL permissions of `user`. */
-export function onBehalfOf(user: User, { spec, args, ...where }: Command, find: FindCommand) {
+/**
+ * Returns the word by which a wrapper names its user, such as `ann 3`. The creation number keeps the script from running as
+ * another user of that name, if entries before it delete the user and create it again.
+ */
+export function scriptOwnerOf({ name, birth }: User, rules: RuleSet): ByteString {
+  return rules.hasScriptOwners && name !== defaultUserName ? `${name} ${birth}` : name;
+}
+
+function findScriptOwner({ users, rules }: Store['owner'], owner: ByteString): User | undefined {
+  const [, name, birth] = (rules.hasScriptOwners && /^(.*) (\d+)$/s.exec(owner)) || [];
+  if (name === undefined) return users.get(owner);
+  const user = users.get(name);
+  return user?.birth === Number(birth) ? user : undefined;
+}
+
+/** Wraps `command` in an internal command that runs it with the ACL permissions of `owner`, a word from `scriptOwnerOf`. */
+export function onBehalfOf(
+  owner: ByteString,
+  { spec, args, ...where }: Command,
+  find: FindCommand,
+) {
   const outer = find(behalfNames[spec.kind]) as CommandSpec;
-  return { ...where, spec: outer, args: [user.name, spec.name, ...args] };
+  return { ...where, spec: outer, args: [owner, spec.name, ...args] };
 }
 
 /** Builds the wrapper commands that run a script as a given user. `find` looks up the commands they may wrap. */
@@ -137,12 +158,12 @@ export function behalfCommands(find: FindCommand): readonly CommandSpec[] {
 
 function runOnBehalf(
   store: Store,
-  name: ByteString,
+  owner: ByteString,
   command: Command | null,
   nowMs: number,
 ): Reply {
   const { users } = store.owner;
-  const user = users.get(name);
+  const user = findScriptOwner(store.owner, owner);
   if (!command) return malformed;
   if (!user && !users.readers) return noSuchUser;
   users.actor = user ?? null;
