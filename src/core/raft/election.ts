@@ -6,6 +6,7 @@
 
 import { isVoter, peersOf } from './configuration.js';
 import { leaderHeardAtMs, majorityContactMs } from './extensions/contact.js';
+import { keepTermVotes, mustUsePreVote } from './extensions/late-votes.js';
 import { endLongTurn } from './extensions/long-turn.js';
 import { startRound } from './extensions/read-index.js';
 import { isVoteDelayed } from './extensions/slow-disk.js';
@@ -41,8 +42,7 @@ export function handleElectionTimeout(state: RaftState, reason: CampaignReason):
     return;
   }
   if (state.role === 'candidate') emitElectionFailed(state);
-  // Without PreVote, terms would pass faster than a slow disk can vote in them.
-  if (state.options.preVote || state.expectsLateVotes) becomePreCandidate(state, reason);
+  if (state.options.preVote || mustUsePreVote(state)) becomePreCandidate(state, reason);
   else becomeCandidate(state, reason);
 }
 
@@ -102,7 +102,7 @@ function becomeCandidate(state: RaftState, reason: CampaignReason): void {
   enterTerm(state, successor(state.currentTerm));
   state.role = 'candidate';
   state.votedFor = state.id;
-  state.termVotes = new Map([[state.id, true]]);
+  keepTermVotes(state);
   startCampaign(state);
   const { id: from, currentTerm: term } = state;
   state.events.push({ type: 'becameCandidate', term, reason });
@@ -135,11 +135,11 @@ function lastLogIndexAndTerm({
  * Becomes leader, appends a no-op (6.4), and sends heartbeats immediately to prevent new elections (3.4). Until the no-op
  * is committed, commitIndex may lie below entries that earlier leaders committed, so a read could miss a write.
  */
-function becomeLeader(state: RaftState, votes = state.votes): void {
+function becomeLeader(state: RaftState): void {
   const { log, nowMs, configuration } = state;
   const peers = peersOf(configuration, state.id);
   const uncommitted = log.slice(successor(state.commitIndex), log.lastIndex, Infinity);
-  const reason = { type: 'majority', ...tallyOf({ configuration, votes }) } as const;
+  const reason = { type: 'majority', ...tallyOf(state) } as const;
   state.role = 'leader';
   setLeader(state, state.id);
   state.votes.clear();
@@ -293,7 +293,7 @@ export function protectLiveLeader(state: RaftState, message: Message): boolean {
 /**
  * True when a higher-term message may depose a live leader: a RequestVote from a leadership transfer (3.10), or a
  * follower's message to this leader, because that follower could not rejoin otherwise. Late vote replies do not
- * qualify, nor does the LongTurn that follows one: a follower that adopted their term would depose its leader.
+ * qualify, nor does a LongTurn, which may be a warning of late votes: a follower that adopted their term would depose its leader.
  */
 function mayEndLiveTerm({ leadership }: RaftState, message: Message): boolean {
   if (message.type === 'RequestVote') return message.isTransfer;
@@ -310,26 +310,11 @@ export function handlePreVoteReply(state: RaftState, message: PreVoteReply): voi
 
 export function handleRequestVoteReply(state: RaftState, message: RequestVoteReply): void {
   // A vote from an earlier term must not count: in this term, its sender may have voted for another candidate.
-  if (message.term !== state.currentTerm) return;
+  if (state.role !== 'candidate' || message.term !== state.currentTerm) return;
   // A vote is never taken back. A refusal that follows it is a late reply to an earlier request, and counting it could
   // end a campaign that has been won.
-  if (state.termVotes?.get(message.from) && !message.voteGranted) return;
-  state.termVotes?.set(message.from, message.voteGranted);
-  if (state.role === 'candidate') {
-    state.votes.set(message.from, message.voteGranted);
-    maybeFinishCampaign(state);
-  } else if (state.expectsLateVotes) countLateVotes(state);
-}
-
-/**
- * Lets a campaign that has timed out still win its term. This is as safe as a longer timeout would have been, as long as
- * only `termVotes` are counted. By now `votes` may hold PreVotes, which a node can grant to several candidates.
- */
-export function countLateVotes(state: RaftState): void {
-  const { termVotes, configuration } = state;
-  state.expectsLateVotes = state.leaderId === null;
-  if (!termVotes || !isHardStateDurable(state)) return;
-  if (countVotes(configuration.voters, termVotes) === 'won') becomeLeader(state, termVotes);
+  if (!state.votes.get(message.from)) state.votes.set(message.from, message.voteGranted);
+  maybeFinishCampaign(state);
 }
 
 /** Steps down when a leader had no contact with a majority for an election timeout (6.2). */

@@ -26,6 +26,7 @@ export {
   peerHealthProblem,
   readableUntilMs,
 } from './extensions/health.js';
+export { isLateVoteWarning } from './extensions/late-votes.js';
 export type { MembershipChange, MembershipRefusal } from './extensions/membership.js';
 export { votersAfter } from './extensions/membership.js';
 export { hasLease, leaseShare } from './extensions/read-index.js';

@@ -140,7 +140,7 @@ export interface TimeoutNow extends Envelope {
  */
 export interface LongTurn extends Envelope {
   readonly type: 'LongTurn';
-  /** The longest time for which the sender may be unresponsive, in ms. 0 means that a slow disk delayed its vote. */
+  /** The longest time for which the sender may be unresponsive, in ms. 0 is a warning of late votes (extensions/late-votes.ts). */
   readonly forMs: number;
 }
 

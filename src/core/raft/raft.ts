@@ -8,7 +8,6 @@ import { assert, type ByteString, unreachable } from '../base/index.js';
 import { createState } from './create-state.js';
 import {
   checkQuorum,
-  countLateVotes,
   handleElectionTimeout,
   handlePeerLost,
   handlePreVote,
@@ -22,6 +21,11 @@ import {
 } from './election.js';
 import { startDiskTest } from './extensions/disk-test.js';
 import { maybeAnnounceFirstCommit } from './extensions/first-commit.js';
+import {
+  handleLateVoteWarning,
+  isLateVoteWarning,
+  recordTermVote,
+} from './extensions/late-votes.js';
 import { handleLongTurn, maybeSendLongTurn } from './extensions/long-turn.js';
 import {
   type MembershipChange,
@@ -457,6 +461,7 @@ function dispatch(state: RaftState, message: Message): void {
       handleRequestVote(state, message);
       break;
     case 'RequestVoteReply':
+      recordTermVote(state, message);
       handleRequestVoteReply(state, message);
       break;
     case 'AppendEntries':
@@ -488,8 +493,10 @@ function dispatch(state: RaftState, message: Message): void {
       handlePingReply(state, message);
       break;
     case 'LongTurn':
-      if (message.forMs === 0) countLateVotes(state);
-      else handleLongTurn(state, message);
+      if (isLateVoteWarning(message)) {
+        handleLateVoteWarning(state);
+        maybeFinishCampaign(state);
+      } else handleLongTurn(state, message);
       break;
     default:
       unreachable(message);

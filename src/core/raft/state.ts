@@ -61,7 +61,7 @@ export interface RaftState {
   readonly votes: Map<NodeId, boolean>;
   /** The votes for this node in this term, kept after its campaign times out. Null without one, or once a node has won. */
   termVotes: Map<NodeId, boolean> | null;
-  /** True from when a slow disk has delayed some node's vote until a leader is known (slow-disk.ts). */
+  /** True from when a slow disk has delayed some node's vote until a leader is known (late-votes.ts). */
   expectsLateVotes: boolean;
   /** The RequestVote of the latest term that this node could not join, because its disk was busy with a vote. */
   missedRequest: Message | null;

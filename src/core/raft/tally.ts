@@ -8,10 +8,7 @@ import type { VoteTally } from './reasons.js';
 import type { RaftState } from './state.js';
 
 /** Counts the votes of this node's campaign, or the answers to its PreVote (3.4, 9.6). */
-export function tallyOf({
-  configuration: { voters },
-  votes,
-}: Pick<RaftState, 'configuration' | 'votes'>): VoteTally {
+export function tallyOf({ configuration: { voters }, votes }: RaftState): VoteTally {
   return {
     granted: voters.filter((voter) => votes.get(voter) === true),
     refused: voters.filter((voter) => votes.get(voter) === false),

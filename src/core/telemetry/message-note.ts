@@ -2,7 +2,12 @@
 
 import { unreachable } from '../base/index.js';
 import type { MessageFields, MessageNote } from '../control/index.js';
-import type { AppendEntriesReply, Message, Rejection } from '../raft/index.js';
+import {
+  type AppendEntriesReply,
+  isLateVoteWarning,
+  type Message,
+  type Rejection,
+} from '../raft/index.js';
 
 /** Terms are listed for at most this many entries of an AppendEntries. */
 const entryTermsMax = 8;
@@ -82,7 +87,7 @@ function detailsOf(message: Message): string {
     case 'TimeoutNow':
       return 'campaign at once';
     case 'LongTurn':
-      if (message.forMs === 0) return 'its votes are late, because its disk is slow';
+      if (isLateVoteWarning(message)) return 'its votes are late, because its disk is slow';
       return `silent for up to ${message.forMs} ms, since a command takes long`;
     case 'Ping':
       return `can ${message.to} write?`;

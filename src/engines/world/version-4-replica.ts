@@ -46,9 +46,11 @@ export class Version4Replica extends Version5Replica {
 
   /** Lets a late refusal replace the vote that the same node has granted since. */
   #takeVoteBack(message: Message): void {
-    const { currentTerm, termVotes } = this.state;
+    const { currentTerm, role, termVotes, votes } = this.state;
     const isRefusal = message.type === 'RequestVoteReply' && !message.voteGranted;
-    if (isRefusal && message.term === currentTerm) termVotes?.set(message.from, false);
+    if (!isRefusal || message.term !== currentTerm) return;
+    termVotes?.set(message.from, false);
+    if (role === 'candidate') votes.set(message.from, false);
   }
 }
 

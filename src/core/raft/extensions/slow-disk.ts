@@ -9,12 +9,13 @@
 
 import type { Message } from '../messages.js';
 import type { RaftOptions } from '../options.js';
-import { isHardStateDurable, send } from '../outbox.js';
+import { isHardStateDurable } from '../outbox.js';
 import { majority } from '../quorum.js';
 import { becomeFollower, startElectionTimer } from '../roles.js';
 import type { InflightWrite, Leadership, RaftState, Stall } from '../state.js';
 import type { NodeId } from '../types.js';
 import { expectedWriteMs, hungWriteMs, isDiskBlockingCommits } from './health.js';
+import { warnOfLateVotes } from './late-votes.js';
 import { pingVoters } from './ping.js';
 import { sendTimeoutNow, startTransfer } from './transfer.js';
 
@@ -51,7 +52,7 @@ export function admitMessage(state: RaftState, message: Message): Message | null
 
 /** Gives the election a full timeout once a delayed vote can leave, and tells the voters to expect late votes. */
 export function resumeElection(state: RaftState): void {
-  const { id: from, currentTerm: term, outbox, durable, options, prng } = state;
+  const { outbox, durable, options, prng } = state;
   if (state.leaderId !== null || !isHardStateDurable(state)) return;
   // A PreVote that was granted early in the write would end the term that the vote is about to decide.
   outbox.push(...outbox.splice(0).filter(({ message }) => message.type !== 'PreVoteReply'));
@@ -59,11 +60,7 @@ export function resumeElection(state: RaftState): void {
   const spreadMs = Math.min(durable.lastWaitedMs, hungWriteMs(options));
   const { electionTimeoutMsMin: min, electionTimeoutMsMax: max } = options;
   startElectionTimer(state, prng.between(min, max + spreadMs));
-  state.expectsLateVotes = true;
-  for (const to of state.configuration.voters) {
-    // Older releases can decode a LongTurn, and one of 0 ms asks nothing of them.
-    if (to !== from) send(state, { type: 'LongTurn', from, to, term, forMs: 0 });
-  }
+  warnOfLateVotes(state);
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Planted bugs in the handling of slow disks. */
 
-import type { Message } from '../../../../src/core/raft/index.js';
+import { isLateVoteWarning, type Message } from '../../../../src/core/raft/index.js';
 import type { Input } from '../../../../src/core/replica/index.js';
 import { HookedReplica, type Mutant, plant } from './mutant.js';
 
@@ -12,7 +12,7 @@ class IgnoresOwnDelayedVote extends HookedReplica {
 
 class HidesItsDelay extends HookedReplica {
   protected override sent(message: Message): Message[] {
-    return message.type === 'LongTurn' && message.forMs === 0 ? [] : [message];
+    return message.type === 'LongTurn' && isLateVoteWarning(message) ? [] : [message];
   }
 }
 
