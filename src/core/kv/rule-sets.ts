@@ -69,6 +69,12 @@ export interface RuleSet {
    */
   readonly hasSessionOwners: boolean;
   /**
+   * Whether a user's session id stands for that user's session whose id adds a zero byte and the user's creation number,
+   * if there is one. This is a bug, which logs of rule set 5 need in order to replay identically.
+   * @internal
+   */
+  readonly hasSessionAliases: boolean;
+  /**
    * Whether numbers may have the rarer spellings that Redis inherits from C's library, such as the stream ID `5-01`, the
    * cursor `+0` and the score `0x1.8p1`. If so, INCRBYFLOAT also has the exact range of a `long double`.
    * @internal
@@ -104,6 +110,7 @@ export const firstRuleSet: RuleSet = {
   followsStreamsOf72: false,
   keepsConfiguredPassword: false,
   hasSessionOwners: false,
+  hasSessionAliases: false,
   readsNumbersAsC: false,
   hasRedisCategories: false,
   hasScriptOwners: false,
@@ -136,11 +143,13 @@ const fifthRuleSet: RuleSet = {
   number: 5,
   keepsConfiguredPassword: true,
   hasSessionOwners: true,
+  hasSessionAliases: true,
 };
 
 export const latestRuleSet: RuleSet = {
   ...fifthRuleSet,
   number: 6,
+  hasSessionAliases: false,
   readsNumbersAsC: true,
   hasRedisCategories: true,
   hasScriptOwners: true,

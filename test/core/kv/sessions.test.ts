@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { arrayReply, bulkReply, valueBytesMax } from '../../../src/core/base/index.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { allRuleSets, StateMachine } from '../../../src/core/kv/index.js';
 import {
   keptReplyBytesMax,
   Sessions,
@@ -129,3 +129,17 @@ test('a client session does not cache a huge reply, so retrying the command retu
   const again = sessions.runOnce({ id: 's', serial: 1 }, 0, () => reply);
   assert.match(show(again), /too long to keep/);
 });
+
+for (const [ruleSet, reply] of [
+  [5, '(integer) 1'],
+  [6, '(integer) 2'],
+]) {
+  test(`under rule set ${ruleSet}, a user's session "me" is ${ruleSet === 5 ? 'an alias of' : 'separate from'} "me\\x003"`, () => {
+    const machine = new StateMachine();
+    machine.keyspace.rules = allRuleSets[ruleSet - 1];
+    const incr = (id) =>
+      show(run(machine, ['incr', 'n'], { logTimeMs: 0, session: { id, serial: 1, owner: 3 } }));
+    assert.equal(incr('me\x003'), '(integer) 1');
+    assert.equal(incr('me'), reply);
+  });
+}

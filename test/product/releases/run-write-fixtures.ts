@@ -84,7 +84,6 @@ const recipes: Record<string, Record<string, Recipe>> = {
     'entry-6': { features: basics, snapshot: 'never' },
     'snapshot-10': { features: allFeatures.filter((name) => name !== 'owners'), hasBackup: true },
   },
-  '35bb9e4': { 'snapshot-11': { features: [...untilUsers, 'owners'], hasBackup: true } },
   '36c600c': { 'snapshot-12': { features: [...untilUsers, 'owners'], hasBackup: true } },
 };
 

@@ -51,6 +51,8 @@ function versionInLine(text: string): number {
   return JSON.parse(text.slice(0, text.indexOf('\n'))).formatVersion;
 }
 
+const neverReleased = ['entry 8', 'snapshot 11'];
+
 /**
  * Returns every storage format version that this build reads, as in `snapshot 4`. The latest versions of entries and
  * snapshots are found by trying each number, so that a new one cannot be forgotten here.
@@ -67,9 +69,9 @@ export function knownVersions(): string[] {
       new StateMachineRestorer().take(`${encodeNumber(`${version}`.length)}${version}`),
     ),
   };
-  return Object.entries(latest).flatMap(([format, count]) =>
-    Array.from({ length: count }, (_, at) => `${format} ${at + 1}`),
-  );
+  return Object.entries(latest)
+    .flatMap(([format, count]) => Array.from({ length: count }, (_, at) => `${format} ${at + 1}`))
+    .filter((version) => !neverReleased.includes(version));
 }
 
 /**

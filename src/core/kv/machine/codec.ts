@@ -11,7 +11,7 @@ import { EntryReader } from '../encoding/entry-reader.js';
 import { newerVersion } from '../encoding/newer-version.js';
 import { PiecesReader } from '../encoding/pieces-reader.js';
 import { decodePart } from './command-parts.js';
-import { type SessionSerial, separateSessionId, sessionIdBytesMax } from './sessions.js';
+import { type SessionSerial, sessionIdBytesMax } from './sessions.js';
 
 /** The metadata that a leader adds to a command when it appends the command's entry. */
 export interface CommandMetadata {
@@ -51,9 +51,6 @@ const ruleSetVersion = '\u0006';
  * encoded command with its own version byte. Written from version 2 of the limits and costs on (rule-sets.ts).
  */
 const memoryVersion = '\u0007';
-
-/** Like `sessionOwnerVersion`, but no longer written: see `separateSessionId`. */
-const separateSessionVersion = '\u0008';
 
 /**
  * The version byte of a command whose session belongs to a user other than the default one. It is followed by that user's
@@ -266,14 +263,12 @@ function specOf(name: ByteString): CommandSpec {
 }
 
 function readHeader(version: number, reader: CommandReader): Header {
-  const isSeparate = version === separateSessionVersion.charCodeAt(0);
-  if (!isSeparate && version !== sessionOwnerVersion.charCodeAt(0))
-    return readMemoryHeader(version, reader);
+  if (version !== sessionOwnerVersion.charCodeAt(0)) return readMemoryHeader(version, reader);
   const owner = reader.takeNumber();
   const header = readMemoryHeader(reader.takeNumber(), reader);
   if (header.session === null) return header;
   const { id, serial } = header.session;
-  header.session = { id: isSeparate ? separateSessionId(id, owner) : id, serial, owner };
+  header.session = { id, serial, owner };
   return header;
 }
 

@@ -96,8 +96,7 @@ export class Sessions {
    * ran the command gets the cached reply.
    */
   runOnce(session: SessionSerial, logTimeMs: number, run: () => Reply, hasOwners = false): Reply {
-    const { serial, owner = 0 } = session;
-    const id = owner === 0 ? session.id : this.#storedId(session.id, owner);
+    const { id, serial, owner = 0 } = session;
     const known = this.#sessions.get(id);
     if (known && serial <= known.serial) {
       this.recordUse({ ...known, lastUsedMs: logTimeMs });
@@ -117,9 +116,12 @@ export class Sessions {
     return reply;
   }
 
-  #storedId(id: ByteString, owner: number): ByteString {
-    const separate = separateSessionId(id, owner);
-    return this.#sessions.get(separate)?.owner === owner ? separate : id;
+  /** @internal Returns the session that the rule `hasSessionAliases` puts in the place of `session`. */
+  resolveAlias(session: SessionSerial): SessionSerial {
+    const { id, owner = 0 } = session;
+    if (owner === 0) return session;
+    const alias = `${id}\0${owner}`.slice(-sessionIdBytesMax);
+    return this.#sessions.get(alias)?.owner === owner ? { ...session, id: alias } : session;
   }
 
   /** Stores a session as the most recently used one, and forgets the oldest beyond `countMax`. */
@@ -134,14 +136,6 @@ export class Sessions {
     assert(value !== undefined, 'there is no session to forget');
     this.#sessions.delete(value);
   }
-}
-
-/**
- * In entry version 8 and snapshot version 11, which no release writes, two users may have sessions with the same id.
- * Returns the id that keeps such a session apart.
- */
-export function separateSessionId(id: ByteString, owner = 0): ByteString {
-  return owner === 0 ? id : `${id}\0${owner}`.slice(-sessionIdBytesMax);
 }
 
 /** Returns the reply to cache in a session. Truncates a long status or error, and replaces other oversized replies. */

@@ -31,13 +31,7 @@ import { Stream } from '../values/stream.js';
 import { CommandParts } from './command-parts.js';
 import { readGroup } from './key-groups.js';
 import { restoreUsers } from './saved-users.js';
-import {
-  replyToKeep,
-  Sessions,
-  separateSessionId,
-  sessionIdBytesMax,
-  sessionsMax,
-} from './sessions.js';
+import { replyToKeep, Sessions, sessionIdBytesMax, sessionsMax } from './sessions.js';
 import { StateMachine } from './state-machine.js';
 import {
   snapshotFormatVersion,
@@ -48,7 +42,6 @@ import {
   snapshotFormatVersionWithRuleSet,
   snapshotFormatVersionWithScripts,
   snapshotFormatVersionWithShards,
-  snapshotFormatVersionWithSharedIds,
   snapshotFormatVersionWithTypes,
   snapshotFormatVersionWithUsers,
 } from './state-machine-snapshot.js';
@@ -96,8 +89,11 @@ function* restoreMachine(
 ): Restoration<StateMachine> {
   const version = parseDigits(yield);
   checkSnapshot(version >= snapshotFormatVersion, 'it has no format version');
-  if (version > snapshotFormatVersionWithSharedIds)
+  if (version > snapshotFormatVersionWithOwners)
     throw newerVersion(`the snapshot of the keys has format version ${version}`);
+  const isKnown =
+    version <= snapshotFormatVersionWithRuleSet || version === snapshotFormatVersionWithOwners;
+  checkSnapshot(isKnown, `no release writes its format version, ${version}`);
   const rules = yield* restoreRuleSet(version, ruleSets);
   const logTimeMs = parseDigits(yield);
   const hasTypes = version >= snapshotFormatVersionWithTypes;
@@ -195,10 +191,8 @@ function* restoreSessions(
     checkSnapshot(reply !== null, 'the reply of a session is invalid');
     const ownerText = version >= snapshotFormatVersionWithOwners ? yield : '';
     const owned = ownerText === '' ? {} : { owner: parseDigits(ownerText) };
-    const storedId =
-      version === snapshotFormatVersionWithOwners ? separateSessionId(id, owned.owner) : id;
-    checkSnapshot(!sessions.has(storedId), 'a session id is repeated');
-    sessions.recordUse({ id: storedId, serial, reply: replyToKeep(reply), lastUsedMs, ...owned });
+    checkSnapshot(!sessions.has(id), 'a session id is repeated');
+    sessions.recordUse({ id, serial, reply: replyToKeep(reply), lastUsedMs, ...owned });
   }
   return sessions;
 }

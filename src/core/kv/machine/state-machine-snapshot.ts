@@ -81,13 +81,10 @@ export const snapshotFormatVersionWithGroups = 9;
 export const snapshotFormatVersionWithRuleSet = 10;
 
 /**
- * This format is no longer written. Each user has one more flag (`userItems`), and each session ends with its
- * owner, which is empty if it has none.
+ * The snapshot format from rule set 5 on. Each user has one more flag (`userItems`), and each session ends with its
+ * owner, which is empty if it has none. No release has a version 11.
  */
-export const snapshotFormatVersionWithOwners = 11;
-
-/** The snapshot format from rule set 5 on. Session ids are unique across users, and a user's added flag may be empty. */
-export const snapshotFormatVersionWithSharedIds = 12;
+export const snapshotFormatVersionWithOwners = 12;
 
 /** The most strings joined into one slice of a snapshot. A byte limit alone would let tiny strings take too long. */
 const slicePiecesMax = 32_768;
@@ -173,7 +170,7 @@ function versionFor(
   hasShards: boolean,
   hasDatabases: boolean,
 ): number {
-  if (rules.hasSessionOwners) return snapshotFormatVersionWithSharedIds;
+  if (rules.hasSessionOwners) return snapshotFormatVersionWithOwners;
   if (rules.number > firstRuleSet.number || !users.all().every(fitsLine))
     return snapshotFormatVersionWithRuleSet;
   if (hasShards) return snapshotFormatVersionWithGroups;

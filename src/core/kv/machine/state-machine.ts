@@ -181,12 +181,9 @@ export class StateMachine {
     if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;
     if (session === null) return this.runWithin(usedBytesMax, command);
     const run = () => this.runWithin(usedBytesMax, command);
-    return this.sessions.runOnce(
-      session,
-      this.logTimeMs,
-      run,
-      this.keyspace.rules.hasSessionOwners,
-    );
+    const { hasSessionAliases, hasSessionOwners } = this.keyspace.rules;
+    const stored = hasSessionAliases ? this.sessions.resolveAlias(session) : session;
+    return this.sessions.runOnce(stored, this.logTimeMs, run, hasSessionOwners);
   }
 
   /**
