@@ -27,7 +27,9 @@ class Node {
 
   constructor(id, prngSeed) {
     this.disk = newMemoryDisk({ voters: ids, learners: [] });
-    this.raft = new Raft({ ...defaultRaftOptions, id, prngSeed }, this.disk.load(), 0);
+    // Pings let a leader whose disk hangs step down. With a real disk, report slow writes with `raft.diskWaited`.
+    const options = { ...defaultRaftOptions, id, prngSeed, sendsPings: true };
+    this.raft = new Raft(options, this.disk.load(), 0);
   }
 
   /** Returns the messages to send. */

@@ -155,7 +155,7 @@ export interface PingReply extends Envelope {
   readonly voter: NodeId;
 }
 
-/** The messages that only leto-cluster's own nodes send. In the published declarations, this interface is empty. */
+/** The messages of the option `sendsPings`. In the published declarations this is empty, so that older programs compile. */
 interface InternalMessages {
   /** @internal */
   readonly pings: Ping | PingReply;
