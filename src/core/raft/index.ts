@@ -66,6 +66,7 @@ export type {
   VoteTally,
 } from './reasons.js';
 export { appendToOwnLog } from './replication.js';
+export { resetElectionTimer } from './roles.js';
 export type { ChunkRequest, Leadership, RaftState, ReadResult } from './state.js';
 export { tallyOf } from './tally.js';
 export {

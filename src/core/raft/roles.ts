@@ -5,6 +5,7 @@
  */
 
 import { assert } from '../base/index.js';
+import { keepsElectionTimer } from './extensions/late-votes.js';
 import type { FollowerReason } from './reasons.js';
 import type { RaftState } from './state.js';
 import { emitElectionFailed } from './tally.js';
@@ -37,7 +38,7 @@ export function becomeFollower(
   if (before.role === 'leader') stepDown(state, reason);
   if (before.role === 'candidate' && reason.type !== 'leaderHeard') emitElectionFailed(state);
   if (term !== state.currentTerm) enterTerm(state, term);
-  if (before.role !== 'follower') resetElectionTimer(state);
+  if (before.role !== 'follower' && !keepsElectionTimer(state, reason)) resetElectionTimer(state);
   state.role = 'follower';
   setLeader(state, leaderId);
   state.following =

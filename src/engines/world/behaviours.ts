@@ -12,6 +12,7 @@ import { version4Policy, version5Policy } from './earlier-request-policies.js';
 import { Version1Replica } from './version-1-replica.js';
 import { longestLogTarget, Version4Replica } from './version-4-replica.js';
 import { Version5Replica } from './version-5-replica.js';
+import { Version6Replica } from './version-6-replica.js';
 
 export interface Behaviour {
   readonly replicaClass: typeof Replica;
@@ -39,7 +40,11 @@ const version7: Behaviour = {
   checksChanges: true,
   passesStoppedTime: true,
 };
-const version6: Behaviour = { ...version7, ruleSets: allRuleSets.slice(0, 5) };
+const version6: Behaviour = {
+  ...version7,
+  replicaClass: Version6Replica,
+  ruleSets: allRuleSets.slice(0, 5),
+};
 const version5: Behaviour = {
   ...version6,
   replicaClass: Version5Replica,

@@ -11,12 +11,12 @@ import {
   isDiskBlockingCommits,
   type Leadership,
   majority,
-  type RaftState,
   startTransfer,
 } from '../../core/raft/index.js';
-import { type Input, Replica } from '../../core/replica/index.js';
+import type { Input } from '../../core/replica/index.js';
+import { Version6Replica } from './version-6-replica.js';
 
-export class Version5Replica extends Replica {
+export class Version5Replica extends Version6Replica {
   override handle(input: Input): void {
     const { leadership, durable } = this.state;
     const { writing } = durable;
@@ -44,10 +44,6 @@ export class Version5Replica extends Replica {
     // An idle leader appends an entry, by which it can time its peers.
     if (log.lastIndex === durable.lastIndex && !leadership.transfer && this.isBlockingSnapshots())
       appendToOwnLog(this.state, 'command', encodeTime(this.logTimeMs));
-  }
-
-  protected get state(): RaftState {
-    return this.raftState as RaftState;
   }
 
   protected isBlockingSnapshots(): boolean {

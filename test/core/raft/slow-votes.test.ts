@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Node } from './node.js';
+import { requestVoteReply } from './messages.js';
+import { Node, n1, n2, n3 } from './node.js';
 
 /** Returns the longest election timeout that 50 candidates draw after their vote has taken `writeMs`. */
 function timeoutMsMaxAfter(writeMs: number): number {
@@ -24,4 +25,16 @@ test('a slow vote widens the range of the next election timeout by the time that
 
 test('a vote that hung widens that range by at most ten election timeouts', () => {
   assert.ok(timeoutMsMaxAfter(60_000) < 6600);
+});
+
+test('a candidate whose vote was slow keeps its wider timeout when it loses', () => {
+  const node = new Node({ options: { preVote: false } });
+  node.raft.forceElectionTimeout();
+  node.take();
+  node.raft.diskWaited(2000);
+  node.sync();
+  const { currentTerm, electionDeadlineMs } = node.state;
+  node.step(...[n2, n3].map((voter) => requestVoteReply(voter, n1, currentTerm, false)));
+  assert.equal(node.state.role, 'follower');
+  assert.equal(node.state.electionDeadlineMs, electionDeadlineMs);
 });

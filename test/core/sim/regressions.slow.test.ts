@@ -203,6 +203,10 @@ const regressions: readonly Regression[] = [
     seed: 881031497,
     reason: 'a check blamed the leader for an election that a delayed TimeoutNow had started',
   },
+  {
+    seed: 900063563,
+    reason: 'a slow candidate that had lost drew a short timeout, and split the next vote again',
+  },
 ];
 
 for (const { seed, reason } of regressions) {

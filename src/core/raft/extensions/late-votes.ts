@@ -6,6 +6,7 @@
 import type { LongTurn, RequestVoteReply } from '../messages.js';
 import { isHardStateDurable, send } from '../outbox.js';
 import { countVotes } from '../quorum.js';
+import type { FollowerReason } from '../reasons.js';
 import type { RaftState } from '../state.js';
 
 /**
@@ -35,6 +36,14 @@ export function handleLateVoteWarning(state: RaftState): void {
 /** True when this node must use PreVote even if that is off. Otherwise terms would pass faster than slow disks vote. */
 export function mustUsePreVote(state: RaftState): boolean {
   return state.expectsLateVotes;
+}
+
+/**
+ * True when a candidate that has lost keeps its election timer. After a delayed vote, that timer has a wider range
+ * (`resumeElection`). With an ordinary one, a slow node could campaign in time to split the vote of every later term.
+ */
+export function keepsElectionTimer(state: RaftState, { type }: FollowerReason): boolean {
+  return state.expectsLateVotes && state.role === 'candidate' && type === 'electionLost';
 }
 
 /** Starts to keep the votes of the term that this node has just begun, for as long as that term has no leader. */
