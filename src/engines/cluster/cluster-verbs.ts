@@ -178,11 +178,17 @@ export abstract class ClusterVerbs {
   }
 
   /**
-   * Transfers leadership to a node (dissertation 3.10), or without `target` to any follower that can take over.
-   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it did not take over or there is no leader,
-   * LETO_TIMED_OUT
+   * Transfers leadership to any follower that can take over.
    * @example const { nodes: [next] } = await cluster.transfer();
    */
+  transfer(): Promise<MetNodes>;
+  /**
+   * Transfers leadership to a node (dissertation 3.10).
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it did not take over or there is no leader,
+   * LETO_TIMED_OUT
+   * @example await cluster.transfer('n2');
+   */
+  transfer(target: string): Promise<MetNodes>;
   transfer(target = 'any'): Promise<MetNodes> {
     return this.carryOut({ type: 'transfer', target });
   }

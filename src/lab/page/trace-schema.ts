@@ -36,8 +36,9 @@ const step = v.variant('type', [
   }),
   v.strictObject({
     type: v.literal('calm'),
-    goal: v.picklist(['leader', 'catch-up', 'write', 'read', 'retry']),
+    goal: v.picklist(['leader', 'write', 'read', 'retry']),
     timeouts: count,
+    catchesUp: v.exactOptional(v.boolean()),
     dropsMessages: v.exactOptional(v.boolean()),
   }),
 ]);

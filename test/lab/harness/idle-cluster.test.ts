@@ -8,7 +8,7 @@ import { EmptyHeartbeats } from './empty-heartbeats.js';
 import { deliver, elected, electWith, runSteps, setAt, written } from './short-steps.js';
 import { SnapshotRaft } from './snapshot-raft.js';
 
-const idle = { type: 'calm', goal: 'catch-up', dropsMessages: true } as const;
+const idle = { type: 'calm', goal: 'leader', catchesUp: true, dropsMessages: true } as const;
 
 class AnnouncesCommitOnce extends PaperRaft {
   #announced: Record<string, number> = {};

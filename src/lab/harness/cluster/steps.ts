@@ -60,16 +60,20 @@ export type PlainStep =
 
 /**
  * A fault-free period: time runs and all messages between running nodes arrive, until the goal is reached. Missing the
- * goal with a majority running is a liveness failure. `leader`: one leader stays in office. `catch-up`: no client sends
- * anything, and all running nodes apply what the leader has committed or has appended in its term. `write`: a new write
- * is acknowledged, and applied by all running nodes. `read`: like `write`, and then every key is read. `retry`: like
- * `read`, and before the reads some earlier requests are repeated.
+ * goal with a majority running is a liveness failure. `leader`: one leader stays in office. `write`: a new write is
+ * acknowledged, and applied by all running nodes. `read`: like `write`, and then every key is read. `retry`: like `read`,
+ * and before the reads some earlier requests are repeated.
  */
 export interface CalmStep {
   readonly type: 'calm';
-  readonly goal: 'leader' | 'catch-up' | 'write' | 'read' | 'retry';
+  readonly goal: 'leader' | 'write' | 'read' | 'retry';
   /** For how many election timeouts the leader must stay, if the goal is `leader`. The default is 1. */
   readonly timeouts?: number;
+  /**
+   * With the goal `leader`, waits instead until all running nodes have applied what the leader has committed, or has
+   * appended in its term. No client sends anything meanwhile.
+   */
+  readonly catchesUp?: boolean;
   /** The messages in flight are lost first. */
   readonly dropsMessages?: boolean;
 }

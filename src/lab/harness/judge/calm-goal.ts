@@ -86,6 +86,7 @@ type Wanted =
 export class CalmGoal {
   readonly #goal: CalmStep['goal'];
   readonly #timeouts: number;
+  readonly #catchesUp: boolean;
   /** The client requests that must still succeed for the liveness check to pass, in sending order. */
   readonly #requests: Wanted[] = [];
   #asked: { readonly client: string | null; readonly term: number; readonly atMs: number } | null =
@@ -96,11 +97,11 @@ export class CalmGoal {
   #office: { readonly term: number; readonly sinceMs: number } | null = null;
   #hadLeader = false;
 
-  constructor({ goal, timeouts = 1 }: CalmStep, { calls }: LabMoment) {
+  constructor({ goal, timeouts = 1, catchesUp = false }: CalmStep, { calls }: LabMoment) {
     this.#goal = goal;
     this.#timeouts = timeouts;
-    if (goal !== 'leader' && goal !== 'catch-up')
-      this.#requests.push({ type: 'set', key: calmKey });
+    this.#catchesUp = catchesUp;
+    if (goal !== 'leader') this.#requests.push({ type: 'set', key: calmKey });
     for (const command of goal === 'retry' ? commandsToRepeat(calls) : [])
       this.#requests.push({ type: 'retry', command });
     const keys = readsKeys(goal)
@@ -113,8 +114,8 @@ export class CalmGoal {
   isReached(moment: LabMoment): boolean {
     const leader = labLeaderOf(moment);
     this.#hadLeader ||= leader !== null;
-    if (this.#goal === 'leader') return this.#staysInOffice(leader, moment);
-    if (this.#goal === 'catch-up') {
+    if (this.#goal === 'leader') {
+      if (!this.#catchesUp) return this.#staysInOffice(leader, moment);
       if (!leader) return false;
       this.#mustApply = catchUpIndex(leader);
     }
@@ -148,7 +149,7 @@ export class CalmGoal {
     const term = Math.max(...nodes.map(({ currentTerm }) => currentTerm));
     if (longestTimeoutMs(moment) === 0) return 'no node has set its election timer';
     if (!this.#hadLeader) return `no leader was elected, and the term has reached ${term}`;
-    if (this.#goal === 'leader' || !labLeaderOf(moment)) {
+    if ((this.#goal === 'leader' && !this.#catchesUp) || !labLeaderOf(moment)) {
       return `no leader stayed in office with all nodes following it, and the term has reached ${term}`;
     }
     const call = this.#call(moment);

@@ -79,7 +79,7 @@ export class JudgedRun {
       const due = request ? { atMs: moment.nowMs, step: request } : nextDueStep(moment);
       if (!due || due.atMs > startMs + lengthMs) {
         this.#cluster.passTimeTo(startMs + lengthMs);
-        const absent = step.goal === 'catch-up' ? 'faults or new requests' : 'faults';
+        const absent = step.catchesUp ? 'faults or new requests' : 'faults';
         this.#stalled(
           `In ${Math.round(lengthMs / 1000)} s without ${absent}, ${goal.missing(moment)}.`,
         );

@@ -16,13 +16,7 @@ export type Edit = (draft: Draft, at: number) => Draft[];
 const votesMovedMax = 2;
 /** Removing pairs of steps takes quadratic time, so it is only tried on traces up to this length. */
 const pairedStepsMax = 30;
-const simplerGoals = {
-  retry: 'read',
-  read: 'write',
-  write: 'leader',
-  'catch-up': 'leader',
-  leader: 'leader',
-} as const;
+const simplerGoals = { retry: 'read', read: 'write', write: 'leader', leader: 'leader' } as const;
 const plainKeys = ['x', 'y', 'z'];
 
 function replaced(draft: Draft, at: number, count: number, ...steps: DraftStep[]): Draft {
@@ -161,11 +155,15 @@ function plainerDeliveries(step: DeliverStep): DeliverStep[] {
 function plainerSteps(step: LabStep): LabStep[] {
   if (step.type === 'deliver') return plainerDeliveries(step);
   if (step.type !== 'calm') return [];
-  const { type, goal } = step;
-  const simpler: LabStep = { ...step, goal: simplerGoals[goal] };
-  return [goal !== 'leader' && simpler, step.dropsMessages && { type, goal }].flatMap(
-    (s) => s || [],
-  );
+  const { type, goal, catchesUp } = step;
+  const simpler: LabStep = catchesUp
+    ? { ...step, catchesUp: false }
+    : { ...step, goal: simplerGoals[goal] };
+  const keepingMessages: LabStep = catchesUp ? { type, goal, catchesUp } : { type, goal };
+  return [
+    (catchesUp || goal !== 'leader') && simpler,
+    step.dropsMessages && keepingMessages,
+  ].flatMap((s) => s || []);
 }
 
 export const withPlainerStep: Edit = (draft, at) => {

@@ -122,7 +122,7 @@ export class Explorer {
 
   /** Checks that the nodes catch up with the leader without a new request, although the messages in flight are lost. */
   idle(): LabTask<void> {
-    return this.take({ type: 'calm', goal: 'catch-up', dropsMessages: true });
+    return this.take({ type: 'calm', goal: 'leader', catchesUp: true, dropsMessages: true });
   }
 
   /** Sends a SET to `node`. By default its value is unique, so that a GET reveals which write it saw. */
