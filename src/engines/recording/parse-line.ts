@@ -66,7 +66,7 @@ function migrated(migration: Version1Migration, line: object): readonly unknown[
 
 /** Matches from the name of the command to the end of its JSON string, which has a limited length in a valid line. */
 const userChange = new RegExp(
-  String.raw`USER_SET (?:[^"\\]|\\.){0,${recordingLimits.shape.textLengthMax}}`,
+  String.raw`(?<=[\s"])USER_SET (?:[^"\\]|\\.){0,${recordingLimits.shape.textLengthMax}}`,
   'g',
 );
 

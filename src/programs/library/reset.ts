@@ -15,6 +15,8 @@ import { ConnectionClosed, itemsIn, stringIn } from '../../node/client/index.js'
 import { type Ask, answerMsMax, withConnection } from './node-connection.js';
 
 const retryMs = 20;
+/** The share of the remaining time for which a reset waits for clients, so that one that never stops cannot fail it. */
+const drainShare = 0.5;
 
 /** @throws {LetoError} LETO_TIMED_OUT, LETO_NODE_STATE, LETO_CLUSTER_GONE, or what keeps a node from starting */
 export async function resetCluster(
@@ -89,7 +91,7 @@ class Reset {
     const problem = 'has not been emptied';
     if (!(await this.#onEachNode(problem, (node) => this.#unpause(node)))) return false;
     // Otherwise the writes that a fault has held up would run after FLUSHALL, and appear in the next test.
-    await this.#step(() => cluster.drainClients());
+    await this.#step((ms) => this.#drain(ms * drainShare));
     const leader = leaderOf(cluster.board.view);
     const isEmpty = await this.#onEachNode(problem, async (node, ms) => {
       if (node.id === leader?.id)
@@ -101,6 +103,17 @@ class Reset {
     // Otherwise a node that a later test restarts would apply the commands of all earlier tests again.
     return this.#onEachNode('has not taken its snapshot', ({ id }) =>
       cluster.dispatchFault({ type: 'snapshot', target: id }),
+    );
+  }
+
+  /** Waits for the commands that clients have sent, and warns if `msMax` is too short for that. */
+  async #drain(msMax: number): Promise<void> {
+    const drained = this.#cluster.drainClients().then(() => true);
+    if (await Promise.race([drained, delay(Math.min(msMax, timeoutMsMax))])) return;
+    process.emitWarning(
+      'reset() stopped waiting for the commands of a client, so its writes may appear in the next test; ' +
+        'stop your application at the end of each test, or raise timeoutMs',
+      'LetoWarning',
     );
   }
 

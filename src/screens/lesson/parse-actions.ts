@@ -79,8 +79,18 @@ function parseVerb(line: string, checkNode: (name: string) => void): ActionLine 
     if (isDone(written, scene)) return [];
     const idsOf = (name: string) => idsCalled(scene, name);
     if (names.some((name) => idsOf(name).length === 0)) return null;
-    return withNodesReplaced(written, idsOf).map((intent) => ({ type: 'intent', intent }));
+    return withNodesReplaced(withRememberedTarget(written, scene), idsOf).map((intent) => ({
+      type: 'intent',
+      intent,
+    }));
   };
+}
+
+/** Lessons from before `transfer any` and `pause all` may have given those words to a node, with `remember`. */
+function withRememberedTarget(intent: Intent, { memory }: LessonScene): Intent {
+  if (intent.type !== 'transfer' && intent.type !== 'pause') return intent;
+  const id = ['any', 'all'].includes(intent.target) ? memory[intent.target] : undefined;
+  return id === undefined ? intent : { ...intent, target: id };
 }
 
 /**

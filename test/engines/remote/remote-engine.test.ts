@@ -120,10 +120,10 @@ test('a transfer is sent to the leader, and a question about a log to its node',
   follower.replies['raft log 1 9'] = ['applied', 'committed', 'uncommitted'].map((state, at) => [
     7 + at,
     2,
-    at === 0 ? 'USER_SET ann on #5e88' : 'DEL a',
+    at === 0 ? 'USER_SET ann on #5e88' : 'DEL MY_USER_SET a',
     state,
   ]);
-  const entry = { term: 2, command: 'DEL a' };
+  const entry = { term: 2, command: 'DEL MY_USER_SET a' };
   assert.deepEqual(await cluster.ask({ type: 'log', node: 'n2', from: null, to: 9 }), {
     node: n2,
     firstLogIndex: 3,

@@ -18,6 +18,9 @@ const ownCategories = [
   'delete @keyspace @slow @write',
   ...['join', 'leave', 'snapshot', ...under('raft', 'chunk join leave log transfer')].map(admin),
   ...['raft', ...under('raft', 'follower help leader reads session status')].map(slow),
+  // Stored users rely on the categories that these commands had in earlier releases.
+  ...['wait', 'waitaof'].map((name) => `${name} @connection @keyspace @slow`),
+  slow('module|list'),
   // Redis does not list the subcommands of DEBUG, but gives them the same categories.
   ...under('debug', 'help sleep').map(admin),
   // A Sentinel has its own users. Here an application finds the leader as the user that it works with.
@@ -39,6 +42,8 @@ const acceptedOnlyBy = {
   nodes: [
     // Redis can only allow a first argument. Denying one works here, and released versions promised it.
     ...['-get|foo', '-select|1', '-debug|sleep', '(+@all -select|1)'],
+    // So did a first argument that contains a bar.
+    ...['+get|b|c', '-get|b|c'],
   ],
   redis: [
     // Nodes lack the command.

@@ -114,7 +114,7 @@ test('replaying a lab failure report that includes a snapshot (format version 3)
 });
 
 test('replaying a lab failure report that ends with an idle cluster (format version 4) reproduces its stall', () => {
-  const trace = traceOfFailureDocument(fixtureText('b9b7619', 'failure-without-player.html'));
+  const trace = traceOfFailureDocument(fixtureText('468825a', 'failure-without-player.html'));
   assert.ok(trace);
   const { harms } = nodesOfClass(EmptyHeartbeats)(replayTrace(trace));
   assert.match(harms[0]?.text ?? '', /without faults or new requests/);

@@ -133,11 +133,6 @@ const refusals: readonly [what: string, answer: string, message: RegExp][] = [
     '-NOAUTH Authentication required.\r\n',
     /NOAUTH Authentication required; the user "default" was refused; .* -user; .* -password-file$/,
   ],
-  [
-    'a NOPERM error',
-    '-NOPERM no\r\n',
-    /NOPERM no; the user "default" needs the ACL rules .*\+join/,
-  ],
 ];
 
 for (const [what, answer, message] of refusals) {
@@ -149,6 +144,13 @@ for (const [what, answer, message] of refusals) {
     assert.equal(asked.length, 2);
   });
 }
+
+test('a joining node that gets NOPERM says which ACL rules it needs, and joins once they are granted', async (t) => {
+  const { address } = await member(t, '-NOPERM no\r\n', '+OK\r\n');
+  const reasons: string[] = [];
+  await askToJoin(address, joiner, { ...limits, onRetry: (reason) => reasons.push(reason) });
+  assert.match(reasons.join(), /^NOPERM no; the user "default" needs the ACL rules .*\+join/);
+});
 
 test('a joining node with a password sends AUTH before JOIN', async (t) => {
   const { address, asked } = await member(t, '+OK\r\n');

@@ -208,6 +208,19 @@ test('reset() starts over if a node crashes or the default user is not restored,
   assert.equal(closes.callCount(), opens.callCount());
 });
 
+test('reset() empties the cluster with a warning if a client never stops sending', async (t) => {
+  const { cluster, inner } = await twoNodes(t);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  t.mock.method(
+    inner,
+    'drainClients',
+    () => new Promise(() => queueMicrotask(() => t.mock.timers.tick(15_000))),
+  );
+  const warnings = t.mock.method(process, 'emitWarning', () => {}).mock;
+  await cluster.reset();
+  assert.match(String(warnings.calls[0]?.arguments[0]), /its writes may appear in the next test/);
+});
+
 test('reset() kills a node that does not answer within two seconds', async (t) => {
   const { cluster, orders } = await twoNodes(t);
   const opens = t.mock.method(ClientConnection, 'open').mock;

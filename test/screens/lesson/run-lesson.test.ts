@@ -14,6 +14,7 @@ import { exampleClusterEvent } from '../../core/control/example-events.js';
 import { clusterView, leaderReport, nodeView } from '../../core/control/fixtures.js';
 import { shortPause } from '../../helpers/load.js';
 import { FakeCluster, FakeLessonUi } from './fake-cluster.js';
+import { sceneOf } from './scenes.js';
 
 const stepTimeoutMs = 60_000;
 const signal = new AbortController().signal;
@@ -446,3 +447,18 @@ test('after three seconds of waiting, a lesson says once what its step still lac
   const { type } = await runLesson(lesson, cluster, ui, { ...auto, stepTimeoutMs: 6000 });
   assert.deepEqual([type, told], ['timedOut', [0, 0, 0, 1, 1, 1]]);
 });
+
+for (const [type, word] of [
+  ['transfer', 'any'],
+  ['pause', 'all'],
+]) {
+  test(`in "${type} ${word}", a node that the lesson remembers by that name takes precedence`, () => {
+    const line = parseActionLine(
+      `${type} ${word}`,
+      { expects: expectedReply(''), isDeferred: false },
+      () => {},
+    );
+    const targetWith = (memory) => line({ ...sceneOf(), memory })?.[0]?.intent.target;
+    assert.deepEqual([targetWith({}), targetWith({ [word]: 'n3' })], [word, 'n3']);
+  });
+}

@@ -96,6 +96,21 @@ function assertNoSecrets(places: Record<string, unknown>, digests: readonly stri
   }
 }
 
+/** Earlier releases recorded the rules of ACL SETUSER. Only those are hidden, not a key that has a similar name. */
+function assertOldRecordingIsSafe(recording: string): void {
+  const old = recording.replaceAll(
+    'USER_SET (hidden)',
+    `USER_SET \\"late on #${hash.slice(0, 63)}...`,
+  );
+  const opened = new Recording(linesOfText('old.jsonl', old));
+  assertNoSecrets(
+    { 'an old replay': [...opened.moments()], 'an old report': opened.text(Infinity) },
+    [hash],
+  );
+  const keyed = recording.replaceAll('USER_SET (hidden)', 'SADD MY_USER_SET ann');
+  assert.match(new Recording(linesOfText('keyed.jsonl', keyed)).text(Infinity), /MY_USER_SET ann/);
+}
+
 test("no viewer, recording, MONITOR or log gets a password, its hash or the nodes' secret", async (t) => {
   const record = join(temporaryFolder(t, 'secrets'), 'run.jsonl');
   const options = { ...steadyTiming, port: 0, follower: 'proxy', record } as const;
@@ -150,14 +165,5 @@ test("no viewer, recording, MONITOR or log gets a password, its hash or the node
   };
   // A node that forwards a command describes its client's password by a hash of the two.
   assertNoSecrets(places, [...stored, ...stored.map((secret) => sha256(secret + hash))]);
-
-  const old = recording.replaceAll(
-    'USER_SET (hidden)',
-    `USER_SET \\"late on #${hash.slice(0, 63)}...`,
-  );
-  const opened = new Recording(linesOfText('old.jsonl', old));
-  assertNoSecrets(
-    { 'an old replay': [...opened.moments()], 'an old report': opened.text(Infinity) },
-    [hash],
-  );
+  assertOldRecordingIsSafe(recording);
 });

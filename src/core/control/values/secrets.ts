@@ -50,5 +50,5 @@ function isWord(given: string | undefined, word: string): boolean {
  * included the rules of ACL SETUSER, with the hashes of passwords.
  */
 export function withoutOldSecrets(entryText: string): string {
-  return entryText.replace(/USER_SET (?!\(hidden\)).*/s, `USER_SET ${hiddenText}`);
+  return entryText.replace(/(?<!\S)USER_SET (?!\(hidden\)).*/s, `USER_SET ${hiddenText}`);
 }

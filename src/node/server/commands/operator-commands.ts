@@ -136,8 +136,8 @@ export const operatorCommands: readonly ServerCommand[] = [
     arity: -2,
     summary: 'Reports that no modules are loaded. None can be.',
     ...withSubcommands('module', {
+      // Unlike in Redis, this is not in `admin`: users that were stored with `-@dangerous` must keep it.
       list: {
-        categories: ['admin'],
         help: ['', 'Returns an empty list, because modules are not supported.'],
         run: () => arrayReply([]),
       },

@@ -146,6 +146,9 @@ function runFailover({ connection, node }: CommandContext, args: Args) {
   return submitAdminCommand(connection, node, { type: 'transfer', target });
 }
 
+/** Redis has these commands only in `connection`, but users that were stored with `+@keyspace` must keep them. */
+const waitCategories = ['connection', 'keyspace'] as const;
+
 export const replicaCommands: readonly ServerCommand[] = [
   {
     name: 'wait',
@@ -154,7 +157,7 @@ export const replicaCommands: readonly ServerCommand[] = [
     since: '3.0.0',
     summary:
       "Waits until a number of followers have stored this connection's last write, or until a timeout.",
-    categories: ['connection'],
+    categories: waitCategories,
     readsState: () => true,
     run: runWait,
   },
@@ -164,7 +167,7 @@ export const replicaCommands: readonly ServerCommand[] = [
     group: 'generic',
     since: '7.2.0',
     summary: "Like WAIT, and can also wait for the leader's own disk.",
-    categories: ['connection'],
+    categories: waitCategories,
     readsState: () => true,
     run: runWaitAof,
   },

@@ -332,12 +332,15 @@ async function askRespPort(
 }
 
 /**
- * Throws on the permanent errors ERR, NOAUTH, WRONGPASS and NOPERM. Returns any other reply, including transient errors.
+ * Throws on the permanent errors ERR, NOAUTH and WRONGPASS. Returns any other reply, including transient errors. NOPERM
+ * is permanent only with `-user`: a node without it waits for the operator to grant the permission.
  * @throws {LetoError} LETO_NODE_STATE
  */
 function checkFinal(member: MemberEndpoint, reply: RespReply): RespReply {
   if (reply.type !== 'error') return reply;
   const refusal = explainRefusal(reply.text, member, tools.join);
+  if (refusal && !member.user && reply.text.startsWith('NOPERM'))
+    return { ...reply, text: refusal };
   if (refusal) throw joinRefusedError(member, refusal);
   if (reply.text.split(' ', 1)[0] === 'ERR') throw joinRefusedError(member, reply.text);
   return reply;

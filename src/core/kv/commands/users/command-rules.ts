@@ -56,10 +56,12 @@ function argumentProblem(
 ): string | null {
   const isSubcommand =
     Object.hasOwn(subcommands ?? {}, first) || absentSubcommands.has(`${name}|${first}`);
-  if (more.length > 0)
+  // Unlike in Redis, a first argument such as a channel's name may contain `|`.
+  const takesArgument = !subcommands && arity !== 1;
+  if (more.length > 0 && !takesArgument)
     return allows && isContainer && isSubcommand ? argumentOfSubcommand : unknownName;
   if (first === '') return allows ? emptyArgument : unknownName;
   if (isSubcommand || (allows && !isContainer)) return null;
   // Unlike in Redis, a rule such as `-select|1` denies a first argument, unless the command takes none or only subcommands.
-  return subcommands || arity === 1 ? unknownName : null;
+  return takesArgument ? null : unknownName;
 }
