@@ -1,7 +1,7 @@
 /**
  * Writes the tarball for users: `npm run pack -- [folder]`. npm runs `prepack` first. This script packs a copy of the
  * package, whose package.json omits the parts that only an install from git needs. Those are `prepare` and
- * `bundleDependencies`.
+ * `bundleDependencies`. The copy's pages link to no file that the package lacks.
  *
  * npm prints a warning for a tarball that has a `prepare` script. A tarball from plain `npm pack` works too, but causes
  * that warning.
@@ -12,6 +12,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } fro
 import { rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { npm } from './npm.mjs';
+import { packedPage } from './package-links.mjs';
 
 const destination = resolve(process.argv[2] ?? '.');
 const { scripts, bundleDependencies, devDependencies, allowScripts, ...manifest } = JSON.parse(
@@ -29,10 +30,12 @@ try {
   // Build the bundles afresh, and copy only the type declarations from dist/app. The tests run this script without
   // `prepack`, so dist/app may hold the development build.
   execFileSync(process.execPath, ['tools/bundle.mjs', '--for-users', '--into', staging]);
-  for (const { path } of pack('--dry-run').files) {
+  const paths = pack('--dry-run').files.map(({ path }) => path);
+  for (const path of paths) {
     if (path.startsWith('dist/app/') && !/\.d\.c?ts$/.test(path)) continue;
     mkdirSync(dirname(join(staging, path)), { recursive: true });
-    copyFileSync(path, join(staging, path));
+    if (path.endsWith('.md')) writeFileSync(join(staging, path), packedPage(path, paths, manifest));
+    else copyFileSync(path, join(staging, path));
   }
   const published = { ...manifest, scripts: { start: scripts.start } };
   writeFileSync(join(staging, 'package.json'), `${JSON.stringify(published, null, 2)}\n`);

@@ -47,15 +47,12 @@ test('the package contains no source maps and no references to them', () => {
   );
 });
 
-test("links in the README and between the manual's pages point to files in the package", () => {
-  const manual = join(unpacked, 'docs');
-  const pages = readdirSync(manual, { recursive: true, encoding: 'utf8' })
+test('every relative link in a page of the package points to a file in the package', () => {
+  const linked = readdirSync(unpacked, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
-    .map((name) => join(manual, name));
-  const fromReadme = linkedFiles(join(unpacked, 'README.md'));
-  const withinManual = pages.flatMap(linkedFiles).filter((file) => file.startsWith(manual));
-  assert.ok(fromReadme.length > 0 && withinManual.length > 0);
-  const missing = [...fromReadme, ...withinManual].filter((file) => !existsSync(file));
+    .flatMap((name) => linkedFiles(join(unpacked, name)));
+  assert.ok(linked.includes(join(unpacked, 'docs/guides/install.md')));
+  const missing = linked.filter((file) => !existsSync(file));
   assert.deepEqual([...new Set(missing.map((file) => relative(unpacked, file)))], []);
 });
 
