@@ -4,20 +4,11 @@
  * replaced.
  */
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { outputOf, ReleaseError, run, runTool } from './commands.js';
 import { waitForLaptops } from './laptops.js';
+import { publishedFiles, siteOf } from './publication.js';
 import { packAndCheck, readManifest } from './tarball.js';
-
-/** The sentences of the manual that the first publication makes untrue, with their replacements. */
-const unpublishedNotes: readonly (readonly [file: string, before: RegExp, after: string])[] = [
-  [
-    'docs/guides/install.md',
-    /The package is not yet in the npm registry\. (.*?) with a tarball/,
-    '$1 with `leto-cluster`, with a tarball',
-  ],
-  ['examples/README.md', /\nleto-cluster is not yet on the npm registry.*? shows\./s, ''],
-];
 
 function repositoryFrom(args: readonly string[]): string {
   const [repository = ''] = args;
@@ -55,13 +46,12 @@ function checkAccounts(name: string, repository: string): void {
     );
 }
 
-/** npm loads the README's pictures from the repository that package.json names. */
-function recordRepository(url: string): void {
-  run(['npm', 'pkg', 'set', 'repository.type=git', `repository.url=git+${url}`]);
-  for (const [file, before, after] of unpublishedNotes)
-    writeFileSync(file, readFileSync(file, 'utf8').replace(before, after));
-  if (outputOf(['git', 'status', '--porcelain']) !== '')
-    run(['git', 'commit', '--all', '--message', 'Name the public repository and package']);
+/** Only the first publication has something to rewrite. */
+function recordPublication(repository: string): void {
+  const files = publishedFiles('.', repository);
+  if (files.size === 0) return;
+  for (const [file, text] of files) writeFileSync(file, text);
+  run(['git', 'commit', '--all', '--message', 'Name the public repository and package']);
 }
 
 function headCommit(): string {
@@ -94,13 +84,14 @@ function publish(repository: string): void {
   checkClone(version);
   checkAccounts(name, repository);
   const needsTag = !isTagged(tag);
-  if (needsTag) recordRepository(url);
+  if (needsTag) recordPublication(repository);
   else if (readManifest().repository === undefined)
     throw new ReleaseError(
       `The commit of ${tag} names no repository in package.json. Run "git tag --delete ${tag}", and let this tool create the tag.`,
     );
   // The commit is named by its hash, because work in the clone may go on during the wait.
   const commit = headCommit();
+  run(['npm', 'run', 'tool', '--', 'site', '--base', siteOf(repository).pathname]);
   const tarball = packAndCheck();
   run(['git', 'push', url, `${commit}:refs/heads/main`]);
   waitForLaptops(repository, commit);

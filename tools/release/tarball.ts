@@ -8,7 +8,7 @@ import { outputOf, ReleaseError, run } from './commands.js';
 interface Manifest {
   readonly name: string;
   readonly version: string;
-  readonly repository?: unknown;
+  readonly repository?: { readonly url: string };
 }
 
 export function readManifest(): Manifest {

@@ -20,8 +20,8 @@ export function blocksOfDocument(name: string): Block[] {
 }
 
 /** Returns the commands of a document's block of first steps. */
-export function firstSteps(document: string, name: string): string[] {
-  const block = blocksOfDocument(document).find(
+export function firstSteps(document: string, name: string, read = readDocument): string[] {
+  const block = blocksOf(document, read(document)).find(
     ({ use }) => use.type === 'firstSteps' && use.name === name,
   );
   if (!block) throw new Error(`${document} has no block marked <!-- first steps: ${name} -->`);

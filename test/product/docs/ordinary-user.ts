@@ -60,6 +60,11 @@ export class OrdinaryUser {
     return this.#env.PATH ?? '';
   }
 
+  useRegistry(url: string): void {
+    this.#env.npm_config_registry = url;
+    this.#env.npm_config_noproxy = new URL(url).hostname;
+  }
+
   /** Gives the user a file or folder that the test has created. */
   async own(path: string): Promise<void> {
     if (account) await execute('chown', ['-hR', `${account.uid}:${account.gid}`, path]);

@@ -1,6 +1,6 @@
 /**
- * Runs the commands in the docs as a user without root, who starts with a fresh clone. The tests of the tarball
- * depend on running in order, after the guide to test suites has written it.
+ * Runs the commands in the docs as a user without root, who starts with a fresh clone. The tests depend on running in
+ * order: those of the tarball and of the published pages need the tarball that an earlier test has written.
  */
 
 import assert from 'node:assert/strict';
@@ -14,15 +14,19 @@ import { reservePorts } from '../../helpers/ports.js';
 import { fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { copyWorkingTree, offline } from '../package/packed.js';
+import { serveTarball } from '../package/registry.js';
 import { blocksOfDocument, documents, firstSteps, readDocument } from './documents.js';
 import { OrdinaryUser } from './ordinary-user.js';
+import { isPublished, readPublished } from './published.js';
 import { Walk, walkNames } from './walk.js';
 
 const labPage = 'docs/teaching/lab.md';
+const guide = 'docs/guides/test-suites.md';
 const tarballName = `leto-cluster-${JSON.parse(readDocument('package.json')).version}.tgz`;
 const scope = fileScope();
 let user: OrdinaryUser;
 let clone: string;
+const tarball = () => join(user.home, 'my-tests', tarballName);
 
 /** Types commands that must succeed, and returns the folder in which the user then is. */
 async function type(lines: readonly string[], start: string): Promise<string> {
@@ -68,8 +72,8 @@ async function failAndReplay(check: string, cwd: string): Promise<void> {
 }
 
 /** Takes the lab's page from the installed package to the first failure, and returns the starter's folder. */
-async function startLab(installed: string, language: string): Promise<string> {
-  const lines = firstSteps(labPage, 'starter').map((line) =>
+async function startLab(installed: string, language: string, read = readDocument): Promise<string> {
+  const lines = firstSteps(labPage, 'starter', read).map((line) =>
     line.replace('my-raft', `raft-${language}`).replace(/lab init .*/, `$& --lang ${language}`),
   );
   const check = lines.pop() ?? '';
@@ -79,15 +83,21 @@ async function startLab(installed: string, language: string): Promise<string> {
   return starter;
 }
 
-function testClone(): void {
+/** Saves the guide's test in the project, and runs it. */
+async function passGuideTest(project: string): Promise<void> {
+  const example = blocksOfDocument(guide).find(({ language }) => language === 'js');
+  await writeFile(join(project, 'failover.test.js'), example?.text ?? '');
+  await user.own(project);
+  const [, run = ''] = /^Run `(.+?)` in `my-tests`/m.exec(readDocument(guide)) ?? [];
+  assert.match((await user.run(run, project)).output, /Tests +1 passed/);
+}
+
+function testUnpublishedPages(): void {
   test('the README and the tour start a cluster in a clone', async () => {
-    const start = firstSteps('README.md', 'start').at(-1);
+    const [install, start] = firstSteps('README.md', 'start');
+    assert.equal(install, 'npm ci');
     assert.deepEqual(firstSteps('docs/tour.md', 'start'), [start]);
     await failOver(`${start} --`, 'node bin/leto-cluster.js', clone);
-  });
-
-  test('npm link fails for this user, so no page that needs it can pass', async () => {
-    assert.match((await user.run('npm link --ignore-scripts', clone)).output, /code EACCES/);
   });
 
   test("the lab's page leads from a clone to the first failure and its replay", async () => {
@@ -100,35 +110,37 @@ function testClone(): void {
   });
 
   test('the guide to test suites leads from a clone to a passing test', async () => {
-    const guide = 'docs/guides/test-suites.md';
     // The guide says to skip this command if it has been run.
     const lines = firstSteps(guide, 'install').filter((line) => line !== 'npm ci');
-    const project = await type(lines, clone);
-    const example = blocksOfDocument(guide).find(({ language }) => language === 'js');
-    await writeFile(join(project, 'failover.test.js'), example?.text ?? '');
-    await user.own(project);
-    const [, run = ''] = /^Run `(.+?)` in `my-tests`/m.exec(readDocument(guide)) ?? [];
-    assert.match((await user.run(run, project)).output, /Tests +1 passed/);
+    await passGuideTest(await type(lines, clone));
+  });
+
+  test("the lab's page unpacks a tarball as the installation page does", () => {
+    assert.deepEqual(
+      firstSteps(labPage, 'tarball'),
+      firstSteps('docs/guides/install.md', 'tarball'),
+    );
   });
 }
 
-function testTarball(): void {
-  const tarball = () => join(user.home, 'my-tests', tarballName);
-  let unpacked: string;
+function testPublishedPages(): void {
+  let folder: string;
 
-  test('an unpacked tarball starts the cluster of the tour', async () => {
-    const downloads = join(user.home, 'Downloads');
-    await cp(tarball(), join(downloads, tarballName));
-    // npm installs into a folder further up if only that one has a package.json.
-    await writeFile(join(user.home, 'package.json'), '{}');
-    await user.own(downloads);
-    const lines = firstSteps(labPage, 'tarball');
-    assert.deepEqual(firstSteps('docs/guides/install.md', 'tarball'), lines);
-    unpacked = await type(lines.slice(0, -1), downloads);
-    assert.match((await user.run('npm start', unpacked)).output, /is missing; run "npm install"/);
-    await type(lines.slice(-1), unpacked);
-    const [start] = firstSteps('docs/tour.md', 'start');
-    await failOver(`${start} --`, 'node bin/leto-cluster.js', unpacked);
+  before(async () => {
+    user.useRegistry(await serveTarball(scope, tarball()));
+    folder = await type(['mkdir course-work', 'cd course-work'], user.home);
+  });
+
+  test('the README and the tour start a cluster', async () => {
+    const [start = ''] = firstSteps('README.md', 'start', readPublished);
+    assert.deepEqual(firstSteps('docs/tour.md', 'start', readPublished), [start]);
+    // Two commands must not install at the same time.
+    await type(['npx leto-cluster --version'], folder);
+    await failOver(start, 'npx leto-cluster', folder);
+  });
+
+  test('the guide to test suites leads to a passing test', async () => {
+    await passGuideTest(await type(firstSteps(guide, 'install', readPublished), folder));
   });
 
   for (const [language, skip] of [
@@ -136,10 +148,10 @@ function testTarball(): void {
     ['python', missing('python3')],
     ['go', missing('go')],
   ] as const) {
-    test(`the lab's page leads from a tarball to the first failure in ${language}, and git sees only the starter`, {
+    test(`the lab's page leads to the first failure in ${language}, and git sees only the starter`, {
       skip,
     }, async () => {
-      const starter = await startLab(unpacked, language);
+      const starter = await startLab(folder, language, readPublished);
       const { output } = await user.run(
         'git init -q -b main && git add -A && git ls-files',
         starter,
@@ -150,6 +162,28 @@ function testTarball(): void {
       }
     });
   }
+}
+
+function testTarball(): void {
+  let unpacked: string;
+
+  test('an unpacked tarball starts a cluster', async () => {
+    const downloads = join(user.home, 'Downloads');
+    await cp(tarball(), join(downloads, tarballName));
+    // npm installs into a folder further up if only that one has a package.json.
+    await writeFile(join(user.home, 'package.json'), '{}');
+    await user.own(downloads);
+    const lines = firstSteps('docs/guides/install.md', 'tarball');
+    unpacked = await type(lines.slice(0, -1), downloads);
+    assert.match((await user.run('npm start', unpacked)).output, /is missing; run "npm install"/);
+    await type(lines.slice(-1), unpacked);
+    await failOver('npm start --', 'node bin/leto-cluster.js', unpacked);
+  });
+
+  if (!isPublished)
+    test("the lab's page leads from a tarball to the first failure", async () => {
+      await startLab(unpacked, 'js');
+    });
 
   test("in a copy of a teacher's repository, the script says how to install the lab, and then works even after a move", async () => {
     const init = 'node bin/leto-cluster.js lab init ../course --solution --autograder';
@@ -194,10 +228,16 @@ describe('a user without root', { skip: missing('git') || offline() }, () => {
     await mkdir(clone);
     await copyWorkingTree(clone);
     await user.own(clone);
-    await type(firstSteps('README.md', 'start').slice(0, -1), clone);
+    await type(['npm ci'], clone);
+    if (isPublished) await type(['npm run pack -- ../my-tests'], clone);
   });
 
-  testClone();
+  test('npm link fails for this user, so no page that needs it can pass', async () => {
+    assert.match((await user.run('npm link --ignore-scripts', clone)).output, /code EACCES/);
+  });
+
+  if (!isPublished) testUnpublishedPages();
   testTarball();
+  describe('with the package from npm', testPublishedPages);
   for (const name of documents()) testWalks(name);
 });

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
 import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
@@ -13,10 +13,12 @@ import { root } from '../style/source-files.js';
 
 const tool = join(root, 'dist/tools/release/run-publish.js');
 const url = 'https://github.com/course/leto-cluster.git';
-const pages = ['docs/guides/install.md', 'examples/README.md'];
+
+/** The rewrite of one page, which stands for all. The tests of the docs check the rewrites against the real pages. */
+const page = 'docs/README.md';
 
 /**
- * Logs each call, and fails if the call starts with the text in $FAILING. Only `npm pkg` reaches the real npm.
+ * Logs each call, and fails if the call starts with the text in $FAILING.
  * `gh run list` knows only the commit that was pushed. It answers with the next line of $POLLS, and repeats the last.
  */
 const standIn = `#!/bin/sh
@@ -24,7 +26,6 @@ call="$(basename "$0") $*"
 echo "$call" >>"$STATE/calls"
 case "$call" in
   "$FAILING"*) exit 1 ;;
-  'npm pkg'*) PATH="$REAL_PATH" exec npm "$@" ;;
   'npm publish'*) touch "$STATE/published" ;;
   'npm whoami') echo teacher ;;
   'npm owner ls'*) test -n "$OWNER" && echo "$OWNER <owner@localhost>" ;;
@@ -56,7 +57,6 @@ function createRelease(t: CleanupScope) {
   const env = {
     ...process.env,
     PATH: `${bin}${delimiter}${process.env.PATH}`,
-    REAL_PATH: process.env.PATH,
     STATE: state,
     GIT_CONFIG_GLOBAL: join(state, 'gitconfig'),
     GIT_ALLOW_PROTOCOL: 'file',
@@ -64,7 +64,8 @@ function createRelease(t: CleanupScope) {
   const git = (cwd: string, line: string) =>
     execFileSync('git', line.split(' '), { cwd, env, encoding: 'utf8' }).trim();
   const surface = join(clone, 'test/product/releases/surface/1.2.3');
-  for (const folder of [surface, remote, bin]) mkdirSync(folder, { recursive: true });
+  for (const folder of [surface, join(clone, 'docs'), remote, bin])
+    mkdirSync(folder, { recursive: true });
   for (const name of ['gh', 'npm', 'npx', 'sleep'])
     writeFileSync(join(bin, name), standIn, { mode: 0o755 });
   writeFileSync(
@@ -72,7 +73,7 @@ function createRelease(t: CleanupScope) {
     `[user]\nname = test\nemail = test@localhost\n[url "${remote}"]\ninsteadOf = ${url}\n`,
   );
   writeFileSync(join(clone, 'package.json'), '{ "name": "leto-cluster", "version": "1.2.3" }\n');
-  for (const page of pages) cpSync(join(root, page), join(clone, page));
+  writeFileSync(join(clone, page), 'node bin/leto-cluster.js');
   git(remote, 'init --quiet --bare');
   for (const line of ['init --quiet --initial-branch main', 'add .', 'commit --quiet -m release'])
     git(clone, line);
@@ -111,7 +112,7 @@ test('the publish tool writes the repository URL to package.json, pushes the tag
   assert.equal(git(remote, 'rev-parse v1.2.3^{commit}'), git(remote, 'rev-parse main'));
   const { repository } = JSON.parse(git(remote, 'show v1.2.3:package.json'));
   assert.deepEqual(repository, { type: 'git', url: `git+${url}` });
-  for (const page of pages) assert.doesNotMatch(git(remote, `show v1.2.3:${page}`), /npm registry/);
+  assert.equal(git(remote, `show v1.2.3:${page}`), 'npx leto-cluster');
   assert.match(
     calls,
     /check --seconds 5.*build_type=workflow.*run site\.yml.*npm publish \S+3\.tgz/s,
@@ -132,12 +133,35 @@ test('rerunning the publish tool after a failure finishes the release without re
   assert.doesNotMatch(third.calls, /npm publish/);
 });
 
-test('the publish tool neither pushes to Git nor publishes to npm if the package fails its smoke test', (t) => {
+test('the publish tool neither pushes to Git nor publishes to npm if the site does not build or the package fails its smoke test', (t) => {
   const { clone, remote, git, publish } = createRelease(t);
-  const { status, calls } = publish({ failing: 'npx --no-install leto-cluster check' });
-  assert.equal(status, 1);
-  assert.doesNotMatch(calls, /npm publish/);
-  assert.deepEqual([git(clone, 'tag'), git(remote, 'for-each-ref')], ['', '']);
+  for (const failing of [
+    'npm run tool -- site --base /leto-cluster/',
+    'npx --no-install leto-cluster check',
+  ]) {
+    const { status, calls } = publish({ failing });
+    assert.equal(status, 1);
+    assert.doesNotMatch(calls, /npm publish/);
+    assert.deepEqual([git(clone, 'tag'), git(remote, 'for-each-ref')], ['', '']);
+  }
+});
+
+test('the publish tool changes nothing if a rewrite no longer matches its page', (t) => {
+  const { clone, remote, git, publish } = createRelease(t);
+  writeFileSync(join(clone, page), 'Other words');
+  git(clone, 'commit --quiet --all -m reword');
+  assert.match(publish().stderr, /docs\/README\.md no longer has this passage/);
+  assert.deepEqual([git(clone, 'status --porcelain'), git(remote, 'for-each-ref')], ['', '']);
+});
+
+test('after the first publication, the publish tool leaves the pages alone and refuses another repository', (t) => {
+  const { clone, remote, git, publish } = createRelease(t);
+  publish({ failing: 'npm run tool' });
+  writeFileSync(join(clone, page), 'node bin/leto-cluster.js, in other words');
+  git(clone, 'commit --quiet --all -m reword');
+  assert.match(publish({ repository: 'course/other' }).stderr, /To move to course\/other/);
+  assert.equal(publish().status, 0);
+  assert.equal(git(remote, 'log -1 --format=%s v1.2.3'), 'reword');
 });
 
 test('the publish tool refuses to start if a prerequisite, such as an npm login or a clean clone, is missing', (t) => {
