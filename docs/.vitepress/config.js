@@ -4,9 +4,11 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { repositoryPageOf } from '../../tools/package-links.mjs';
 import { anchorOf } from '../../tools/site/site-page.ts';
 
 const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+const repository = repositoryPageOf(manifest);
 
 export default {
   title: manifest.name,
@@ -28,6 +30,7 @@ export default {
       { text: 'Subcommands', link: '/reference/verbs' },
       { text: 'Operating', link: '/operating/nodes' },
       { text: manifest.version, link: '/changelog' },
+      ...(repository ? [{ text: 'GitHub', link: repository }] : []),
     ],
   },
 };

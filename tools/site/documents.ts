@@ -41,10 +41,15 @@ export function placeOf(file: string): string {
   const [, lesson] = /^lessons\/\d+-(.+)\.md$/.exec(file) ?? [];
   if (name !== undefined) return name;
   if (lesson !== undefined) return `teaching/lessons/${lesson}`;
-  // VitePress skips hidden files and folders, such as .ci.
-  const visible = file.replace(/(?<=^|\/)\./g, '_');
-  // VitePress takes a link to README.md.md for a dead one.
-  return image.test(file) ? `images/${visible}` : `source/${visible.replace(/\.md$/, '')}`;
+  return image.test(file) ? `images/${file}` : `source/${plainPath(file)}`;
+}
+
+/**
+ * VitePress reads a meaning into a page's path. It skips hidden folders, cuts `.md` and `.html` from a link, and takes
+ * brackets for a parameter. So the path of a source page has no such characters.
+ */
+function plainPath(file: string): string {
+  return file.replace(/[^\w/-]/g, '_');
 }
 
 export function readProjectFile(file: string): string {
@@ -57,11 +62,15 @@ export function documentFiles(): readonly string[] {
   return [...new Set([...placed, ...filesIn('docs').filter((file) => file.endsWith('.md'))])];
 }
 
-/** Every file below a folder of the project. */
+/** Hidden files, and what running an example or a starter leaves in its folder. */
+const unlisted = /\/(\.|(node_modules|dist|__pycache__)\/)/;
+
+/** The files below a folder of the project that can be shown as text. */
 function filesIn(folder: string): readonly string[] {
   return readdirSync(join(projectFolder, folder), { recursive: true, encoding: 'utf8' })
     .map((name) => join(folder, name))
-    .filter((file) => !file.includes('/.') && statSync(join(projectFolder, file)).isFile())
+    .filter((file) => !unlisted.test(file) && !image.test(file))
+    .filter((file) => statSync(join(projectFolder, file)).isFile())
     .sort();
 }
 

@@ -50,6 +50,7 @@ export async function buildSite(): Promise<Site> {
 
 /** For a page of the manual, the file of the web page that it describes, and the text of the link there. */
 const playablePages: Readonly<Record<string, readonly [file: string, text: string]>> = {
+  'teaching/lessons': ['world.html', 'Take the lessons in your browser, with nothing to install'],
   'teaching/challenges': [challengesFile, 'Play the challenges here'],
   'teaching/exercise': [exerciseFile, 'Try it in your browser'],
 };
