@@ -104,7 +104,7 @@ function installation(tarball: string): readonly Rewrite[] {
     { from: '| With | Install a tarball | Run |', to: '| With | Install | Run |' },
     {
       from: '`yarn add -D leto-cluster@SOURCE`',
-      to: '`yarn add -D leto-cluster`, or from elsewhere than npm `yarn add -D leto-cluster@SOURCE`',
+      to: '`yarn add -D leto-cluster`, or for a tarball `yarn add -D leto-cluster@SOURCE`',
     },
   ];
 }
