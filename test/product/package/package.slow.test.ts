@@ -8,6 +8,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { before, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { publint } from 'publint';
 import { fileScope, temporaryFolder } from '../../helpers/resources.js';
@@ -54,6 +55,14 @@ test('every relative link in a page of the package points to a file in the packa
   assert.ok(linked.includes(join(unpacked, 'docs/guides/install.md')));
   const missing = linked.filter((file) => !existsSync(file));
   assert.deepEqual([...new Set(missing.map((file) => relative(unpacked, file)))], []);
+});
+
+test("in a published package, a link to a file that it lacks leads to the release's tag", async () => {
+  const { packedPage } = await import(pathToFileURL(join(root, 'tools/package-links.mjs')).href);
+  const manifest = { version: '1.2.3', repository: { url: 'git+https://course.example/a.git' } };
+  const text = packedPage('docs/guides/test-suites.md', ['examples/README.md'], manifest);
+  assert.ok(text.includes('](https://course.example/a/blob/v1.2.3/docs/guides/install.md)'));
+  assert.ok(text.includes('](../../examples)'));
 });
 
 test('the package ships NOTICE', () => assert.ok(existsSync(join(unpacked, 'NOTICE'))));
