@@ -58,6 +58,7 @@ export {
   unreadableError,
 } from './text-file.js';
 export {
+  isFromNpx,
   isOnPath,
   npmProgramName,
   redisInstallAdvice,

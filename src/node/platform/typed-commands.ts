@@ -1,7 +1,7 @@
 /** Formats the shell commands that we suggest to the user, for the current platform. */
 
-import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, delimiter, join } from 'node:path';
 import { isMacOs, isWindows } from './system.js';
 
 /** Quotes a word where needed: for cmd and PowerShell on Windows, and for sh elsewhere. */
@@ -15,6 +15,19 @@ export function isOnPath(file: string): boolean {
   return (process.env.PATH ?? '')
     .split(delimiter)
     .some((folder) => !folder.includes('node_modules') && existsSync(join(folder, file)));
+}
+
+/** True if npx has downloaded the package in this folder from a registry, so that `npx <name>` starts it again. */
+export function isFromNpx(packageFolder: string): boolean {
+  const project = join(packageFolder, '..', '..');
+  if (basename(join(project, '..')) !== '_npx') return false;
+  try {
+    const { dependencies } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'));
+    // A tarball or a git URL stands here in place of a version.
+    return /^[\^~]?\d/.test(dependencies[basename(packageFolder)]);
+  } catch {
+    return false;
+  }
 }
 
 /** Adds `.cmd` on Windows, so that PowerShell skips npm's .ps1 shim, which may be blocked and swallows `--`. */

@@ -16,7 +16,7 @@ import {
   renamePathSync,
 } from '../../../src/node/platform/index.js';
 import { deviceOf } from '../../../src/node/platform/special-paths.js';
-import { isOnPath, shellWord } from '../../../src/node/platform/typed-commands.js';
+import { isFromNpx, isOnPath, shellWord } from '../../../src/node/platform/typed-commands.js';
 import { writeWhole } from '../../../src/node/platform/write-whole.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { temporaryFolder } from '../../helpers/resources.js';
@@ -140,4 +140,19 @@ test('a program counts as on the PATH only outside the folders that npm adds', (
   for (const path of [join(folder, 'global'), join(added, 'local')]) writeFileSync(path, '');
   process.env.PATH = [added, folder].join(delimiter);
   assert.deepEqual(['global', 'local', 'missing'].filter(isOnPath), ['global']);
+});
+
+test('a package counts as started by npx only in its cache, and only if it came from a registry', (t) => {
+  const isFromNpxWith = (cache: string, source: string) => {
+    const project = join(temporaryFolder(t), cache, '0a1b');
+    mkdirSync(project, { recursive: true });
+    writeFileSync(
+      join(project, 'package.json'),
+      JSON.stringify({ dependencies: { tool: source } }),
+    );
+    return isFromNpx(join(project, 'node_modules', 'tool'));
+  };
+  assert.equal(isFromNpxWith('_npx', '^0.6.0'), true);
+  assert.equal(isFromNpxWith('_npx', 'file:../tool-0.6.0.tgz'), false);
+  assert.equal(isFromNpxWith('projects', '^0.6.0'), false);
 });

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { LetoError, MistakeList } from '../../../core/base/index.js';
 import { verbs } from '../../../core/control/index.js';
-import { isOnPath, npmProgramName, shellWord } from '../../../node/platform/index.js';
+import { isFromNpx, isOnPath, npmProgramName, shellWord } from '../../../node/platform/index.js';
 import { packageFolder } from '../own-files.js';
 import { printError, reportError } from '../shell/output.js';
 
@@ -27,6 +27,7 @@ export function ownCommand(): string {
   if (script) return `node ${shellWord(script.path)}`;
   const name = npmProgramName(programName);
   if (isOnPath(name)) return name;
+  if (isFromNpx(packageFolder)) return `${npmProgramName('npx')} ${programName}`;
   return `node ${shellWord(join(packageFolder, 'bin', 'leto-cluster.js'))}`;
 }
 
