@@ -14,9 +14,11 @@ import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/l
 import { reportPage, summarize } from '../../../src/screens/report/index.js';
 import { DocumentServer, liveReport, pageDocument } from '../../../src/screens/web/index.js';
 import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.js';
-import { eventLine, textOf } from '../../engines/recording/fixtures.js';
+import { eventLine, fileWith, textOf } from '../../engines/recording/fixtures.js';
 import { hostileRecording } from '../../engines/recording/hostile.js';
 import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
+import { until } from '../../helpers/leto.js';
+import { Program } from '../../helpers/program.js';
 import { endWithTest, fileScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { hostileLesson } from '../lesson/hostile-lesson.js';
@@ -83,6 +85,25 @@ test(
     await page.getByRole('heading', { name: 'Timeline' }).waitFor();
   },
 );
+
+test('`replay --web --at` starts the player at that time', options, async (t) => {
+  const file = fileWith(
+    t,
+    textOf([{ t: 0, view: healthy() }, eventLine(3_600_000, 'n2', 'killed')]),
+  );
+  let printed = '';
+  Program.create(t)
+    .start('replay', file, '--at', '30m', '--web')
+    .stdout?.on('data', (chunk) => {
+      printed += chunk;
+    });
+  await until(() => printed.endsWith('\n'));
+  browser ??= openBrowser(scope);
+  const page = await newPage(await browser);
+  await page.goto(printed.replace('page: ', '').trim());
+  const positionMs = Number(await page.getByLabel('Go to a time').inputValue());
+  assert.ok(positionMs >= 1_800_000 && positionMs < 3_600_000, `${positionMs}`);
+});
 
 test(
   'dropping a recording file onto the simulation page replays it instead of the simulation',

@@ -9,27 +9,31 @@ import { type PlaybackProps, playbackTimeline } from './time/playback.js';
 /** The id of the element in which a report embeds its recording, gzipped and in base64. */
 export const recordingId = 'recording';
 
+/** The fragment with which `replay --web` starts the player: `#play`, or with `--at`, `#play=<milliseconds>`. */
+const playLink = /^#play(?:=(\d+(?:\.\d+)?))?$/;
+
 /** Adds a "Play this run" button to an HTML report, and switches between the report and the player. */
 export function RecordedPage({ recording }: { recording: HTMLElement }): ReactNode {
   const [cluster, setCluster] = useState<RecordedCluster | null>(null);
-  const play = () =>
-    void unpackedText(recording.textContent).then((text) => setCluster(openReport(text)));
+  const play = (fromMs: number) =>
+    void unpackedText(recording.textContent).then((text) => setCluster(openReport(text, fromMs)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: #play starts the player only on load.
   useEffect(() => {
-    if (location.hash === '#play') play();
+    const link = playLink.exec(location.hash);
+    if (link) play(Number(link[1] ?? 0));
   }, []);
   useEffect(() => showReport(cluster === null), [cluster]);
   if (cluster)
     return <Playing cluster={cluster} leaveText="Report" onLeave={() => setCluster(null)} />;
   return (
-    <button type="button" className="play-report" onClick={play}>
+    <button type="button" className="play-report" onClick={() => play(0)}>
       Play this run
     </button>
   );
 }
 
-function openReport(text: string): RecordedCluster {
-  return new RecordedCluster('the recording in this report', text);
+function openReport(text: string, fromMs: number): RecordedCluster {
+  return new RecordedCluster('the recording in this report', text, fromMs);
 }
 
 /** Shows either the static report or the player, and enables the matching style sheet. */

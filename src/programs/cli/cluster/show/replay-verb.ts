@@ -43,7 +43,8 @@ async function replay(file: string, flags: ReplayFlags, globals: GlobalOptions):
   const { at, web, open = false } = flags;
   if (web !== undefined || open) {
     const port = typeof web === 'number' ? web : 0;
-    const served = { document: await reportOf(file), fragment: '#play', port };
+    const fragment = at === undefined ? '#play' : `#play=${at}`;
+    const served = { document: await reportOf(file), fragment, port };
     await serveDocument(served, { ...globals, open });
     return;
   }
