@@ -458,7 +458,7 @@ export class Cluster extends DeprecatedMethods {
   }
 
   /**
-   * Stops all nodes and deletes temporary data. With `force` it does not wait for clients. After `connectCluster` it
+   * Stops all nodes and deletes temporary data. With `force` it kills the nodes instead. After `connectCluster` it
    * only disconnects. It is safe to call more than once.
    * @example t.after(() => cluster.close());
    */

@@ -1,0 +1,141 @@
+/** What the options of a cluster change, both as flags of `up` and as options of `startCluster`. */
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { ClusterView } from '../../../src/core/control/index.js';
+import {
+  type Cluster,
+  connectCluster,
+  type StartOptions,
+  startCluster,
+} from '../../../src/programs/library/index.js';
+import { setVariable } from '../../engines/cluster/fakes.js';
+import { until } from '../../helpers/leto.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Program } from '../../helpers/program.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { TestClient } from '../../node/server/test-client.js';
+
+/** The same settings in both spellings. */
+type Settings = readonly [flags: string, options: StartOptions];
+
+const starts = {
+  startCluster: (t: TestContext, [, options]: Settings) => endWithTest(t, startCluster(options)),
+  up: async (t: TestContext, [flags]: Settings) => {
+    const program = Program.create(t);
+    const { code, stderr } = await program.run('up', '--detach', '-p', '0', ...flags.split(' '));
+    assert.equal(code, 0, stderr);
+    setVariable(t, 'LETO_CLUSTER_HOME', `${program.env.LETO_CLUSTER_HOME}`);
+    return endWithTest(t, connectCluster());
+  },
+};
+
+/** Adds an election timeout so long that n1, which campaigns at once, stays the leader. */
+function withoutElections(flags: string, options: StartOptions): Settings {
+  return [
+    `--election-timeout 50-60s ${flags}`,
+    { electionTimeoutMs: [50_000, 60_000], ...options },
+  ];
+}
+
+const dial = (t: TestContext, cluster: Cluster, id: string) =>
+  TestClient.connect(t, cluster.node(id).port);
+
+const hasEvent = ({ events }: ClusterView, name: string) =>
+  events.some(({ event, node }) => event === name && node !== 'n1');
+
+for (const [way, start] of Object.entries(starts)) {
+  test(`${way} opens the Raft, HTTP and primary ports that it is given, and can keep connections on a former leader`, async (t) => {
+    const raftPort = await reservePorts(5);
+    const [httpPort, primaryPort] = [raftPort + 2, raftPort + 4];
+    const cluster = await start(
+      t,
+      withoutElections(
+        `--nodes 2 --transport tcp --raft-port ${raftPort} --http-port ${httpPort} --primary-port ${primaryPort} --keep-connections`,
+        { nodes: 2, transport: 'tcp', raftPort, httpPort, primaryPort, keepConnections: true },
+      ),
+    );
+    assert.deepEqual(
+      cluster.status().nodes.map((node) => [node.raftPort, node.httpPort]),
+      [0, 1].map((at) => [raftPort + at, httpPort + at]),
+    );
+    const client = await TestClient.connect(t, primaryPort);
+    await client.check(['set a 1', '+OK']);
+    await cluster.transfer('n2');
+    await client.check(['set a 2', /^-READONLY/]);
+  });
+
+  test(`${way} sets the memory limit, the master's name, the follower and read modes, and hides values`, async (t) => {
+    const cluster = await start(
+      t,
+      withoutElections(
+        '--max-memory 10kb --master-name shop --follower moved --reads local --hide-values',
+        {
+          maxMemoryBytes: 10_240,
+          masterName: 'shop',
+          follower: 'moved',
+          reads: 'local',
+          hideValues: true,
+        },
+      ),
+    );
+    const [leader, follower] = [await dial(t, cluster, 'n1'), await dial(t, cluster, 'n2')];
+    await leader.check(['set a secret', '+OK']);
+    const { command = '' } = (await cluster.node('n1').log()).at(-1) ?? {};
+    assert.match(command, /^SET a(?!.*secret)/);
+    await follower.check(['set a 2', /^-MOVED /]);
+    assert.deepEqual(await follower.ask('sentinel get-master-addr-by-name shop'), [
+      '127.0.0.1',
+      `${cluster.node('n1').port}`,
+    ]);
+    await leader.ask(`set large ${'x'.repeat(20_000)}`);
+    await leader.check([`set larger ${'x'.repeat(20_000)}`, /^-OOM /]);
+    await cluster.isolate('n1');
+    await leader.check(['get a', 'secret']);
+  });
+
+  test(`${way} sets the heartbeat and the election timeout, and can make followers campaign without PreVote as soon as the leader dies`, async (t) => {
+    const cluster = await start(
+      t,
+      withoutElections('--heartbeat 2s --failover fast --no-pre-vote', {
+        heartbeatMs: 2000,
+        failover: 'fast',
+        preVote: false,
+      }),
+    );
+    const timer = cluster.view().nodes[1]?.report?.electionTimer;
+    assert.ok(Number(timer?.timeoutMs) >= 50_000, JSON.stringify(timer));
+    const leader = await dial(t, cluster, 'n1');
+    await until(async () => /lag=[1-9]/.test(`${await leader.ask('info replication')}`));
+    await cluster.kill('n1');
+    // No election timer can expire within this wait.
+    await cluster.waitFor((view) => hasEvent(view, 'becameCandidate'), 30_000);
+    assert.equal(hasEvent(cluster.view(), 'becamePreCandidate'), false);
+  });
+
+  test(`${way} can start with slowed time, record the run, and let a leader go on without a majority`, async (t) => {
+    const record = join(temporaryFolder(t), 'run.jsonl');
+    const cluster = await start(t, [
+      `--nodes 2 --speed 0.5 --no-check-quorum --record ${record}`,
+      { nodes: 2, speed: 0.5, checkQuorum: false, record },
+    ]);
+    assert.equal(cluster.status().speed, 0.5);
+    await cluster.speed(1);
+    await cluster.cut('n1', 'n2');
+    const leader = await dial(t, cluster, (await cluster.leader()).id);
+    // With CheckQuorum, it would step down long before its follower has been silent for two seconds.
+    await until(async () => /lag=[2-9]/.test(`${await leader.ask('info replication')}`));
+    await until(() => readFileSync(record, 'utf8').includes('linkChanged'));
+  });
+}
+
+test('close() stops the nodes, and with `force` kills them', async (t) => {
+  for (const force of [false, true]) {
+    const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
+    await cluster.close({ force });
+    const last = cluster.view().events.findLast(({ node }) => node === 'n1');
+    assert.equal(last?.event, force ? 'killed' : 'stopped');
+  }
+});
