@@ -19,7 +19,7 @@ function turnOfLeader(cluster: Cluster<ReplicaNode>, isOverdue?: () => boolean) 
   for (const message of messages) cluster.member(message.to).step(message);
   for (const member of cluster.members)
     if (member !== leader) for (const reply of member.run()) leader.step(reply);
-  return { last: messages.findLast(({ to }) => to === n2)?.type, answers };
+  return { last: messages.findLast(({ to }) => to === n2)?.type, messages, answers };
 }
 
 for (const lines of [
@@ -41,6 +41,22 @@ for (const lines of [
       before = last ?? before;
     }
   });
+
+test('the announced duration of a slow command is in proportion to slownessMax', () => {
+  const announcedMs = (slownessMax: number) => {
+    const cluster = threeReplicas({ foreseenUsMax: 1000, slownessMax });
+    const { leader } = cluster;
+    leader.send(connection(), `sadd s ${members}`);
+    cluster.settle();
+    leader.send(connection(), 'sunionstore d s');
+    const announced: number[] = [];
+    while (!leader.replica.machine.store.has('d'))
+      for (const message of turnOfLeader(cluster).messages)
+        if (message.type === 'LongTurn') announced.push(message.forMs);
+    return Math.max(...announced);
+  };
+  assert.equal(Math.round(announcedMs(300) / announcedMs(100)), 3);
+});
 
 test('before applying a slow command, a follower warns its leader that it will be busy', () => {
   const cluster = threeReplicas({ foreseenUsMax: 1000 });

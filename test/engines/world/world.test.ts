@@ -468,3 +468,61 @@ test('held events are listed as they fall due, and a delayed message arrives aft
   assert.throws(() => world.act({ type: 'timeout', target: leader }), refused);
   assert.throws(() => world.act({ type: 'step', count: 1 }), refused);
 });
+
+test('the options of a simulated cluster set its heartbeat, read mode and memory limit', () => {
+  const sentIn = (heartbeatMs: number) => {
+    const world = readyWorld({ heartbeatMs, nodes: 2, latencyMs: [10, 10] });
+    const numbers = new Set<number>();
+    for (let step = 0; step < 60; step += 1) {
+      world.advance(5);
+      for (const { number, type } of world.messages())
+        if (type === 'AppendEntries') numbers.add(number);
+    }
+    return Math.round(numbers.size / 3);
+  };
+  assert.deepEqual([sentIn(25), sentIn(100)], [4, 1]);
+
+  const world = readyWorld({ reads: 'local', maxMemoryBytes: 1000 });
+  const writes = ['a', 'b'].map((key) => {
+    const write = world.request('leader', ['SET', key, 'x'.repeat(2000)]);
+    world.advance(100);
+    return write;
+  });
+  assert.match(JSON.stringify(writes[1]?.reply), /OOM/);
+  const [lonely = ''] = world.act({ type: 'isolate', target: 'leader' });
+  const read = world.request(lonely, 'GET c');
+  world.advance(1);
+  assert.equal(read.state, 'done');
+});
+
+test('with fast failover, simulated followers campaign as soon as their leader dies', () => {
+  const campaignsSoon = (failover: 'fast' | 'timeout') => {
+    const world = readyWorld({ failover });
+    const { term = 0 } = leaderOf(world.view)?.report ?? {};
+    world.act({ type: 'kill', target: 'leader' });
+    world.advance(200);
+    return world.view.nodes.some(({ report }) => Number(report?.term) > term);
+  };
+  assert.deepEqual([campaignsSoon('fast'), campaignsSoon('timeout')], [true, false]);
+});
+
+test('without PreVote, an isolated node of a simulated cluster raises its term', () => {
+  const raisesTerm = (preVote: boolean) => {
+    const world = readyWorld({ preVote, nodes: 2 });
+    world.act({ type: 'isolate', target: 'leader' });
+    const { term = 0 } = leaderOf(world.view)?.report ?? {};
+    world.advance(1000);
+    return world.view.nodes.some(({ report }) => Number(report?.term) > term);
+  };
+  assert.deepEqual([raisesTerm(true), raisesTerm(false)], [false, true]);
+});
+
+test('the options of a simulated cluster set its speed and its election timeout', () => {
+  const world = createWorld({ speed: 0.5, electionTimeoutMs: [2000, 4000] });
+  world.advance(2000);
+  assert.equal(world.nowMs, 1000);
+  const timeoutsMs = world.view.nodes.flatMap(
+    ({ report }) => report?.electionTimer?.timeoutMs ?? [],
+  );
+  assert.ok(timeoutsMs.length > 0 && timeoutsMs.every((ms) => ms >= 2000 && ms <= 4000));
+});

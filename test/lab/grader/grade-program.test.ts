@@ -102,6 +102,25 @@ test("stages are graded in the lab's order up to the first failure, which is sho
   assert.equal(grade.failure.cause?.step, 2);
 });
 
+test('the same seed gives the same random trials, and another seed gives others', async (t) => {
+  const { search } = RandomTrial.prototype;
+  runInProcess(t, () => new CountedNodes(PaperRaft));
+  const starts: unknown[] = [];
+  const noteStart = function* (this: RandomTrial, ...args: Parameters<typeof search>) {
+    starts.push(search.apply(this, args).next().value);
+    yield* [];
+    return null;
+  };
+  t.mock.method(RandomTrial.prototype, 'search', noteStart);
+  const startsWith = async (seed: number) => {
+    await gradeProgram({ command, stages: ['election'], seed }, () => {});
+    return JSON.stringify(starts.splice(0));
+  };
+  const first = await startsWith(2);
+  assert.equal(await startsWith(2), first);
+  assert.notEqual(await startsWith(3), first);
+});
+
 test('a seed of 0 is not replaced by the default seed', async (t) => {
   assert.equal((await graderOf(t)(PaperRaft, { stages: ['election'], seed: 0 })).seed, 0);
 });

@@ -110,7 +110,8 @@ test("the grader warns about a harmless deviation from the Raft paper's rules, a
 
 test('lab check --timeout stops a hanging node and still prints a grade', async (t) => {
   const cwd = writeNode(temporaryFolder(t), ['const isFree', 'for (;;); const isFree']);
-  const { code, stdout } = await check(t, cwd, '--timeout', '1s', '--json');
+  const { code, stdout } = await check(t, cwd, '--timeout', '1s', '--seed', '7', '--json');
+  assert.equal(JSON.parse(stdout).seed, 7);
   assert.equal(code, 1);
   assert.match(JSON.parse(stdout).failure.text, /time limit of 1 s/);
 });
@@ -351,4 +352,9 @@ test('replayLab mentions a cut message only if the same steps do no harm without
   assert.match(await reportWith(confirmsTwo), /This run needs a message .* in step 4\./);
   const crashes: Edit = ['onElectionTimeout() {', '$& if (this.id === "n2") throw new Error();'];
   assert.doesNotMatch(await reportWith(crashes), /This run/);
+});
+
+test("a student's node gets the variables that make Python deterministic and write UTF-8", async () => {
+  const node = idleNode('throw process.env.PYTHONHASHSEED + " " + process.env.PYTHONIOENCODING');
+  assert.match(JSON.stringify((await checkLab({ command: node })).failure), /0 utf-8/);
 });

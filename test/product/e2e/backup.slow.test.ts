@@ -80,6 +80,9 @@ test('leto-cluster restores the backup of a one-node cluster into a three-node c
     await reader.connect();
     assert.equal(await reader.get('a'), '1');
   }
+  await program.run('kill', 'n3');
+  const ofDead = await program.run('backup', file, '--force', '--node', 'n3');
+  assert.match(ofDead.stderr, /n3 is not running/);
 });
 
 test('a backup interrupted by SIGINT exits with code 130 and leaves no partial file', async (t) => {

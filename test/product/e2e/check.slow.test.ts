@@ -59,6 +59,34 @@ test("`check --reads local` reports that reads from a node's local state are not
   assert.match(stdout, /no order of these operations explains their answers.*:\n {2}\d+\.\d+ to /);
 });
 
+test('the load of `check` follows --seconds, --clients, --keys, --seed and --probe', async () => {
+  const file = join(program.home, 'load.jsonl');
+  const loadWith = async (flags: string, seconds = 1) => {
+    const words = `check --faults none --seconds ${seconds} --clients 1 --keys 9 --json ${flags}`;
+    const { stdout } = await program.run(...words.split(' '), '--history', file);
+    assert.equal(JSON.parse(stdout).seconds, seconds);
+    return readHistory(await readFile(file, 'utf8'));
+  };
+  type History = Awaited<ReturnType<typeof loadWith>>;
+  const firstChoice = ([first]: History) => `${first?.op} ${first?.key}`;
+  const firstWrite = (history: History) => history.findIndex(({ op, ok }) => ok && op !== 'get');
+
+  const plain = await loadWith('-n 1 --seed 5');
+  assert.equal(new Set(plain.map(({ key }) => key.split('.')[0])).size, 9);
+  assert.ok(plain.every(({ startNs }, at) => startNs >= (plain[at - 1]?.endNs ?? 0)));
+  assert.equal(firstChoice(await loadWith('-n 1 --seed 5')), firstChoice(plain));
+
+  const probed = await runLongEnough(
+    1,
+    (seconds) => loadWith('-n 2 --seed 6 --probe', seconds),
+    (history) => firstWrite(history) >= 0,
+  );
+  assert.notEqual(firstChoice(probed), firstChoice(plain));
+  const [write, next] = probed.slice(firstWrite(probed));
+  assert.deepEqual([next?.op, next?.key], ['get', write?.key]);
+  assert.notEqual(next?.process, write?.process);
+});
+
 test('check --attach tests a running cluster, and leaves all nodes running afterwards', async () => {
   const port = String(await reservePorts(3));
   assert.equal((await program.run('up', '-d', '--port', port)).code, 0);

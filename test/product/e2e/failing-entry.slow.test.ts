@@ -7,10 +7,11 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { setVariable } from '../../engines/cluster/fakes.js';
 import { LetoProcess, until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
+import { fileAppears, Program } from '../../helpers/program.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
 /**
@@ -79,4 +80,21 @@ test('if a log entry crashes a node, `leto -backup -before-index` recovers the d
   const reader = connectTo(t, port);
   await reader.connect();
   assert.deepEqual(await reader.mget('kept', 'half'), ['yes', null]);
+});
+
+test('with NODE_DEBUG=leto, a node that crashes prints its stack', async (t) => {
+  const program = Program.create(t);
+  const preload = join(program.home, 'bug.cjs');
+  writeFileSync(preload, plantedBug);
+  setVariable(t, 'LETO_THREAD_OPTIONS', `--require ${JSON.stringify(preload)}`);
+  setVariable(t, 'NODE_DEBUG', 'leto');
+  const ready = join(program.home, 'ready');
+  const up = program.start('up', '-n', '1', '-p', '0', '--ready-file', ready);
+  let stderr = '';
+  up.stderr?.on('data', (chunk) => {
+    stderr += chunk;
+  });
+  await fileAppears(ready);
+  await program.run('send', 'n1', 'eval', 'redis.call(ARGV[1])', '0', 'secret-word');
+  await until(() => /n1 crashed: .*\n +at /.test(stderr));
 });

@@ -9,6 +9,7 @@ import { isOnPath } from '../../../src/node/platform/index.js';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { needsRedis, type TimedLessonEvent } from '../../../src/screens/lesson/index.js';
 import { shortPause } from '../../helpers/load.js';
+import { holdPort } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { fileScope } from '../../helpers/resources.js';
 import { retryUntil } from '../../helpers/retries.js';
@@ -98,6 +99,20 @@ test('lesson --web prints the URL of its page and runs to the end', async () => 
   assert.match(stderr, /^leto-cluster: page: http:\/\/127\.0\.0\.1:\d+\/#\S+$/m);
   const end = eventsIn(stdout).at(-1);
   assert.ok(end?.type === 'end' && end.outcome.type === 'done');
+});
+
+test('`lesson --auto` waits for --pace before a step, and its cluster listens on --port', async (t) => {
+  const file = join(program.home, 'paced.md');
+  await writeFile(
+    file,
+    '# Paced\n\nTeaches.\n\n## Kill\n\nDo it.\n\n- do: kill n2\n- until: n2 is dead\n',
+  );
+  const port = await holdPort(t);
+  const refused = await program.run('lesson', file, '--auto', '--port', `${port}`);
+  assert.match(refused.stderr, new RegExp(`port ${port} is in use`));
+  const { stdout } = await program.run('lesson', file, '--auto', '--pace', '2s', '--json');
+  const timesMs = eventsIn(stdout).map(({ at }) => Date.parse(at));
+  assert.ok(Math.max(...timesMs) - Math.min(...timesMs) >= 1900, stdout);
 });
 
 test('a lesson advances on Enter or on a command from another shell, and Ctrl-C writes a partial report', async () => {

@@ -1,4 +1,4 @@
-/** A `leto` that reads its settings from a file, and reads them again on SIGHUP. */
+/** The settings of a `leto`: what they change, and how it reads them again from their file on SIGHUP. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -7,10 +7,26 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { connect } from 'node:tls';
 import { Authority } from '../../helpers/certificates.js';
-import { LetoNodes, LetoProcess } from '../../helpers/leto.js';
+import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
+
+test('nodes follow -heartbeat, -election-timeout, -follower, -master-name and -notify-keyspace-events', async (t) => {
+  const timing = '-heartbeat 3s -election-timeout 50-60s';
+  const flags = `${timing} -follower moved -master-name shop -notify-keyspace-events Ex`.split(' ');
+  const nodes = await LetoNodes.create(t, { flags });
+  await nodes.run(1).waitForLog(/becameLeader/);
+  const second = await nodes.join(2, 1);
+  assert.match(`${await nodes.ask(2, 'set', 'a', '1')}`, /^MOVED /);
+  assert.deepEqual(await nodes.ask(1, 'sentinel', 'get-master-addr-by-name', 'shop'), [
+    '127.0.0.1',
+    `${nodes.respPort(1)}`,
+  ]);
+  assert.match(`${await nodes.ask(1, 'config', 'get', 'notify-keyspace-events')}`, /,xE$/);
+  await until(async () => /lag=[2-9]/.test(`${await nodes.ask(1, 'info', 'replication')}`));
+  assert.doesNotMatch(second.log, /becameCandidate/);
+});
 
 test('SIGHUP reloads certificates, password and log level without dropping connections', {
   skip: missing('openssl'),

@@ -1,11 +1,13 @@
-/** Membership changes under write load, through the library. */
+/** Membership changes under write load, through the library, and forced ones through the subcommands. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { TransportKind } from '../../../src/core/control/index.js';
+import type { Status, TransportKind } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
+import { until } from '../../helpers/leto.js';
 import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.js';
+import { Program } from '../../helpers/program.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
 /** Resolves when all members have applied the same index. */
@@ -75,4 +77,23 @@ test("a removed node can be added again, and catches up from the leader's snapsh
   const n3 = cluster.status().nodes.find(({ id }) => id === 'n3');
   assert.ok(n3?.voter);
   for (const { port } of cluster.addresses()) assert.deepEqual(await missingOn(port, tally), []);
+});
+
+test('with --force, `add --learner`, `promote` and `remove` change the members although the leader reaches nobody', async (t) => {
+  const program = Program.create(t);
+  // The long timeout keeps the isolated leader in office.
+  await program.run('up', '-d', '-n', '2', '-p', '0', '--election-timeout', '50-60s');
+  const lastIndex = async () => {
+    const { nodes } = JSON.parse((await program.run('status', '--json')).stdout) as Status;
+    return nodes[0]?.lastLogIndex ?? 0;
+  };
+  for (const line of ['add --learner', 'promote n3', 'remove n3']) {
+    const before = await lastIndex();
+    await program.run('isolate', 'n1');
+    const changed = program.run(...line.split(' '), '--force');
+    await until(async () => (await lastIndex()) > before);
+    await program.run('heal');
+    const { code, stderr } = await changed;
+    assert.equal(code, 0, `${line}: ${stderr}`);
+  }
 });

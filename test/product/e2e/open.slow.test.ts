@@ -59,22 +59,28 @@ test(
   async (t) => {
     const run = join(program.home, 'run.jsonl');
     const port = String(await reservePorts(3));
+    const lab = join(program.home, 'starter');
+    await program.run('lab', 'init', lab, '--solution');
+    const labNode = ['--', process.execPath, join(lab, 'raft.mjs')];
     const verbs = [
-      ['up', '--headless', '-p', port, '--record', run],
-      ['attach'],
-      ['replay', run],
-      ['world'],
+      ['up', '--open', '--headless', '-p', port, '--record', run],
+      ['attach', '--open'],
+      ['replay', '--open', run],
+      ['world', '--open'],
+      ['exercise', '--open', '1; 1; 1'],
+      ['lab', 'break', '--open'],
+      ['lab', 'up', '--open', '--name', 'lab', '-n', '1', '-p', '0', ...labNode],
     ];
     const children: ChildProcess[] = [];
     for (const words of verbs) {
-      const folder = join(program.home, words[0] ?? '');
+      const folder = join(program.home, `opener-${children.length}`);
       const script = 'echo "$*" >said; cp -p "$1" copy; mv copy opened';
-      const child = startWithOpener(t, folder, script, ...words, '--open');
+      const child = startWithOpener(t, folder, script, ...words);
       children.unshift(child);
       const printed = await untilPrinted(child, /^page: .*\n/m);
       await fileAppears(join(folder, 'opened'));
       const opened = readFileSync(join(folder, 'opened'), 'utf8');
-      const [, address] = /content="0; url=(http[^"]+#[^"]+)"/.exec(opened) ?? [];
+      const [, address] = /content="0; url=(http[^"]+)"/.exec(opened) ?? [];
       assert.ok(printed.includes(`page: ${address}\n`), `${printed} ${opened}`);
       assert.equal(statSync(join(folder, 'opened')).mode & 0o777, 0o600);
       assert.ok(!readFileSync(join(folder, 'said'), 'utf8').includes('http'));

@@ -57,6 +57,16 @@ test("nodes can form a cluster by passing a member's HTTP address to -join", asy
   await answers('localhost:4004/db/foo', 'bar');
 });
 
+test('-h is the host of all three ports', {
+  skip: process.platform === 'darwin' && 'macOS has no 127.0.0.2',
+}, async (t) => {
+  const { leto, says, answers } = await terminals(t);
+  const node = leto('-h 127.0.0.2 -p 4001 node.1');
+  await node.waitForLog(/is running/);
+  await says(node, 'clients at 127.0.0.2:4101, HTTP at 127.0.0.2:4001, peers at 127.0.0.2:4201');
+  await answers('127.0.0.2:4001/db/foo', 'key not found');
+});
+
 test("a new node needs the cluster's password and TLS settings to join through a member's HTTP address", {
   skip: missing('openssl'),
 }, async (t) => {

@@ -96,6 +96,24 @@ test(
   },
 );
 
+test('`record` starts a recording of a running cluster, and `record --stop` ends it', async (t) => {
+  const own = Program.create(t);
+  const part = join(own.home, 'part.jsonl');
+  await own.run('up', '-d', '-n', '1', '-p', '0');
+  for (const words of [
+    ['record', part],
+    ['pause', 'n1'],
+    ['record', '--stop'],
+    ['resume', 'n1'],
+    ['down'],
+  ])
+    assert.equal((await own.run(...words)).code, 0, words.join(' '));
+  const names = eventsOf((await own.run('replay', part, '--json')).stdout).map(
+    ({ event }) => event,
+  );
+  assert.deepEqual([names.includes('paused'), names.includes('resumed')], [true, false]);
+});
+
 test(
   '`leto-cluster up --record FILE` exits with code 1 if FILE already exists or cannot be created',
   options,

@@ -1,20 +1,22 @@
 /**
  * The ports of `leto-cluster up --tls-cert --tls-key --tls-ca`, tested with redis-cli, ioredis and
- * curl.
+ * curl, and with the subcommands that connect to them.
  */
 
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
 import { Authority } from '../../helpers/certificates.js';
 import { curl } from '../../helpers/http.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
+import { Program, programFile } from '../../helpers/program.js';
 import { askByTls, lacksTls } from '../../helpers/redis-cli.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
+import { Terminal } from './terminal.js';
 
 const skip = missing('openssl') || missing('redis-cli') || missing('curl') || (await lacksTls());
 
@@ -54,4 +56,38 @@ test('up with TLS flags serves redis-cli, ioredis and curl over TLS, and prints 
   const files = ['--cert', cert, '--key', key, '--cacert', ca, '--insecure'];
   assert.equal((await curl(...files, `https://127.0.0.1:${leading?.httpPort}/db/a`)).body, '1');
   await assert.rejects(connectTo(t, port).connect());
+});
+
+test('send, backup, export, import and attach reach a cluster with the certificate and the login that they are given', {
+  skip: missing('openssl') || missing('tmux'),
+  timeout: 240_000,
+}, async (t) => {
+  const program = Program.create(t);
+  const at = (name: string) => join(program.home, name);
+  const { cert, key, ca } = await (await Authority.create(t)).sign('nodes');
+  const tls = ['--tls-cert', cert, '--tls-key', key, '--tls-ca', ca];
+  const port = await reservePorts(1);
+  const succeed = async (...words: string[]) => {
+    const { code, stdout, stderr } = await program.run(...words, ...tls);
+    assert.equal(code, 0, stderr);
+    return stdout;
+  };
+  await succeed('up', '-d', '-n', '1', '-p', `${port}`, ...steadyFlags);
+  await succeed('send', 'n1', 'set a 1; acl setuser ann on >sesame ~* +@all');
+  assert.match(await succeed('backup', at('backup')), /^wrote /);
+  // No cluster has this name, so only --join can lead to one.
+  const member = ['--name', 'none', '--join', `:${port}`];
+  assert.match(await succeed('export', at('export'), ...member), /^exported 1 key/);
+  assert.match(await succeed('import', at('export'), '--force', ...member), /^imported 1 key/);
+
+  await writeFile(at('password'), 'sesame', { mode: 0o600 });
+  const access = [...tls, '--user', 'ann', '--password-file', at('password')];
+  for (const place of [[], member]) {
+    const terminal = new Terminal(t, 120, 40, { ...program.env, TERM: 'xterm-256color' });
+    const words = [process.execPath, programFile, 'attach', ...place, ...access];
+    terminal.keys(`${words.join(' ')}; echo ended with $?`, 'Enter');
+    assert.doesNotMatch(await terminal.shows(/★ LEADER|ended with \d/), /ended with \d/);
+    terminal.keys(':', 'acl whoami', 'Enter');
+    assert.match(await terminal.shows(/│ ("\w+"|\(error\))/), /"ann"/);
+  }
 });

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { setVariable } from '../../engines/cluster/fakes.js';
 import { Authority } from '../../helpers/certificates.js';
 import { until } from '../../helpers/leto.js';
 import { reservePorts } from '../../helpers/ports.js';
@@ -64,7 +65,7 @@ test('import and export reject an unsuitable server or file before writing anyth
     );
 });
 
-test('an export fails if the target server does not support Redis functions, but --skip-unsupported leaves them out with a warning', {
+test('export and import fail if they cannot move Redis functions, but --skip-unsupported leaves them out with a warning', {
   skip,
 }, async (t) => {
   const { succeeds, fails, cluster } = await startProgram(t, '-n', '1');
@@ -77,9 +78,17 @@ test('an export fails if the target server does not support Redis functions, but
   const { stderr } = await succeeds('export', old.url, '--skip-unsupported');
   assert.match(stderr, /left out function libraries.*\n.* streams have no counters/);
   assert.deepEqual(await old.client.xrange('events', '-', '+'), [['5-1', ['f', 'v']]]);
+
+  const secretive = await startRedis(t);
+  await secretive.client.set('a', '1');
+  await secretive.client.function('LOAD', code);
+  await secretive.client.acl('SETUSER', 'default', '-function');
+  await fails(/can't move functions.*--skip-unsupported/, 'import', secretive.url, '--force');
+  await succeeds('import', secretive.url, '--force', '--skip-unsupported');
+  assert.equal(await cluster.client.get('a'), '1');
 });
 
-test('import logs in as an ACL user over TLS and never prints the password', {
+test('import and export log in as an ACL user over TLS and never print the password', {
   skip: skip || (await lacksTls()),
 }, async (t) => {
   const { program, succeeds, fails, cluster } = await startProgram(t, '-n', '1');
@@ -104,6 +113,12 @@ test('import logs in as an ACL user over TLS and never prints the password', {
   writeFileSync(file, 'horse\n');
   await succeeds('import', url, ...tls, ...login);
   assert.equal(await cluster.client.get('greeting'), 'hello');
+
+  await cluster.client.set('greeting', 'bye');
+  await succeeds('export', url, '--force', ...tls, ...login);
+  assert.equal(await redis.client.get('greeting'), 'bye');
+  setVariable(t, 'REDISCLI_AUTH', 'horse');
+  await succeeds('export', url, '--force', ...tls);
 });
 
 test('an interrupted import reports an incomplete copy and can be rerun with --force', {
