@@ -519,8 +519,8 @@ test('without PreVote, an isolated node of a simulated cluster raises its term',
 
 test('the options of a simulated cluster set its speed and its election timeout', () => {
   const world = createWorld({ speed: 0.5, electionTimeoutMs: [2000, 4000] });
-  world.advance(2000);
-  assert.equal(world.nowMs, 1000);
+  world.advance(10_000);
+  assert.equal(world.nowMs, 5000);
   const timeoutsMs = world.view.nodes.flatMap(
     ({ report }) => report?.electionTimer?.timeoutMs ?? [],
   );

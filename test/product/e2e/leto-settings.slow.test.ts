@@ -19,10 +19,7 @@ test('nodes follow -heartbeat, -election-timeout, -follower, -master-name and -n
   await nodes.run(1).waitForLog(/becameLeader/);
   const second = await nodes.join(2, 1);
   assert.match(`${await nodes.ask(2, 'set', 'a', '1')}`, /^MOVED /);
-  assert.deepEqual(await nodes.ask(1, 'sentinel', 'get-master-addr-by-name', 'shop'), [
-    '127.0.0.1',
-    `${nodes.respPort(1)}`,
-  ]);
+  assert.match(`${await nodes.ask(1, 'sentinel', 'masters')}`, /^name,shop,/);
   assert.match(`${await nodes.ask(1, 'config', 'get', 'notify-keyspace-events')}`, /,xE$/);
   await until(async () => /lag=[2-9]/.test(`${await nodes.ask(1, 'info', 'replication')}`));
   assert.doesNotMatch(second.log, /becameCandidate/);

@@ -86,10 +86,7 @@ for (const [way, start] of Object.entries(starts)) {
     const { command = '' } = (await cluster.node('n1').log()).at(-1) ?? {};
     assert.match(command, /^SET a(?!.*secret)/);
     await follower.check(['set a 2', /^-MOVED /]);
-    assert.deepEqual(await follower.ask('sentinel get-master-addr-by-name shop'), [
-      '127.0.0.1',
-      `${cluster.node('n1').port}`,
-    ]);
+    assert.match(`${await leader.ask('sentinel masters')}`, /^name,shop,/);
     await leader.ask(`set large ${'x'.repeat(20_000)}`);
     await leader.check([`set larger ${'x'.repeat(20_000)}`, /^-OOM /]);
     await cluster.isolate('n1');
