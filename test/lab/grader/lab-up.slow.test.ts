@@ -87,10 +87,13 @@ test('`lab up` starts --nodes nodes at --speed, and with --no-proxy leaves a req
   await program.run('lab', 'init', folder, '--solution');
   const flags = `--nodes 2 --speed 0.5 --no-proxy --port ${port}`.split(' ');
   const node = [process.execPath, join(folder, 'raft.mjs')];
-  program.start('lab', 'up', ...flags, '--', ...node).stdout?.resume();
+  const lab = program.start('lab', 'up', ...flags, '--', ...node);
+  lab.stdout?.resume();
   await until(async () => /leader n\d/.test((await program.run('status')).stdout));
   const { nodes, speed, leader } = JSON.parse((await program.run('status', '--json')).stdout);
   assert.deepEqual([nodes.length, speed], [2, 0.5]);
   const follower = endWithTest(t, connect(leader === 'n1' ? port + 1 : port, '127.0.0.1'));
   assert.match(await text(follower.end('set a 1\r\n')), /^-UNCERTAIN .* ok: false/);
+  await program.run('down');
+  await program.ended(lab);
 });

@@ -97,4 +97,6 @@ test('with NODE_DEBUG=leto, a node that crashes prints its stack', async (t) => 
   await fileAppears(ready);
   await program.run('send', 'n1', 'eval', 'redis.call(ARGV[1])', '0', 'secret-word');
   await until(() => /n1 crashed: .*\n +at /.test(stderr));
+  up.kill('SIGTERM');
+  await program.ended(up);
 });

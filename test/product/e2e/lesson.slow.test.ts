@@ -9,7 +9,7 @@ import { isOnPath } from '../../../src/node/platform/index.js';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { needsRedis, type TimedLessonEvent } from '../../../src/screens/lesson/index.js';
 import { shortPause } from '../../helpers/load.js';
-import { holdPort } from '../../helpers/ports.js';
+import { holdPort, reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { fileScope } from '../../helpers/resources.js';
 import { retryUntil } from '../../helpers/retries.js';
@@ -107,7 +107,7 @@ test('`lesson --auto` waits for --pace before a step, and its cluster listens on
     file,
     '# Paced\n\nTeaches.\n\n## Kill\n\nDo it.\n\n- do: kill n2\n- until: n2 is dead\n',
   );
-  const port = await holdPort(t);
+  const port = await holdPort(t, await reservePorts(3));
   const refused = await program.run('lesson', file, '--auto', '--port', `${port}`);
   assert.match(refused.stderr, new RegExp(`port ${port} is in use`));
   const { stdout } = await program.run('lesson', file, '--auto', '--pace', '2s', '--json');

@@ -83,13 +83,12 @@ test('with --force, `add --learner`, `promote` and `remove` change the members a
   const program = Program.create(t);
   // The long timeout keeps the isolated leader in office.
   await program.run('up', '-d', '-n', '2', '-p', '0', '--election-timeout', '50-60s');
-  const lastIndex = async () => {
-    const { nodes } = JSON.parse((await program.run('status', '--json')).stdout) as Status;
-    return nodes[0]?.lastLogIndex ?? 0;
-  };
+  const status = async () => JSON.parse((await program.run('status', '--json')).stdout) as Status;
+  const lastIndex = async () =>
+    Math.max(...(await status()).nodes.map(({ lastLogIndex }) => lastLogIndex));
   for (const line of ['add --learner', 'promote n3', 'remove n3']) {
     const before = await lastIndex();
-    await program.run('isolate', 'n1');
+    await program.run('isolate', 'leader');
     const changed = program.run(...line.split(' '), '--force');
     await until(async () => (await lastIndex()) > before);
     await program.run('heal');

@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
 import {
   type Cluster,
   connectCluster,
@@ -32,7 +31,7 @@ const starts = {
   },
 };
 
-/** Adds an election timeout so long that n1, which campaigns at once, stays the leader. */
+/** Adds an election timeout so long that the leader stays in office. */
 function withoutElections(flags: string, options: StartOptions): Settings {
   return [
     `--election-timeout 50-60s ${flags}`,
@@ -43,10 +42,15 @@ function withoutElections(flags: string, options: StartOptions): Settings {
 const dial = (t: TestContext, cluster: Cluster, id: string) =>
   TestClient.connect(t, cluster.node(id).port);
 
-const hasEvent = ({ events }: ClusterView, name: string) =>
-  events.some(({ event, node }) => event === name && node !== 'n1');
+for (const [way, startAny] of Object.entries(starts)) {
+  /** Starts a cluster that n1 leads. On a busy machine, another node may win the first election. */
+  const start = async (t: TestContext, settings: Settings) => {
+    const cluster = await startAny(t, settings);
+    if ((await cluster.leader()).id !== 'n1') await cluster.transfer('n1');
+    await cluster.waitForReady();
+    return cluster;
+  };
 
-for (const [way, start] of Object.entries(starts)) {
   test(`${way} opens the Raft, HTTP and primary ports that it is given, and can keep connections on a former leader`, async (t) => {
     const raftPort = await reservePorts(5);
     const [httpPort, primaryPort] = [raftPort + 2, raftPort + 4];
@@ -106,24 +110,33 @@ for (const [way, start] of Object.entries(starts)) {
     assert.ok(Number(timer?.timeoutMs) >= 50_000, JSON.stringify(timer));
     const leader = await dial(t, cluster, 'n1');
     await until(async () => /lag=[1-9]/.test(`${await leader.ask('info replication')}`));
+    const earlier = cluster.view().events.length;
+    const hasEvent = (name: string) =>
+      cluster
+        .view()
+        .events.slice(earlier)
+        .some(({ event }) => event === name);
     await cluster.kill('n1');
     // No election timer can expire within this wait.
-    await cluster.waitFor((view) => hasEvent(view, 'becameCandidate'), 30_000);
-    assert.equal(hasEvent(cluster.view(), 'becamePreCandidate'), false);
+    await cluster.waitFor(() => hasEvent('becameCandidate'), 30_000);
+    assert.equal(hasEvent('becamePreCandidate'), false);
   });
 
   test(`${way} can start with slowed time, record the run, and let a leader go on without a majority`, async (t) => {
     const record = join(temporaryFolder(t), 'run.jsonl');
     const cluster = await start(t, [
-      `--nodes 2 --speed 0.5 --no-check-quorum --record ${record}`,
-      { nodes: 2, speed: 0.5, checkQuorum: false, record },
+      `--nodes 2 --election-timeout 1-2s --speed 0.5 --no-check-quorum --record ${record}`,
+      { nodes: 2, electionTimeoutMs: [1000, 2000], speed: 0.5, checkQuorum: false, record },
     ]);
     assert.equal(cluster.status().speed, 0.5);
     await cluster.speed(1);
     await cluster.cut('n1', 'n2');
     const leader = await dial(t, cluster, (await cluster.leader()).id);
-    // With CheckQuorum, it would step down long before its follower has been silent for two seconds.
-    await until(async () => /lag=[2-9]/.test(`${await leader.ask('info replication')}`));
+    // With CheckQuorum, it would step down before it gives up on its follower.
+    await until(async () => {
+      const info = await leader.info('info replication');
+      return info.role === 'master' && info.connected_slaves === 0;
+    });
     await until(() => readFileSync(record, 'utf8').includes('linkChanged'));
   });
 }
