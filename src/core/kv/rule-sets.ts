@@ -85,6 +85,11 @@ export interface RuleSet {
    * @internal
    */
   readonly hasScriptOwners: boolean;
+  /**
+   * Whether Lua evaluates and names operands exactly as Lua 5.1 does. See `hasExactOperands` in lua/expression-compiler.ts.
+   * @internal
+   */
+  readonly hasExactOperands: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -107,6 +112,7 @@ export const firstRuleSet: RuleSet = {
   readsNumbersAsC: false,
   hasRedisCategories: false,
   hasScriptOwners: false,
+  hasExactOperands: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -144,6 +150,7 @@ export const latestRuleSet: RuleSet = {
   readsNumbersAsC: true,
   hasRedisCategories: true,
   hasScriptOwners: true,
+  hasExactOperands: true,
 };
 
 export const allRuleSets: readonly RuleSet[] = [

@@ -1,9 +1,8 @@
 /** Turns a script into the instructions that the interpreter runs. Expressions are in expression-compiler.ts. */
 
 import { type ByteString, unreachable } from '../base/index.js';
-import { type CompilerContext, ExpressionCompiler, Label } from './expression-compiler.js';
+import { type CompilerContext, ExpressionCompiler, Label, localOf } from './expression-compiler.js';
 import { otherFrame } from './interpreter.js';
-import { calleeName, siteOf } from './operand-names.js';
 import { setIndex, toNumber } from './operators.js';
 import { parse } from './parser.js';
 import type { Read, ReadList } from './reads.js';
@@ -165,7 +164,8 @@ class FunctionCompiler extends ExpressionCompiler {
     const last = values.at(-1);
     const isOpen = last !== undefined && isMultiple(last) && values.length <= count;
     const singles = this.values(isOpen ? values.slice(0, -1) : values, isOpen && last.isLong);
-    const reads = singles.slice(0, count);
+    const holdsAll = this.context.hasExactOperands && singles.length > count;
+    const reads = singles.slice(0, count).map((read) => (holdsAll ? this.hold(read, line) : read));
     // Evaluate surplus expressions too, because they may raise errors.
     for (const read of singles.slice(count)) this.hold(read, line);
     if (!isOpen) {
@@ -208,7 +208,9 @@ class FunctionCompiler extends ExpressionCompiler {
       else this.#assignOne(target, value, line);
       return;
     }
-    const writes = targets.map((each) => this.#writeTo(each, 'all', line));
+    const writes = this.context.hasExactOperands
+      ? this.#writesTo(targets, line)
+      : targets.map((each) => this.#writeTo(each, 'all', line));
     const reads = this.#adjusted(values, targets.length, line).map((read) => this.hold(read, line));
     for (let at = targets.length - 1; at >= 0; at -= 1) {
       this.#write(writes[at] as Write, reads[at] as Read, line);
@@ -216,13 +218,57 @@ class FunctionCompiler extends ExpressionCompiler {
   }
 
   #assignOne(target: Target, value: Expression, line: number): void {
-    const write = this.#writeTo(target, value.isLong ? 'computed' : 'none', line);
-    this.#write(write, this.value(value), line);
+    if (target.type !== 'index' || !this.context.hasExactOperands) {
+      const write = this.#writeTo(target, value.isLong ? 'computed' : 'none', line);
+      this.#write(write, this.value(value), line);
+      return;
+    }
+    const { interpreter } = this;
+    const reads = this.operands([target.object, target.key, value]);
+    const [object, key, read] = reads as [Read, Read, Read];
+    const site = this.siteOf(target, target.object);
+    this.emit({ line, names: [] }, (next) => (registers) => {
+      setIndex(interpreter, object(registers), key(registers), read(registers), site);
+      return next;
+    });
+  }
+
+  /**
+   * Compiles the targets of a multiple assignment. As in Lua, a local variable that is a target's table or key is read
+   * only for the store. But if the variable is itself a later target, it is copied at that point.
+   */
+  #writesTo(targets: readonly Target[], line: number): Write[] {
+    const uses = new Map<Variable, { read: Read }>();
+    const partOf = (node: Expression): Read => {
+      const local = localOf(node);
+      if (!local?.isVolatile) return this.hold(this.value(node), line);
+      const use = uses.get(local) ?? { read: this.readVariable(local) };
+      uses.set(local, use);
+      return (registers) => use.read(registers);
+    };
+    return targets.map((target) => {
+      if (target.type === 'index')
+        return this.#writeToIndex(target, partOf(target.object), partOf(target.key));
+      if (target.type === 'local') {
+        const use = uses.get(target.variable);
+        if (use) use.read = this.hold(use.read, line);
+        uses.delete(target.variable);
+      }
+      return this.#writeTo(target, 'all', line);
+    });
+  }
+
+  #writeToIndex(target: Extract<Target, { type: 'index' }>, object: Read, key: Read): Write {
+    const { interpreter } = this;
+    const site = this.siteOf(target, target.object);
+    return (registers, value) =>
+      setIndex(interpreter, object(registers), key(registers), value, site);
   }
 
   /**
    * Compiles an assignment to `target`. For `object[key] = value`, `held` says which of `object` and `key` are
-   * evaluated before `value`. `computed` means those that are neither a local variable nor a constant, as in Lua.
+   * evaluated before `value`. `computed` means those that are neither a local variable nor a constant.
+   * With `hasExactOperands`, such a target is compiled by `#assignOne` or `#writesTo` instead.
    */
   #writeTo(target: Target, held: 'all' | 'computed' | 'none', line: number): Write {
     const { interpreter } = this;
@@ -237,7 +283,7 @@ class FunctionCompiler extends ExpressionCompiler {
       }
       case 'global': {
         const { globals } = this.context;
-        const site = siteOf(target);
+        const site = this.siteOf(target);
         return (_registers, value) => setIndex(interpreter, globals, target.name, value, site);
       }
       case 'index': {
@@ -247,9 +293,7 @@ class FunctionCompiler extends ExpressionCompiler {
         const [object, key] = this.values(parts).map((read, at) =>
           isHeld(parts[at] as Expression) ? this.hold(read, line) : read,
         );
-        const site = siteOf(target, target.object);
-        return (registers, value) =>
-          setIndex(interpreter, object?.(registers), key?.(registers), value, site);
+        return this.#writeToIndex(target, object as Read, key as Read);
       }
       default:
         return unreachable(target);
@@ -294,13 +338,22 @@ class FunctionCompiler extends ExpressionCompiler {
 
   #count(statement: StatementOf<'count'>): void {
     const { variable, control, start, limit, step, block, line } = statement;
-    const reads = this.values(step ? [start, limit, step] : [start, limit]);
+    // Lua evaluates all three values before it checks any. Old logs check each one as it is read.
+    const reads = this.values(step ? [start, limit, step] : [start, limit]).map(
+      (read, at): Read =>
+        this.context.hasExactOperands
+          ? read
+          : (registers) => this.#loopNumber(read(registers), at, line),
+    );
     const [readStart, readLimit, readStep] = reads as [Read, Read, Read?];
     const [test, body, exit] = [new Label(), new Label(), new Label()];
     this.emit({ line, names: [] }, () => (registers) => {
-      const first = this.#loopNumber(readStart(registers), 'initial value', line);
-      const last = this.#loopNumber(readLimit(registers), 'limit', line);
-      const by = readStep ? this.#loopNumber(readStep(registers), 'step', line) : 1;
+      const startValue = readStart(registers);
+      const limitValue = readLimit(registers);
+      const stepValue = readStep ? readStep(registers) : 1;
+      const first = this.#loopNumber(startValue, 0, line);
+      const last = this.#loopNumber(limitValue, 1, line);
+      const by = this.#loopNumber(stepValue, 2, line);
       registers[control] = first - by;
       registers[control + 1] = last;
       registers[control + 2] = by;
@@ -314,10 +367,13 @@ class FunctionCompiler extends ExpressionCompiler {
     this.place(exit);
   }
 
-  #loopNumber(value: LuaValue, what: string, line: number): number {
+  #loopNumber(value: LuaValue, at: number, line: number): number {
     const number = toNumber(this.interpreter.meter, value);
     if (number !== undefined) return number;
-    throw this.interpreter.errorAt({ line, names: [] }, `'for' ${what} must be a number`);
+    throw this.interpreter.errorAt(
+      { line, names: [] },
+      `'for' ${loopValueNames[at]} must be a number`,
+    );
   }
 
   #iterate(statement: StatementOf<'iterate'>): void {
@@ -357,7 +413,7 @@ class FunctionCompiler extends ExpressionCompiler {
       return;
     }
     const [called, args] = this.callParts(only, this.value(only.callee));
-    const site = { line: only.line, names: [calleeName(only)] };
+    const site = this.siteOfCall(only);
     this.emit(site, () => (registers) => {
       const results = interpreter.replace(called(registers), args(registers), site);
       return results === null ? otherFrame : interpreter.leave(results);
@@ -365,6 +421,8 @@ class FunctionCompiler extends ExpressionCompiler {
     this.emit(site, () => () => interpreter.leave(interpreter.results));
   }
 }
+
+const loopValueNames = ['initial value', 'limit', 'step'];
 
 interface LoopLabels {
   readonly body: Label;

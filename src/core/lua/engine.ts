@@ -70,7 +70,10 @@ export class Engine {
   readonly #jsonOptions = { ...defaultJsonOptions };
 
   /** `extend` returns extra Lua libraries, such as `redis`, keyed by their global names. */
-  constructor(extend: (engine: Engine) => Readonly<Record<string, LuaTable>> = () => ({})) {
+  constructor(
+    extend: (engine: Engine) => Readonly<Record<string, LuaTable>> = () => ({}),
+    hasExactOperands = true,
+  ) {
     const { interpreter, check } = this;
     interpreter.meter.begin(defaultLimits);
     const globals = this.library(baseLibrary(interpreter, check));
@@ -79,7 +82,7 @@ export class Engine {
       ['KEYS', this.#keys],
       ['ARGV', this.#args],
     ]);
-    this.#host = { interpreter, globals, changingGlobals };
+    this.#host = { interpreter, globals, changingGlobals, hasExactOperands };
     this.#define(globals, loadFunctions(this.#host, check));
     const string = this.library(stringLibrary(interpreter, check));
     const libraries = {

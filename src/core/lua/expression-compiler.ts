@@ -6,11 +6,12 @@
 
 import { type ByteString, unreachable } from '../base/index.js';
 import { type Interpreter, otherFrame, varargRegister } from './interpreter.js';
-import { calleeName, siteOf } from './operand-names.js';
+import { nameOf } from './operand-names.js';
 import { getIndex, rawSet } from './operators.js';
 import {
   type Read,
   type ReadList,
+  readAfter,
   readBinary,
   readConcat,
   readEnclosed,
@@ -24,6 +25,7 @@ import {
 import type { Variable } from './scope.js';
 import {
   type Expression,
+  essenceOf,
   type FunctionBody,
   isMultiple,
   leftOf,
@@ -60,6 +62,11 @@ export interface CompilerHost {
   readonly globals: LuaTable;
   /** The values of the globals that differ between runs. The rest are immutable, and inlined at compile time. */
   readonly changingGlobals: ReadonlyMap<LuaValue, SharedCell>;
+  /**
+   * Whether operands are evaluated and named exactly as in Lua 5.1. Old logs replay without this. Then operands that
+   * have no call may be evaluated out of order, which shows in their metamethods and in which error comes first.
+   */
+  readonly hasExactOperands: boolean;
 }
 
 /** The context shared by all functions compiled from one source text. */
@@ -89,6 +96,16 @@ export abstract class ExpressionCompiler {
   protected emit(site: Site, make: (next: number) => Instruction): void {
     this.code.push(make(this.code.length + 1));
     this.sites.push(site);
+  }
+
+  protected siteOf({ line }: Expression, ...operands: readonly Expression[]): Site {
+    return { line, names: operands.map((each) => nameOf(each, this.context.hasExactOperands)) };
+  }
+
+  protected siteOfCall(node: Call): Site {
+    const { line, callee, method } = node;
+    if (method === null) return this.siteOf(node, callee);
+    return { line, names: [{ kind: 'method', name: method }] };
   }
 
   protected place(label: Label): void {
@@ -156,6 +173,34 @@ export abstract class ExpressionCompiler {
     });
   }
 
+  /**
+   * Compiles the operands of an operator or of a store, which the caller must read in order. Lua uses a local variable
+   * in place, so its value is the one that it has after the other operands have run.
+   * @param first The first operand, if it is already compiled.
+   */
+  protected operands(nodes: readonly Expression[], first?: Read): Read[] {
+    const lastLong = nodes.findLastIndex((node) => node.isLong);
+    const locals = nodes.map(localOf);
+    const reads = nodes.map((node, at) => {
+      const local = locals[at];
+      if (local) return this.readVariable(local);
+      const read = at === 0 && first ? first : this.value(node);
+      return at < lastLong && !isFixed(node) ? this.hold(read, node.line) : read;
+    });
+    const volatileAt = locals.findIndex((local) => local?.isVolatile);
+    if (volatileAt === -1) return reads;
+    const saves: [number, Read][] = [];
+    for (let at = volatileAt + 1; at < nodes.length; at += 1) {
+      if (locals[at] || nodes[at]?.type === 'constant') continue;
+      const register = this.takeRegister();
+      saves.push([register, reads[at] as Read]);
+      reads[at] = readRegister(register);
+    }
+    return saves.length === 0
+      ? reads
+      : reads.with(volatileAt, readAfter(saves, reads[volatileAt] as Read));
+  }
+
   protected readVariable(variable: Variable): Read {
     const { register } = variable;
     if (!variable.isShared) return readRegister(register);
@@ -177,7 +222,7 @@ export abstract class ExpressionCompiler {
         return (registers) => cellAt(registers, position).value;
       }
       case 'global':
-        return this.#global(node.name, siteOf(node));
+        return this.#global(node.name, this.siteOf(node));
       case 'function':
         return this.#closure(node.body);
       case 'single': {
@@ -190,12 +235,12 @@ export abstract class ExpressionCompiler {
           this.interpreter,
           node.operator,
           operand,
-          siteOf(node, node.operand),
+          this.siteOf(node, node.operand),
         );
         return node.size === 1 ? this.hold(read, node.line) : read;
       }
       case 'concat': {
-        const site = siteOf(node, ...node.operands);
+        const site = this.siteOf(node, ...node.operands);
         const read = readConcat(this.interpreter, this.values(node.operands), site);
         return node.size === 1 ? this.hold(read, node.line) : read;
       }
@@ -212,14 +257,14 @@ export abstract class ExpressionCompiler {
         const [object, key] = this.#pair(node.object, first, node.key);
         const fixed = this.#fixedField(node.object, node.key);
         if (fixed !== undefined) return () => fixed;
-        const site = siteOf(node, node.object);
+        const site = this.siteOf(node, node.object);
         return node.key.type === 'constant'
           ? readField(this.interpreter, object, node.key.value, site)
           : readIndex(this.interpreter, object, key, site);
       }
       case 'binary': {
         const [left, right] = this.#pair(node.left, first, node.right);
-        const site = siteOf(node, node.left, node.right);
+        const site = this.siteOf(node, node.left, node.right);
         return readBinary(this.interpreter, node.operator, left, right, site);
       }
       case 'logical':
@@ -231,8 +276,9 @@ export abstract class ExpressionCompiler {
     }
   }
 
-  /** Compiles two operands. As in Lua, a local variable on the left is read only after the right side has run. */
+  /** Compiles two operands, of which the left is already compiled as `first`. */
   #pair(left: Expression, first: Read, right: Expression): readonly [Read, Read] {
+    if (this.context.hasExactOperands) return this.operands([left, right], first) as [Read, Read];
     const isHeld = right.isLong && left.type !== 'local' && !isFixed(left);
     const held = isHeld ? this.hold(first, left.line) : first;
     return [held, this.value(right)];
@@ -297,7 +343,7 @@ export abstract class ExpressionCompiler {
   #call(node: Call, callee: Read, isAll: boolean): number {
     const [called, args] = this.callParts(node, callee);
     const register = this.takeRegister();
-    const site = { line: node.line, names: [calleeName(node)] };
+    const site = this.siteOfCall(node);
     const { interpreter } = this;
     this.emit(site, (next) => (registers) => {
       const results = interpreter.enter(called(registers), args(registers), site);
@@ -321,7 +367,7 @@ export abstract class ExpressionCompiler {
       return [held, this.list(args)];
     }
     const object = isFixed(node.callee) ? callee : this.hold(callee, line);
-    const site = siteOf(node, node.callee);
+    const site = this.siteOf(node, node.callee);
     const found = readField(this.interpreter, object, method, site);
     return [isLong ? this.hold(found, line) : found, this.list(args, [object])];
   }
@@ -337,7 +383,11 @@ export abstract class ExpressionCompiler {
       registers[register] = this.interpreter.newTable(arraySize, nodeCount);
       return next;
     });
-    const lastLong = fields.findLastIndex(({ key, value }) => key?.isLong || value.isLong);
+    const { hasExactOperands } = this.context;
+    // Items are read when their batch is stored, so those before a field that runs earlier are held.
+    const lastEarly = fields.findLastIndex(
+      (field) => field.key?.isLong || field.value.isLong || (hasExactOperands && isActive(field)),
+    );
     let items: Read[] = [];
     let storedCount = 0;
     fields.forEach((field, at) => {
@@ -347,10 +397,12 @@ export abstract class ExpressionCompiler {
         items = [];
       }
       if (field.key !== null) {
-        this.#storeField(register, this.values([field.key, field.value]), field.line);
+        const pair = [field.key, field.value];
+        const reads = hasExactOperands ? this.operands(pair) : this.values(pair);
+        this.#storeField(register, reads, field.line);
       } else if (field.value !== rest) {
         const read = this.value(field.value);
-        const isHeld = at < lastLong && !isFixed(field.value);
+        const isHeld = at < lastEarly && !isFixed(field.value);
         items.push(isHeld ? this.hold(read, field.value.line) : read);
       }
     });
@@ -388,6 +440,17 @@ const cellBytes = 32;
 /** True if no side effect within the same Lua statement can change this expression's value. */
 function isFixed(node: Expression): boolean {
   return node.type === 'constant' || (node.type === 'local' && !node.variable.isShared);
+}
+
+/** Returns the local variable that an expression amounts to, if any. */
+export function localOf(node: Expression): Variable | null {
+  const essence = essenceOf(node);
+  return essence.type === 'local' ? essence.variable : null;
+}
+
+/** True for a field with a key, unless storing it can neither fail nor affect or depend on the items before it. */
+function isActive({ key, value }: TableField): boolean {
+  return key !== null && !(key.type === 'constant' && key.value !== undefined && isFixed(value));
 }
 
 /** Rounds a table constructor's size hint up to four significant bits, as Lua 5.1 does. */

@@ -1,22 +1,15 @@
 /** Names operands for runtime error messages, such as `field 'x'`. */
 
 import { type ByteString, unreachable } from '../base/index.js';
-import type { Expression } from './syntax.js';
-import type { OperandName, Site } from './values.js';
+import { type Expression, essenceOf } from './syntax.js';
+import type { OperandName } from './values.js';
 
-export function siteOf({ line }: Expression, ...operands: readonly Expression[]): Site {
-  return { line, names: operands.map(nameOf) };
-}
-
-export function calleeName({
-  callee,
-  method,
-}: Extract<Expression, { readonly type: 'call' }>): OperandName | undefined {
-  return method === null ? nameOf(callee) : { kind: 'method', name: method };
-}
-
-/** Returns an operand's kind and name for error messages, or undefined if it has no name. */
-function nameOf(node: Expression): OperandName | undefined {
+/**
+ * Returns an operand's kind and name for error messages, or undefined if it has no name. Unless `isExact`, an operand in
+ * parentheses has none.
+ */
+export function nameOf(operand: Expression, isExact: boolean): OperandName | undefined {
+  const node = isExact ? essenceOf(operand) : operand;
   switch (node.type) {
     case 'local':
     case 'upvalue':
@@ -24,7 +17,7 @@ function nameOf(node: Expression): OperandName | undefined {
     case 'global':
       return { kind: 'global', name: node.name };
     case 'index': {
-      const { key } = node;
+      const key = isExact ? essenceOf(node.key) : node.key;
       const isNamed = key.type === 'constant' && typeof key.value === 'string';
       return { kind: 'field', name: isNamed ? (key.value as ByteString) : '?' };
     }

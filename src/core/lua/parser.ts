@@ -177,7 +177,7 @@ class Parser extends ExpressionParser {
       target = this.field(target, this.nameConstant());
     }
     const value = this.functionBody(isMethod, line);
-    return { type: 'assignment', line, targets: [target as Target], values: [value] };
+    return { type: 'assignment', line, targets: [this.#target(target)], values: [value] };
   }
 
   /** Parses `local function f`. The name is in scope in the body, so that the function can call itself. */
@@ -213,8 +213,9 @@ class Parser extends ExpressionParser {
   }
 
   #target(found: Expression): Target {
-    if (isTarget(found)) return found;
-    throw this.tokens.error('syntax error');
+    if (!isTarget(found)) throw this.tokens.error('syntax error');
+    if (found.type === 'upvalue') found.variable.isVolatile = true;
+    return found;
   }
 }
 

@@ -33,6 +33,17 @@ export function readEnclosed(interpreter: Interpreter, inner: Read): Read {
   return (registers) => interpreter.readEnclosed(inner, registers);
 }
 
+/** Returns a read that first saves other values, each in its register. */
+export function readAfter(saves: readonly (readonly [number, Read])[], read: Read): Read {
+  return (registers) => {
+    for (let at = 0; at < saves.length; at += 1) {
+      const save = saves[at] as readonly [number, Read];
+      registers[save[0]] = save[1](registers);
+    }
+    return read(registers);
+  };
+}
+
 export function readVarargs({ meter }: Interpreter): ReadList {
   return (registers) => {
     const values = registers[varargRegister] as LuaValue[];

@@ -12,6 +12,8 @@ export interface Variable {
   readonly register: number;
   /** True when a closure captures the variable. Its value is then boxed, so that both functions see changes. */
   isShared: boolean;
+  /** True when a closure assigns to the variable, so that any call or metamethod may change it. */
+  isVolatile: boolean;
 }
 
 /** Where a new closure gets an upvalue from: a register of the enclosing function, or one of its upvalues. */
@@ -52,7 +54,7 @@ export class FunctionScope {
     this.#check(position + 1, variablesMax, 'local variables');
     const register = firstLocalRegister + position;
     this.registerCount = Math.max(this.registerCount, register + 1);
-    return { name, register, isShared: false };
+    return { name, register, isShared: false, isVolatile: false };
   }
 
   show(variables: readonly Variable[]): void {

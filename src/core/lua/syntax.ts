@@ -5,7 +5,7 @@
 
 import { type ByteString, unreachable } from '../base/index.js';
 import type { FunctionScope, Variable } from './scope.js';
-import type { LuaValue } from './values.js';
+import { isTrue, type LuaValue } from './values.js';
 
 /** The maximum operators and operands compiled into one instruction, so that no instruction runs for long. */
 const operatorsMax = 4;
@@ -106,6 +106,13 @@ export function withoutParentheses(node: Expression): { inner: Expression; isLar
   let [inner, isLarge] = [node, false];
   for (; inner.type === 'single'; inner = inner.inner) isLarge ||= inner.size === 1;
   return { inner, isLarge };
+}
+
+/** Strips what Lua 5.1 compiles to nothing: enclosing parentheses, and a start such as `true and` or `nil or`. */
+export function essenceOf(node: Expression): Expression {
+  const { inner } = withoutParentheses(node);
+  if (inner.type !== 'logical' || inner.left.type !== 'constant') return inner;
+  return isTrue(inner.left.value) === (inner.operator === 'and') ? essenceOf(inner.right) : inner;
 }
 
 /** Returns the left operand of a chainable expression, such as `a` in `a.b` or `a + b`; otherwise null. */

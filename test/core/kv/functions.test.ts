@@ -90,7 +90,7 @@ test('the cache of compiled scripts is limited by count and size, and evicts the
   const texts = new CompiledTexts();
   let compiled = 0;
   const use = (sha: string, text = sha) =>
-    texts.use('script', '7.2.0', text, () => {
+    texts.use('script', 1, text, () => {
       compiled += 1;
       return { sha, isReadOnly: false } as Script;
     });

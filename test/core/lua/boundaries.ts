@@ -1,4 +1,4 @@
-/** Turns boundaries.lua into the scripts that both the state machine and real Redis run. */
+/** Turns boundaries.lua and order.lua into the scripts that both the state machine and real Redis run. */
 
 import assert from 'node:assert/strict';
 import type { ReplyTree } from '../../product/redis/reply-text.js';
@@ -7,9 +7,10 @@ import type { Answer } from '../kv/recordings.js';
 import { showTree } from './probes.js';
 
 export const luaTable = 'lua/boundaries.lua';
+export const orderTable = 'lua/order.lua';
 
-export function boundaryScripts(): string[][] {
-  const [helpers, ...paragraphs] = readParagraphs(luaTable);
+export function boundaryScripts(table = luaTable): string[][] {
+  const [helpers, ...paragraphs] = readParagraphs(table);
   return paragraphs.map((paragraph) => ['eval', `${helpers}\n${paragraph}\nreturn lines`, '0']);
 }
 

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { boundaryCases, boundaryTables, inBothProtocols } from '../../core/kv/boundaries.js';
 import { readTable } from '../../core/kv/call-tables.js';
 import { type Answer, checkRecording } from '../../core/kv/recordings.js';
-import { answersIn, boundaryScripts, luaTable } from '../../core/lua/boundaries.js';
+import { answersIn, boundaryScripts, luaTable, orderTable } from '../../core/lua/boundaries.js';
 import { missing } from '../../helpers/tools.js';
 import { RedisPeer } from './peers.js';
 import { type ReplyTree, sentText } from './reply-text.js';
@@ -40,10 +40,14 @@ for (const table of boundaryTables)
     checkRecording(table, answers, recorder);
   });
 
-test(`real Redis gives the recorded results for ${luaTable}`, { skip }, async (t) => {
-  const redis = await RedisPeer.start(t);
-  checkRecording(luaTable, (await redis.ask(boundaryScripts())).flatMap(answersIn), recorder);
-});
+for (const table of [luaTable, orderTable])
+  test(`real Redis gives the recorded results for ${table}`, { skip }, async (t) => {
+    const redis = await RedisPeer.start(t);
+    const answers: Answer[] = [];
+    for (const script of boundaryScripts(table))
+      answers.push(...(await redis.ask([script])).flatMap(answersIn));
+    checkRecording(table, answers, recorder);
+  });
 
 const itemsOf = (reply?: ReplyTree) => (reply && 'items' in reply ? reply.items : []);
 

@@ -5,7 +5,6 @@
 
 import type { ByteString } from '../../../base/index.js';
 import { compileSteps, type Prototype } from '../../../lua/index.js';
-import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 
 /** The capacity of the compiled-code cache: enough for as many scripts and function libraries as can be stored. */
@@ -39,8 +38,8 @@ interface Compiled {
 
 interface KnownText {
   readonly kind: keyof Compiled;
-  /** The Redis version being emulated. Each has its own Lua interpreter, and compiled code runs only on that one. */
-  readonly version: RedisVersion;
+  /** The number of the rule set. Each has its own Lua interpreter, and compiled code runs only on that one. */
+  readonly ruleSet: number;
   readonly compiled: Compiled[keyof Compiled];
 }
 
@@ -61,15 +60,15 @@ export class CompiledTexts {
   /** Returns the cached result for `text`, or calls `compile` and caches its result. Errors are not cached. */
   use<Kind extends keyof Compiled>(
     kind: Kind,
-    version: RedisVersion,
+    ruleSet: number,
     text: ByteString,
     compile: () => Compiled[Kind],
   ): Compiled[Kind] {
     const known = this.#texts.get(text);
-    const isKnown = known?.kind === kind && known.version === version;
+    const isKnown = known?.kind === kind && known.ruleSet === ruleSet;
     const compiled = isKnown ? (known.compiled as Compiled[Kind]) : compile();
     if (!this.#texts.delete(text)) this.#bytes += text.length;
-    this.#texts.set(text, { kind, version, compiled });
+    this.#texts.set(text, { kind, ruleSet, compiled });
     while (this.size > compiledTextsMax || this.#bytes > compiledTextBytesMax) this.#forgetOldest();
     return compiled;
   }

@@ -17,7 +17,7 @@ import {
 } from '../../../lua/index.js';
 import type { FindCommand } from '../../command-spec/command.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import type { RedisVersion } from '../../rule-sets.js';
+import type { RuleSet } from '../../rule-sets.js';
 import {
   type FunctionLibrary,
   functionsMax,
@@ -44,11 +44,9 @@ export class FunctionRunner {
   #registered: Map<ByteString, Registered> | null = null;
 
   /** `find` resolves the command names that a Lua function passes to redis.call. */
-  constructor(find: FindCommand, texts: CompiledTexts, version: RedisVersion) {
+  constructor(find: FindCommand, texts: CompiledTexts, rules: RuleSet) {
     this.#texts = texts;
-    this.#redis = new RedisEngine(find, version, (engine, redis) =>
-      this.#addRegister(engine, redis),
-    );
+    this.#redis = new RedisEngine(find, rules, (engine, redis) => this.#addRegister(engine, redis));
   }
 
   /** Runs a library's top-level code, and returns its name and functions. Refuses an invalid library. */
@@ -90,7 +88,7 @@ export class FunctionRunner {
 
   #compile(code: ByteString): Prototype {
     try {
-      return this.#texts.use('library', this.#redis.version, code, () =>
+      return this.#texts.use('library', this.#redis.ruleSet, code, () =>
         this.#redis.engine.compile(readLibraryHeader(code).text, librarySource),
       );
     } catch (error) {

@@ -10,7 +10,7 @@ import {
   type ScriptLimits,
 } from '../../../lua/index.js';
 import type { FindCommand } from '../../command-spec/command.js';
-import type { RedisVersion } from '../../rule-sets.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { redisLibrary, type ScriptScope } from './script-library.js';
 import { isTable, onOneLine, ReplyMaker } from './script-replies.js';
@@ -26,21 +26,23 @@ const undoSteps = 200_000;
 
 export class RedisEngine {
   readonly engine: Engine;
+  readonly ruleSet: number;
   #scope: ScriptScope | null = null;
 
   /** `find` resolves the command names passed to redis.call. `extend` adds functions to the Lua `redis` table. */
   constructor(
     find: FindCommand,
-    readonly version: RedisVersion,
+    { number, redisVersion, hasExactOperands }: RuleSet,
     extend: (engine: Engine, redis: LuaTable) => void = () => {},
   ) {
     // `#scope` is null while FUNCTION LOAD runs a library's top-level code, which must not call Redis commands.
     const scope = () => this.#scope ?? this.#refuseCalls();
     this.engine = new Engine((engine) => {
-      const redis = redisLibrary(engine, scope, find, version);
+      const redis = redisLibrary(engine, scope, find, redisVersion);
       extend(engine, redis);
       return { redis };
-    });
+    }, hasExactOperands);
+    this.ruleSet = number;
   }
 
   #refuseCalls(): never {

@@ -4,7 +4,6 @@
  */
 
 import type { FindCommand } from '../../command-spec/command.js';
-import type { RedisVersion } from '../../rule-sets.js';
 import type { ScriptCache } from '../../store/script-cache.js';
 import type { Store } from '../../store/store.js';
 import { CompiledTexts } from './compiled-texts.js';
@@ -13,9 +12,9 @@ import { ScriptRunner } from './script-runner.js';
 
 interface Engines {
   readonly texts: CompiledTexts;
-  /** One Lua runner per emulated Redis version, because two versions can be in use during a cluster upgrade. */
-  readonly scripts: Partial<Record<RedisVersion, ScriptRunner>>;
-  readonly functions: Partial<Record<RedisVersion, FunctionRunner>>;
+  /** One Lua runner per rule set, by its number, because two rule sets can be in use during a cluster upgrade. */
+  readonly scripts: Partial<Record<number, ScriptRunner>>;
+  readonly functions: Partial<Record<number, FunctionRunner>>;
 }
 
 /** Creates each state machine's Lua engines on first use, because most state machines never run a script. */
@@ -31,16 +30,16 @@ export class ScriptEngines {
 
   scriptRunner(store: Store): ScriptRunner {
     const { scripts, texts } = this.#enginesOf(store);
-    const { redisVersion } = store.owner.rules;
-    scripts[redisVersion] ??= new ScriptRunner(this.#find, texts, redisVersion);
-    return scripts[redisVersion];
+    const { rules } = store.owner;
+    scripts[rules.number] ??= new ScriptRunner(this.#find, texts, rules);
+    return scripts[rules.number];
   }
 
   functionRunner(store: Store): FunctionRunner {
     const { functions, texts } = this.#enginesOf(store);
-    const { redisVersion } = store.owner.rules;
-    functions[redisVersion] ??= new FunctionRunner(this.#find, texts, redisVersion);
-    return functions[redisVersion];
+    const { rules } = store.owner;
+    functions[rules.number] ??= new FunctionRunner(this.#find, texts, rules);
+    return functions[rules.number];
   }
 
   #enginesOf({ scripts }: Store): Engines {

@@ -3,7 +3,7 @@
 import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
 import { compileSteps, LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
 import type { FindCommand } from '../../command-spec/command.js';
-import type { RedisVersion } from '../../rule-sets.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import type { Call } from './calls.js';
 import {
@@ -24,8 +24,8 @@ export class ScriptRunner {
   readonly #texts: CompiledTexts;
 
   /** `find` resolves the command names that a script passes to redis.call. */
-  constructor(find: FindCommand, texts: CompiledTexts, version: RedisVersion) {
-    this.#redis = new RedisEngine(find, version);
+  constructor(find: FindCommand, texts: CompiledTexts, rules: RuleSet) {
+    this.#redis = new RedisEngine(find, rules);
     this.#texts = texts;
   }
 
@@ -44,7 +44,7 @@ export class ScriptRunner {
     if ('type' in header) return header;
     const { text, isReadOnly } = header;
     try {
-      return this.#texts.use('script', this.#redis.version, body, () => {
+      return this.#texts.use('script', this.#redis.ruleSet, body, () => {
         // Compiling cannot be interrupted, so the peers must be warned of a long text beforehand.
         if (scripts.spentSteps + compileSteps(body) > (owner.trialEndSteps ?? Infinity))
           throw trialEnded;

@@ -1,0 +1,56 @@
+/** A sample of the order in which Lua evaluates operands. order.slow.test.ts compares every combination with Redis. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { allRuleSets, findRuleSet, latestRuleSet } from '../../../src/core/kv/rule-sets.js';
+import { MachineClient, show } from '../kv/transcript.js';
+
+/** Reading a field of `m` notes its name, and adds 1 to the local `x`. */
+const start = `local seen, x = '', 0
+  local m = setmetatable({}, {__index = function(_, name) seen, x = seen .. name, x + 1 return 1 end})`;
+
+test('every operator evaluates its left operand first', () => {
+  const client = new MachineClient(allRuleSets);
+  for (const operator of '+ - * / % ^ .. < <= > >= == ~= and'.split(' ')) {
+    const script = `${start} local _ = m.a ${operator} m.b return seen`;
+    assert.equal(show(client.run(['eval', script, '0'])), '"ab"', operator);
+  }
+});
+
+const corrections = [
+  ['local t = {} t[m.a] = m.b return seen', '"ba"', '"ab"'],
+  ['local t = {m.a, k = m.b} return seen', '"ba"', '"ab"'],
+  ['local v = m.a, m.b return seen', '"ba"', '"ab"'],
+  ['pcall(function() for _ = false, m.a do end end) return seen', '""', '"a"'],
+  ['return x + m.a', '(integer) 1', '(integer) 2'],
+  ['local t = {} t[x], t.k = 5, m.a return t[1]', '(nil)', '(integer) 5'],
+  [
+    "return select(2, pcall(function() return #(x) end)):match('of .*')",
+    '"of a number value"',
+    `"of upvalue 'x' (a number value)"`,
+  ],
+] as const;
+
+test('scripts and functions that are already compiled change to the order of Redis with rule set 6', () => {
+  for (const [statements, before, after] of corrections) {
+    const client = new MachineClient(allRuleSets);
+    const body = `${start} ${statements}`;
+    const library = `#!lua name=one\nredis.register_function('one', function() ${body} end)`;
+    const repliesUnder = (rules: typeof latestRuleSet) => {
+      client.machine.keyspace.rules = rules;
+      client.run(['function', 'load', 'replace', library]);
+      const calls = [
+        ['eval', body, '0'],
+        ['eval', 'return loadstring(ARGV[1])()', '0', body],
+        ['fcall', 'one', '0'],
+      ];
+      return calls.map((words) => show(client.run(words)));
+    };
+    assert.deepEqual(
+      repliesUnder(findRuleSet(allRuleSets, 5)),
+      [before, before, before],
+      statements,
+    );
+    assert.deepEqual(repliesUnder(latestRuleSet), [after, after, after], statements);
+  }
+});
