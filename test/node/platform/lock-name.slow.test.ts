@@ -1,8 +1,10 @@
-/** Tests the name of the abstract socket that locks a folder on Linux. */
+/** Tests the abstract socket that locks a folder on Linux. */
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 import { claimFolder } from '../../../src/node/platform/index.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
@@ -20,3 +22,11 @@ test(
     assert.ok(names.includes(`@leto-folder-${dev}-${ino}`.padEnd(108, '.')));
   },
 );
+
+test('only one worker of node:cluster gets the lock on a folder', onLinux, (t) => {
+  const program = fileURLToPath(new URL('claim-in-workers.js', import.meta.url));
+  const printed = execFileSync(process.execPath, [program, temporaryFolder(t)], {
+    timeout: 50_000,
+  });
+  assert.equal(`${printed}`, 'true\nfalse\n');
+});

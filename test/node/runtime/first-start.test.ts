@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { Address, NodeSettings } from '../../../src/core/control/index.js';
 import { type NodeId, nodeId } from '../../../src/core/raft/index.js';
+import { listen } from '../../../src/node/platform/index.js';
 import { untilAllAreBlank } from '../../../src/node/runtime/first-start.js';
 import { untilConversionIsSafe } from '../../../src/node/runtime/index.js';
 import { type HistoryClaim, TcpTransport } from '../../../src/node/transport/index.js';
@@ -110,6 +113,17 @@ test('a node of a new cluster still starts if a peer had no Raft history at firs
   await waiting;
 });
 
+test('a member of a new cluster does not start while a peer has not heard from it, because that peer could then never start', async (t) => {
+  const { start, run } = await threeMembers(t);
+  const deaf = await run('b', { isBlank: true, isAwaitingClaim: true });
+  const c = await run('c', blank);
+  const aRuns = start('a').then(() => run('a', withHistory));
+  const aHasHeardAll = Promise.all([deaf.untilConfirmedBy('a'), c.untilConfirmedBy('a')]);
+  await Promise.race([aRuns, aHasHeardAll]);
+  await deaf.transport.close();
+  await Promise.all([start('b'), aRuns]);
+});
+
 test("waiting for peers at a node's first start can be cancelled with an AbortSignal", async (t) => {
   const { start } = await threeMembers(t);
   const stopping = new AbortController();
@@ -160,4 +174,24 @@ test('a node with data of an older format waits for a majority or a leader befor
   assert.equal(await endsAfter(['n5'], framed(frameOf(appendEntries(nodeId('n5'), id, 9)))), true);
   await withData(dataOptions(dataDir), async () => {});
   assert.equal(await endsAfter([]), true);
+});
+
+test('a node that waits to convert its data dials a voter at the address that the voter announces', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'n1');
+  copyVersion1Folder(dataDir);
+  const raftPort = await reservePorts(1);
+  const moved = createServer((socket) => socket.destroy());
+  const port = await listen(endWithTest(t, moved), { host, port: 0, flag: '-raftbind' });
+  const stopping = new AbortController();
+  t.after(() => stopping.abort());
+  const options = { signal: stopping.signal, notice: () => {} };
+  const waiting = untilConversionIsSafe({ ...settings, dataDir, raftPort }, options);
+  await until(() => RawClient.connect(t, raftPort).then(Boolean, () => false));
+  const { id: to, clusterId } = settings;
+  const advertisedAddresses = { raft: { host, port }, resp: null, http: null };
+  const voter = await RawClient.connect(t, raftPort);
+  voter.write(helloFrame({ clusterId, from: nodeId('n2'), to, advertisedAddresses }));
+  await once(moved, 'connection');
+  stopping.abort();
+  await assert.rejects(waiting, { name: 'AbortError' });
 });

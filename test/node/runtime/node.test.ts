@@ -3,9 +3,17 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { get } from 'node:https';
 import { type TestContext, test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
 import { okReply } from '../../../src/core/base/index.js';
-import type { FromNode, NodeSettings, TlsSettings } from '../../../src/core/control/index.js';
+import {
+  ClusterCounters,
+  ClusterRows,
+  type FromNode,
+  Ledger,
+  type NodeSettings,
+  type TlsSettings,
+} from '../../../src/core/control/index.js';
 import { ClientConnection } from '../../../src/node/client/index.js';
 import {
   activityText,
@@ -14,9 +22,12 @@ import {
   startNode,
   toTlsDialOptions,
 } from '../../../src/node/runtime/index.js';
-import type { DataOptions } from '../../../src/node/storage/index.js';
+import { recover } from '../../../src/node/runtime/recover.js';
+import { runNode } from '../../../src/node/runtime/worker.js';
+import type { DataOptions, DiskClient } from '../../../src/node/storage/index.js';
 import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
 import { n1, n2 } from '../../core/raft/node.js';
+import { cutLink, stub } from '../../engines/cluster/fakes.js';
 import { until } from '../../helpers/leto.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
@@ -242,6 +253,52 @@ test("standalone nodes learn each other's addresses and rule sets, pass on messa
   await leader.node.stop();
   await until(() => follower.lines.includes('n2 lost its connection to n1'));
   await follower.client.check(['info replication', /connected_slaves:0/]);
+});
+
+test('a node does not notice that a peer has stopped while a fault cuts the link to it', async (t) => {
+  const { leader, follower } = await startPair(t);
+  await leader.client.check(['set a 1', '+OK']);
+  leader.node.handle({ type: 'linkFaults', number: 1, links: [cutLink(n1, n2)] });
+  await follower.node.stop();
+  await until(() => leader.lines.includes('n1 lost its connection to n2'));
+  await leader.client.check(['info replication', /connected_slaves:1/]);
+});
+
+test('a node in a pool thread obeys no order after its stop, and leaves no crash handler to the next node', async (t) => {
+  const { port1, port2: control } = endWithTest(t, new MessageChannel());
+  const posted: string[] = [];
+  port1.on('message', ({ type }: FromNode) => posted.push(type));
+  port1.postMessage({ type: 'linkFaults', number: 1, links: [] });
+  port1.postMessage({ type: 'stop', handsOver: false, keepsData: false });
+  port1.postMessage({ type: 'linkFaults', number: 2, links: [] });
+  const closed = once(port1, 'close');
+  const handlers = process.listeners('uncaughtException');
+  await runNode({
+    settings,
+    control,
+    disk: openDisk(t)(),
+    pauseCell: new Int32Array(1),
+    countersMemory: new ClusterCounters().memory,
+    rowsMemory: new ClusterRows().memory,
+    clockMemory: new ManualClock().memory,
+    ledgerMemory: new Ledger().memory,
+  });
+  await closed;
+  assert.equal(posted.filter((type) => type === 'linkFaultsObeyed').length, 1);
+  assert.deepEqual(process.listeners('uncaughtException'), handlers);
+});
+
+test('a damaged snapshot is reported as such, even if reading its next chunk fails too', async () => {
+  const disk = stub<DiskClient>({
+    load: async () => ({ snapshot: { index: 1 } }),
+    readSnapshotChunk: async (_index: number, number: number) =>
+      number === 0
+        ? { data: '\xff'.repeat(100), isLast: false }
+        : assert.fail('the disk is closed'),
+  });
+  await assert.rejects(recover(disk), { name: 'LetoError' });
+  // An unhandled rejection would fail the test now.
+  await setImmediate();
 });
 
 test('a node that has removed itself knows that it has left', async (t) => {

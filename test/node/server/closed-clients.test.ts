@@ -73,6 +73,15 @@ test('a client that has quit is neither a subscriber nor listed', async (t) => {
   await admin.check(['pubsub numsub news', ['news', 0]], ['client list id 2', '']);
 });
 
+test('a client that has quit gets no more messages while its output is still unsent', async (t) => {
+  const { node, admin, ann } = await connected(t);
+  await ann.ask('subscribe news');
+  const [, { socket } = assert.fail()] = node.service.connections;
+  Object.defineProperty(socket, 'writableLength', { value: 1 });
+  await ann.check(['quit', '+OK']);
+  await admin.check(['client list id 2', /^id=2 /], ['publish news x', 0]);
+});
+
 test('a client that quits still hears of its own last write', async (t) => {
   const node = await startLeader(t, { settings: { notifyKeyspaceEvents: 'KA' } });
   const client = await node.connect(t);

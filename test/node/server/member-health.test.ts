@@ -86,7 +86,7 @@ test('a follower reports a silent peer as down in CLUSTER and SENTINEL replies, 
 test('a node does not mark a peer down when the local clock jumps or the peer has announced a long task', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { service, replica, clock } = follower;
-  pass(follower, 0, []);
+  pass(follower, healthCheckIntervalMs.busy, [n1, n3]);
   clock.advance(60_000);
   for (let count = 0; count < 1000; count += 1) service.checkHealth(() => false);
   assert.equal(service.health.isDown(n3), false);

@@ -5,7 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
+import { defaultRaftOptions, type Message } from '../../../src/core/raft/index.js';
+import { encodeRequest } from '../../../src/node/resp/index.js';
 import { CommandRouter } from '../../../src/node/server/command-router.js';
 import { n1, n2 } from '../../core/raft/node.js';
 import { startElected } from './test-cluster.js';
@@ -86,6 +87,45 @@ test("a deposed leader forwards a client's pending writes to the new leader in t
   assert.deepEqual(await client.values(2), [1, 2]);
   const reader = await leader.connect(t);
   assert.deepEqual(await reader.ask('lrange l 0 -1'), ['1', '2']);
+});
+
+test('a write is not forwarded while an earlier write of its client is pending on a leader that is handing over', async (t) => {
+  const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+  const [leader, next, voter] = cluster.nodes;
+  const client = await leader.connect(t);
+  const [connection = assert.fail()] = leader.service.connections;
+  cluster.isolate(n1);
+  client.send('rpush l 1');
+  await leader.until(() => leader.replica.raftState.log.lastIndex === 2);
+  await beginTransfer(t, leader);
+  client.send('rpush l 2');
+  await leader.until(() => connection.routes.isBusy);
+  client.send('rpush l 3');
+  await leader.until(() => connection.socket.bytesRead === client.socket.bytesWritten);
+  voter.clock.advance(settings.electionTimeoutMsMin);
+  await next.lead();
+  cluster.shouldDrop = () => false;
+  next.clock.advance(settings.heartbeatIntervalMs);
+  assert.deepEqual(await client.values(3), [1, 2, 3]);
+});
+
+test('a forwarded write does not overtake a large one that the leader gives up on', async (t) => {
+  const raft = { checkQuorum: false, commandBytesPerEntryMax: 1000 };
+  const cluster = await startElected(t, { raft });
+  const [leader] = cluster.nodes;
+  const forwarder = await leader.connect(t);
+  await forwarder.check(['raft follower error forwarder', '+OK']);
+  const [connection = assert.fail()] = leader.service.connections;
+  cluster.isolate(n1);
+  const large = ['set', 'k', 'x'.repeat(defaultRaftOptions.commandBytesPerEntryMax + 1)];
+  forwarder.socket.write(encodeRequest(large) + encodeRequest(['set', 'k', 'later']));
+  await leader.until(() => connection.socket.bytesRead === forwarder.socket.bytesWritten);
+  await leader.until(() => leader.replica.raftState.log.lastIndex > 1);
+  leader.clock.advance(60_000);
+  assert.match(String(await forwarder.value()), /^-/);
+  cluster.shouldDrop = () => false;
+  leader.clock.advance(settings.heartbeatIntervalMs);
+  assert.match(String(await forwarder.value()), /^-not leader/);
 });
 
 test('a node keeps rejecting a follower\'s forwarded writes on a connection where it has once replied "not leader"', async (t) => {

@@ -249,6 +249,14 @@ test('a probe tells a Raft port, even one with a secret, from another program an
   );
 });
 
+test('a nonce keeps its bytes when the buffer of its frame is used again', () => {
+  const nonce = { type: 'nonce', bytes: Uint8Array.from(makeNonce()) } as const;
+  const frame = Uint8Array.from(encodeHelloAnswer(nonce));
+  const answer = readHelloAnswer(frame);
+  frame.fill(0);
+  assert.deepEqual(answer, nonce);
+});
+
 test('the answers to a handshake keep the numbers that other releases know, and must have their exact length', () => {
   const reasons = [
     'version',

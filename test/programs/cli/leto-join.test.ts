@@ -11,9 +11,11 @@ import {
   askForStatus,
   askToJoin,
   type MemberEndpoint,
+  retryUntilDeadline,
   withdrawJoin,
 } from '../../../src/programs/cli/leto/join.js';
 import { exitCodeOf } from '../../../src/programs/cli/shell/exit-codes.js';
+import { skipPauses } from '../../engines/cluster/fakes.js';
 import { endWithTest } from '../../helpers/resources.js';
 
 /**
@@ -189,6 +191,18 @@ test('a join that keeps failing times out with exit code 4 and the last error', 
     assert.match(error.message, /timed out .*ECONNREFUSED/);
     return exitCodeOf(error) === 4;
   });
+});
+
+test('a join that wakes up just before its deadline reports the last real failure, and does not try again', async (t) => {
+  let nowMs = 0;
+  t.mock.method(performance, 'now', () => nowMs);
+  skipPauses(t, () => {
+    nowMs = limits.retryMsMax - 1;
+  });
+  const reasons = ['it has no leader', 'it did not answer in time'];
+  const attempt = async () => ({ retryReason: reasons.shift() ?? '' });
+  const { address } = await member(t);
+  await assert.rejects(retryUntilDeadline(address, limits, attempt), /it has no leader/);
 });
 
 test('an aborted join fails with AbortError instead of retrying or waiting for a reply', async (t) => {

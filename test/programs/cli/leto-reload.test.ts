@@ -67,6 +67,12 @@ test('a publicly reachable node keeps its password when an empty config is reloa
   assert.equal(reload(t, `${listen}\ninsecure`, `${listen}\npassword`, '').password, 'sesame');
 });
 
+test('a reload keeps the password if the node could not start again with the new settings', (t) => {
+  const { password, log } = reload(t, 'password\nlisten 127.0.0.1:4001', 'listen 0.0.0.0:4001');
+  assert.equal(password, 'sesame');
+  assert.match(log, /keeps its settings/);
+});
+
 test('a reload names each changed setting that needs a restart', (t) => {
   const changes = {
     'raftdir other': 'its folder',
