@@ -50,6 +50,7 @@ export class WorldTime {
     else flight.isLost = true;
   }
 
+  /** Unlike a real node's forced timeout, this leaves read leases alone: the lease lesson shows the stale read. */
   expireTimer(id: NodeId): void {
     const node = this.#cluster.nodes.get(id);
     const isLeader = Boolean(node?.replica?.raftState.leadership);

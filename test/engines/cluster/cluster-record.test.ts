@@ -4,11 +4,12 @@
  */
 
 import assert from 'node:assert/strict';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { planCluster } from '../../../src/core/control/index.js';
 import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
+import { repairAdvice } from '../../../src/engines/cluster/data/cluster-record.js';
 import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { dataOptions, fileListing, withData } from '../../node/storage/fixtures.js';
@@ -52,4 +53,13 @@ test('the error for a damaged cluster.json includes a line of JSON that repairs 
     assert.deepEqual([folder.clusterId, folder.ids], [clusterId, ['n1', 'n2']]);
     writeFileSync(file, line);
   }
+});
+
+test('no repair is suggested if a node.json is unreadable, because it would leave that node out', async (t) => {
+  const dataDir = temporaryFolder(t);
+  mkdirSync(join(dataDir, 'n1'));
+  writeFileSync(join(dataDir, 'n1/node.json'), '{"clusterId":"c1","nodeId":"n1"}');
+  assert.match(await repairAdvice(dataDir), /"nodes":\["n1"\]/);
+  mkdirSync(join(dataDir, 'n2/node.json'), { recursive: true });
+  assert.equal(await repairAdvice(dataDir), '');
 });

@@ -123,6 +123,20 @@ test('a change that reaches a deposed leader is sent to the next one', async (t)
   assert.deepEqual(log, ['n1 promote n3 false', 'n2 promote n3 false']);
 });
 
+test('`leader` names the node that leads now, although the view has not heard of it yet', async (t) => {
+  const { members, board } = await membersWith(t);
+  t.mock.method(board, 'refreshRows', () =>
+    board.change(n2, reporting('n2', { role: 'leader', term: 3 })),
+  );
+  assert.deepEqual(await changeMembers(members, { type: 'remove', target: 'leader' }), [n2]);
+});
+
+test('an `add` succeeds once its node is a voter, even if cluster.json cannot note that', async (t) => {
+  const { members, folder } = await membersWith(t);
+  t.mock.method(folder, 'markPromoted', async () => assert.fail('the disk is full'));
+  assert.deepEqual(await changeMembers(members, add), [n4]);
+});
+
 test('`snapshot all` leaves out paused nodes, and a node with nothing new counts as done', async (t) => {
   const { members, nodes, log } = await membersWith(
     t,

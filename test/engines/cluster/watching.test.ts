@@ -146,6 +146,24 @@ test('a polled cluster is not ready until each node has answered again', async (
   );
 });
 
+test('a client of the control socket that stops watching gets the resulting change only once', () => {
+  const listeners = new Set<(change: string) => void>();
+  const watch = (listener: (change: string) => void) => {
+    listeners.add(listener);
+    return () => {
+      for (const each of listeners) each('nobody watches');
+      listeners.delete(listener);
+    };
+  };
+  const sent: string[] = [];
+  const sendNotification = async (_: string, changes: string[]) => sent.push(...changes);
+  const feed = new ControlFeed({ sendNotification } as never, new PassThrough() as never);
+  const cluster = stub<LocalCluster>({ watch, view: clusterView });
+  for (const isWatching of [true, false]) feed.follow(cluster, { isWatching, linesOf: [] });
+  feed.flushChanges();
+  assert.deepEqual(sent, ['nobody watches']);
+});
+
 test('a client of the control socket is dropped when more than 10,000 events wait for it', async () => {
   let emit = () => {};
   const onEvent = (listener: () => void) => {

@@ -190,6 +190,30 @@ test('election timers that are set to expire together split the vote when the le
   }
 });
 
+test('a leader that is cut off serves no read from its lease once the election timers have been forced', () => {
+  const states = [false, true].map((isAligned) => {
+    const world = readyWorld({ reads: 'lease' });
+    if (isAligned) world.act({ type: 'align' });
+    const [leader = ''] = world.act({ type: 'isolate', target: 'leader' });
+    const read = world.request(leader, 'GET lamp');
+    world.advance(50);
+    return read.state;
+  });
+  assert.deepEqual(states, ['done', 'pending']);
+});
+
+test('a node that is killed in the middle of a write to a lying disk restarts', () => {
+  for (let ms = 0; ms < 10; ms += 1) {
+    const world = readyWorld({ nodes: 1 });
+    world.act({ type: 'disk', target: 'n1', fault: { type: 'lying' } });
+    world.request('n1', 'SET lamp on');
+    world.advance(ms);
+    for (const type of ['kill', 'restart'] as const) world.act({ type, target: 'n1' });
+    world.advance(1000);
+    assert.ok(isReady(world.view), `after ${ms} ms`);
+  }
+});
+
 test('nodes can be added, promoted and removed in a simulated cluster', () => {
   const world = readyWorld();
   assert.deepEqual(world.act({ type: 'add', learner: true }), ['n4']);

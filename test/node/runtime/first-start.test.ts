@@ -176,7 +176,9 @@ test('a node with data of an older format waits for a majority or a leader befor
   assert.equal(await endsAfter([]), true);
 });
 
-test('a node that waits to convert its data dials a voter at the address that the voter announces', async (t) => {
+test('a node that waits to convert its data dials a voter at the address that the voter announces', {
+  timeout: 30_000,
+}, async (t) => {
   const dataDir = join(temporaryFolder(t), 'n1');
   copyVersion1Folder(dataDir);
   const raftPort = await reservePorts(1);

@@ -109,23 +109,19 @@ test('a write is not forwarded while an earlier write of its client is pending o
   assert.deepEqual(await client.values(3), [1, 2, 3]);
 });
 
-test('a forwarded write does not overtake a large one that the leader gives up on', async (t) => {
-  const raft = { checkQuorum: false, commandBytesPerEntryMax: 1000 };
-  const cluster = await startElected(t, { raft });
+test('of the forwarded writes that wait behind a large one, none overtakes another that is rejected', async (t) => {
+  const cluster = await startElected(t, { settings: { maxMemoryBytes: 5000 } });
   const [leader] = cluster.nodes;
   const forwarder = await leader.connect(t);
   await forwarder.check(['raft follower error forwarder', '+OK']);
-  const [connection = assert.fail()] = leader.service.connections;
-  cluster.isolate(n1);
-  const large = ['set', 'k', 'x'.repeat(defaultRaftOptions.commandBytesPerEntryMax + 1)];
-  forwarder.socket.write(encodeRequest(large) + encodeRequest(['set', 'k', 'later']));
-  await leader.until(() => connection.socket.bytesRead === forwarder.socket.bytesWritten);
-  await leader.until(() => leader.replica.raftState.log.lastIndex > 1);
-  leader.clock.advance(60_000);
-  assert.match(String(await forwarder.value()), /^-/);
-  cluster.shouldDrop = () => false;
-  leader.clock.advance(settings.heartbeatIntervalMs);
-  assert.match(String(await forwarder.value()), /^-not leader/);
+  const large = 'x'.repeat(defaultRaftOptions.commandBytesPerEntryMax + 1);
+  const bytes = encodeRequest(['set', 'filler', large]);
+  const [{ socket } = assert.fail()] = leader.service.connections;
+  forwarder.socket.write(bytes.slice(0, -2));
+  await leader.until(() => socket.bytesRead === forwarder.socket.bytesWritten);
+  forwarder.socket.write('\r\nset k 1\r\ndel k\r\n');
+  const replies = await forwarder.values(3);
+  assert.match(replies.join('\n'), /^\+OK\n-OOM.*\n-not leader/);
 });
 
 test('a node keeps rejecting a follower\'s forwarded writes on a connection where it has once replied "not leader"', async (t) => {

@@ -4,11 +4,16 @@
  */
 
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
+import { createServer as createTlsServer } from 'node:tls';
+import { listen } from '../../../src/node/platform/index.js';
 import { paceHandshakes } from '../../../src/node/transport/index.js';
 import { endWithTest } from '../../helpers/resources.js';
+import { RawClient } from './raw-peer.js';
+import { host } from './tcp-network.js';
 
 const record = Buffer.from([0x16, 3, 1, 0, 2, 7, 8]);
 
@@ -51,4 +56,13 @@ test("the server does not start a TLS handshake until the client's first TLS rec
   while (begun.length === 0) await turn();
   assert.deepEqual(begun, [slow]);
   assert.deepEqual(slow.read(), record);
+});
+
+test('a connection is closed when its TLS handshake times out after the first record', async (t) => {
+  const server = paceHandshakes(endWithTest(t, createTlsServer({ handshakeTimeout: 1 })));
+  const port = await listen(server, { host, port: 0, flag: '--port' });
+  const failed = once(server, 'tlsClientError');
+  (await RawClient.connect(t, port)).write(record);
+  const [{ code }, socket] = await failed;
+  assert.deepEqual([code, socket.destroyed], ['ERR_TLS_HANDSHAKE_TIMEOUT', true]);
 });

@@ -4,9 +4,11 @@ import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
 import { connect } from 'node:tls';
 import type { Protection } from '../../../src/node/transport/index.js';
+import { helloTimeoutMs } from '../../../src/node/transport/tcp-pending-handshakes.js';
 import { Authority } from '../../helpers/certificates.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
+import { watchTimers } from '../runtime/stopped-time.js';
 import { append, mebibyte, vote } from './messages.js';
 import { callingPair } from './pair.js';
 import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
@@ -109,20 +111,21 @@ test('an unfinished TLS handshake is aborted after 5 s', openssl, async (t) => {
   await b.receivedTerm(2);
 });
 
-test(
-  '200 silent connections do not prevent a real peer from connecting over TLS',
-  openssl,
-  async (t) => {
-    const protection = await oneAuthority(t);
-    const { b, fromA, call, port } = await callingPair(t, protection, protection);
-    const strangers = await Promise.all(
-      Array.from({ length: 200 }, () => RawClient.connect(t, port)),
-    );
-    call();
-    fromA.send([vote(1)]);
-    await b.receivedTerm(1);
-    await Promise.all(strangers.slice(0, 100).map((stranger) => stranger.closed()));
-    fromA.send([vote(2)]);
-    await b.receivedTerm(2);
-  },
-);
+test('200 silent connections do not prevent a real peer from connecting over TLS', {
+  ...openssl,
+  timeout: 60_000,
+}, async (t) => {
+  const protection = await oneAuthority(t);
+  // No timeout may close the silent connections, so that only the limit on their number does.
+  watchTimers(t, helloTimeoutMs);
+  const { b, fromA, call, port } = await callingPair(t, protection, protection);
+  const strangers = await Promise.all(
+    Array.from({ length: 200 }, () => RawClient.connect(t, port)),
+  );
+  call();
+  fromA.send([vote(1)]);
+  await b.receivedTerm(1);
+  await Promise.all(strangers.slice(0, 100).map((stranger) => stranger.closed()));
+  fromA.send([vote(2)]);
+  await b.receivedTerm(2);
+});

@@ -15,6 +15,7 @@ import { NodeReader } from '../../../src/programs/check/node-reader.js';
 import { stressEntries } from '../../../src/programs/check/stress-entries.js';
 import type { StressProgress } from '../../../src/programs/check/stress-progress.js';
 import { verify } from '../../../src/programs/check/verify.js';
+import { replyOf } from '../../engines/cluster/fakes.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { fakeClock } from './fake-clock.js';
 import { FakeMember, type FalseReport } from './fake-member.js';
@@ -206,4 +207,25 @@ test('a missing key is read as null, and an interrupted read is not tried again'
   const reader = endWithTest(t, new NodeReader('n1', node.address, interrupt.signal));
   assert.deepEqual(await reader.values(['a', 'b']), [null, '']);
   await assert.rejects(reader.size(), { name: 'AbortError' });
+});
+
+test('entries that a node compacts just before its log is read do not count as missing', async (t) => {
+  let firstLogIndex = 1;
+  await using node = await FakeNode.listen(([, subcommand]) => {
+    if (subcommand === 'STATUS')
+      return replyOf({
+        id: 'n1',
+        lastLogIndex: 5,
+        lastLogTerm: 1,
+        term: 1,
+        commitIndex: 5,
+        lastApplied: 5,
+        firstLogIndex,
+        voters: [],
+      });
+    firstLogIndex = 6;
+    return arrayReply([]);
+  });
+  const reader = endWithTest(t, new NodeReader('n1', node.address, t.signal));
+  assert.deepEqual(await reader.logSlice(1, 5), { node: 'n1', firstLogIndex: 6, entries: [] });
 });

@@ -18,3 +18,8 @@ test("a background cluster's log is rotated to up.log.1 at 8 MiB", (t) => {
   for (let line = 0; line < 500; line += 1) log.lineWritten();
   assert.deepEqual([statSync(path).size, statSync(`${path}.1`).size], [0, 8 * mebibyte]);
 });
+
+test('a log that cannot be rotated does not stop the cluster', (t) => {
+  const log = new BackgroundLog(join(temporaryFolder(t), 'deleted.log'));
+  assert.doesNotThrow(() => log.lineWritten());
+});

@@ -10,6 +10,7 @@ import { planLeto } from '../../../src/programs/cli/leto/plan.js';
 import type { LetoProtection } from '../../../src/programs/cli/leto/protection.js';
 import { readAgain } from '../../../src/programs/cli/leto/read-again.js';
 import { temporaryFolder } from '../../helpers/resources.js';
+import { copyVersion1Folder } from '../../node/storage/version-1-data.js';
 import { PlainAuthority } from './plain-authority.js';
 
 /** Starts with the first settings, and reloads each of the others in turn. A line `password` names a password file. */
@@ -68,7 +69,11 @@ test('a publicly reachable node keeps its password when an empty config is reloa
 });
 
 test('a reload keeps the password if the node could not start again with the new settings', (t) => {
-  const { password, log } = reload(t, 'password\nlisten 127.0.0.1:4001', 'listen 0.0.0.0:4001');
+  // For a node with data, planning leaves the client ports unchecked.
+  const folder = temporaryFolder(t);
+  copyVersion1Folder(join(folder, 'data'));
+  const common = `raftdir ${join(folder, 'data')}\nraftbind 127.0.0.1:4002`;
+  const { password, log } = reload(t, `password\n${common}`, `listen 0.0.0.0:4001\n${common}`);
   assert.equal(password, 'sesame');
   assert.match(log, /keeps its settings/);
 });

@@ -160,8 +160,8 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
   /** True when the client's next command must not run before this one has its reply. */
   get holdsNext(): boolean {
-    // A large write that another node has forwarded may be rejected. Later writes on the same connection must wait for
-    // its reply, or they could overtake it.
+    // The replica handles the requests behind a large write all at once. If another node has forwarded them and one is
+    // rejected, the next could overtake it, so they wait here instead.
     const mayBeLarge = this.requestBytes > defaultReplicaOptions.commandBytesPerEntryMax;
     return this.mayWait || (mayBeLarge && this.client.isForwarder);
   }
