@@ -202,16 +202,16 @@ test('a leader that is cut off serves no read from its lease once the election t
   assert.deepEqual(states, ['done', 'pending']);
 });
 
-test('a node that is killed in the middle of a write to a lying disk restarts', () => {
-  for (let ms = 0; ms < 10; ms += 1) {
-    const world = readyWorld({ nodes: 1 });
-    world.act({ type: 'disk', target: 'n1', fault: { type: 'lying' } });
-    world.request('n1', 'SET lamp on');
-    world.advance(ms);
-    for (const type of ['kill', 'restart'] as const) world.act({ type, target: 'n1' });
-    world.advance(1000);
-    assert.ok(isReady(world.view), `after ${ms} ms`);
-  }
+test('a write that a lying disk has lost does not complete a write of the restarted node', () => {
+  const world = createWorld({ nodes: 1 });
+  world.act({ type: 'disk', target: 'n1', fault: { type: 'lying' } });
+  world.act({ type: 'timeout', target: 'n1' });
+  world.act({ type: 'kill', target: 'n1' });
+  world.act({ type: 'disk', target: 'n1', fault: { type: 'slow', delayMs: 200 } });
+  world.act({ type: 'restart', target: 'n1' });
+  world.act({ type: 'timeout', target: 'n1' });
+  world.advance(100);
+  assert.equal(leaderOf(world.view), null);
 });
 
 test('nodes can be added, promoted and removed in a simulated cluster', () => {

@@ -110,7 +110,9 @@ test('a write is not forwarded while an earlier write of its client is pending o
 });
 
 test('of the forwarded writes that wait behind a large one, none overtakes another that is rejected', async (t) => {
-  const cluster = await startElected(t, { settings: { maxMemoryBytes: 5000 } });
+  // With small entries, the large write takes several round trips to append.
+  const raft = { commandBytesPerEntryMax: 10_000 };
+  const cluster = await startElected(t, { settings: { maxMemoryBytes: 5000 }, raft });
   const [leader] = cluster.nodes;
   const forwarder = await leader.connect(t);
   await forwarder.check(['raft follower error forwarder', '+OK']);
