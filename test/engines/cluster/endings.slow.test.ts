@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import files from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -107,6 +108,15 @@ test('a former leader answers what it has received before a kept connection to i
   watchTimers(t, drainMsMax);
   await kept.closeLeftBehind();
   assert.equal(received, '+OK\r\n');
+});
+
+test('a cluster loads the code for its control socket before any request, because an upgrade may replace the files', async (t) => {
+  setVariable(t, 'LETO_CLUSTER_HOME', temporaryFolder(t));
+  const server = await ControlServer.claim('shop', () => {});
+  atEnd(t, () => server.release(false));
+  await server.serve(stub({ dataDir: temporaryFolder(t), isTemporary: true }));
+  const loaded = Object.keys(createRequire(import.meta.url).cache);
+  assert.ok(loaded.some((path) => path.includes('vscode-jsonrpc')));
 });
 
 test("a test's cluster leaves the record of a stopped cluster with its name alone, because it may never release it", async (t) => {

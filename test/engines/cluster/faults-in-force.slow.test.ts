@@ -10,6 +10,7 @@ import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { until } from '../../helpers/leto.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
+import { withClient } from './fault-cluster.js';
 
 /** Enough rounds to catch a request that overtakes the fault, if that race exists. */
 const rounds = 20;
@@ -55,3 +56,23 @@ for (const transport of ['message-port', 'tcp'] as const) {
     );
   });
 }
+
+test('a cut link stays cut when the node that sends over it restarts', async (t) => {
+  const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
+  await cluster.waitForReady();
+  const { host, port } = cluster.addresses()[2] ?? assert.fail();
+  const listener = endWithTest(t, new Redis(port, host));
+  const heard = new Set<string>();
+  listener.on('message', (_channel, message) => heard.add(message));
+  await listener.subscribe('news');
+  const publish = (text: string) =>
+    withClient(cluster, 'n2', (client) => client.publish('news', text));
+  await cluster.cut('n2', 'n3');
+  await cluster.kill('n2');
+  await cluster.restart('n2');
+  await cluster.waitForReady();
+  await publish('lost');
+  await cluster.heal();
+  await until(() => publish('heard').then(() => heard.has('heard')));
+  assert.deepEqual([...heard], ['heard']);
+});

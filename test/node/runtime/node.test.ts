@@ -1,108 +1,24 @@
 /** Tests how a node's parts are wired together. The nodes run in this thread, with real disks and ports and a manual clock. */
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { get } from 'node:https';
-import { type TestContext, test } from 'node:test';
+import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { MessageChannel } from 'node:worker_threads';
 import { okReply } from '../../../src/core/base/index.js';
-import {
-  ClusterCounters,
-  ClusterRows,
-  type FromNode,
-  Ledger,
-  type NodeSettings,
-  type TlsSettings,
-} from '../../../src/core/control/index.js';
+import type { TlsSettings } from '../../../src/core/control/index.js';
 import { ClientConnection } from '../../../src/node/client/index.js';
-import {
-  activityText,
-  loadHttp,
-  probePort,
-  startNode,
-  toTlsDialOptions,
-} from '../../../src/node/runtime/index.js';
+import { probePort, toTlsDialOptions } from '../../../src/node/runtime/index.js';
 import { recover } from '../../../src/node/runtime/recover.js';
-import { runNode } from '../../../src/node/runtime/worker.js';
-import type { DataOptions, DiskClient } from '../../../src/node/storage/index.js';
-import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
-import { n1, n2 } from '../../core/raft/node.js';
-import { cutLink, stub } from '../../engines/cluster/fakes.js';
+import type { DiskClient } from '../../../src/node/storage/index.js';
+import { n1 } from '../../core/raft/node.js';
+import { stub } from '../../engines/cluster/fakes.js';
 import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest } from '../../helpers/resources.js';
 import { ask, replyTo } from '../server/http-node.js';
-import { assertFields, TestClient } from '../server/test-client.js';
+import { assertFields } from '../server/test-client.js';
 import { settings } from '../server/test-node.js';
-import { dataOptions } from '../storage/fixtures.js';
 import { selfSigned } from '../transport/self-signed.js';
-import { ManualClock } from './manual-clock.js';
 import { watchTimers } from './stopped-time.js';
-
-/** Opens a disk, and returns a function that connects a starting node to it. */
-function openDisk(t: TestContext, options: Partial<DataOptions> = { voters: [n1] }) {
-  const { port1, port2 } = endWithTest(t, new MessageChannel());
-  new DiskServer(port2, dataOptions(temporaryFolder(t), options));
-  atEnd(t, () => {
-    port1.on('message', () => {}).postMessage({ type: 'close' });
-    return once(port1, 'close');
-  });
-  return () => {
-    const link = endWithTest(t, new MessageChannel());
-    port1.postMessage({ type: 'attach', port: link.port2 }, [link.port2]);
-    return link.port1;
-  };
-}
-
-async function start(t: TestContext, given: Partial<NodeSettings> = {}, attach = openDisk(t)) {
-  // Disk writes are timed in real time, so the election timeout must outlast any stall.
-  const own = {
-    ...settings,
-    httpPort: 0,
-    electionTimeoutMsMin: 60_000,
-    electionTimeoutMsMax: 120_000,
-    ...given,
-  };
-  const posted: FromNode[] = [];
-  const lines: string[] = [];
-  const notices: string[] = [];
-  const node = await startNode(own, attach(), {
-    clock: new ManualClock(),
-    http: await loadHttp(own),
-    post: (message) => {
-      posted.push(message);
-      if (message.type === 'hasUsers') notices.push('has users');
-      for (const event of message.type === 'events' ? message.events : [])
-        if (event.type === 'warned') notices.push(event.reason.message);
-    },
-    onDiskFailed: assert.ifError,
-    onOpen: (when) => notices.push(`open ${when}`),
-    observer: {
-      wantsCommands: true,
-      observe: (activity) => lines.push(activityText(own.id, activity)),
-    },
-  });
-  atEnd(t, () => node.stop());
-  const latest = <Type extends FromNode['type']>(type: Type) =>
-    posted.findLast(
-      (message): message is Extract<FromNode, { type: Type }> => message.type === type,
-    );
-  const { respPort, httpPort } = latest('running') ?? assert.fail();
-  const lead = async () => {
-    node.handle({ type: 'forceEvent', number: 0, event: { type: 'electionTimeout' } });
-    await until(async () => (await ask(httpPort ?? 0, 'GET /readyz')).status === 200);
-  };
-  return {
-    node,
-    lines,
-    notices,
-    latest,
-    lead,
-    respPort,
-    httpPort: httpPort ?? 0,
-    client: await TestClient.connect(t, respPort),
-  };
-}
+import { openDisk, start, startPair } from './wired-nodes.js';
 
 test('a node logs its clients without their values, and counts their work in its status and metrics', async (t) => {
   const { node, client, lines, lead, latest, respPort, httpPort } = await start(t);
@@ -196,34 +112,6 @@ test('a node reports its requests and keys only while it is watched', async (t) 
   assert.deepEqual(latest('clientSide')?.change, { requests: null, store: null });
 });
 
-/** Starts two nodes that find each other over TCP, by the addresses in their configuration. The first one leads. */
-async function startPair(t: TestContext) {
-  const [host, port] = ['127.0.0.1', await reservePorts(2)];
-  const members = {
-    voters: [n1, n2],
-    addresses: { n1: `${host}:${port}`, n2: `${host}:${port + 1}` },
-  };
-  const startAt = (id: typeof n1, raftPort: number) => {
-    const advertised = {
-      raft: { host, port: raftPort },
-      respHost: host,
-      httpHost: `${id}.example`,
-    };
-    return start(
-      t,
-      { id, transport: 'tcp', raftPort, advertised },
-      openDisk(t, { ...members, nodeId: id }),
-    );
-  };
-  const [leader, follower] = [await startAt(n1, port), await startAt(n2, port + 1)];
-  await until(
-    () =>
-      leader.lines.includes('n2 connected to n1') && follower.lines.includes('n1 connected to n2'),
-  );
-  await leader.lead();
-  return { leader, follower };
-}
-
 test("standalone nodes learn each other's addresses and rule sets, pass on messages, and hand over at a stop", async (t) => {
   const { leader, follower } = await startPair(t);
   await follower.client.check([
@@ -253,39 +141,6 @@ test("standalone nodes learn each other's addresses and rule sets, pass on messa
   await leader.node.stop();
   await until(() => follower.lines.includes('n2 lost its connection to n1'));
   await follower.client.check(['info replication', /connected_slaves:0/]);
-});
-
-test('a node does not notice that a peer has stopped while a fault cuts the link to it', async (t) => {
-  const { leader, follower } = await startPair(t);
-  await leader.client.check(['set a 1', '+OK']);
-  leader.node.handle({ type: 'linkFaults', number: 1, links: [cutLink(n1, n2)] });
-  await follower.node.stop();
-  await until(() => leader.lines.includes('n1 lost its connection to n2'));
-  await leader.client.check(['info replication', /connected_slaves:1/]);
-});
-
-test('a node in a pool thread obeys no order after its stop, and leaves no crash handler to the next node', async (t) => {
-  const { port1, port2: control } = endWithTest(t, new MessageChannel());
-  const posted: string[] = [];
-  port1.on('message', ({ type }: FromNode) => posted.push(type));
-  port1.postMessage({ type: 'linkFaults', number: 1, links: [] });
-  port1.postMessage({ type: 'stop', handsOver: false, keepsData: false });
-  port1.postMessage({ type: 'linkFaults', number: 2, links: [] });
-  const closed = once(port1, 'close');
-  const handlers = process.listeners('uncaughtException');
-  await runNode({
-    settings,
-    control,
-    disk: openDisk(t)(),
-    pauseCell: new Int32Array(1),
-    countersMemory: new ClusterCounters().memory,
-    rowsMemory: new ClusterRows().memory,
-    clockMemory: new ManualClock().memory,
-    ledgerMemory: new Ledger().memory,
-  });
-  await closed;
-  assert.equal(posted.filter((type) => type === 'linkFaultsObeyed').length, 1);
-  assert.deepEqual(process.listeners('uncaughtException'), handlers);
 });
 
 test('a damaged snapshot is reported as such, even if reading its next chunk fails too', async () => {
