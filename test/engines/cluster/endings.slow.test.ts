@@ -69,7 +69,9 @@ test('a failed start reports its own cause, even if its cleanup fails too', asyn
   t.mock.method(ClusterFolder.prototype, 'discardIfNew', async () =>
     assert.fail('the folder is busy'),
   );
-  await assert.rejects(LocalCluster.start({ nodes: 1, port }), { code: 'LETO_PORT_TAKEN' });
+  await assert.rejects(endWithTest(t, LocalCluster.start({ nodes: 1, port })), {
+    code: 'LETO_PORT_TAKEN',
+  });
 });
 
 test('a node with a long log does not wait for a snapshot when it stops during a disk fault', async (t) => {

@@ -60,16 +60,17 @@ for (const transport of ['message-port', 'tcp'] as const) {
 test('a cut link stays cut when the node that sends over it restarts', async (t) => {
   const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
   await cluster.waitForReady();
-  const { host, port } = cluster.addresses()[2] ?? assert.fail();
-  const listener = endWithTest(t, new Redis(port, host));
+  const followers = cluster.view().nodes.filter(({ report }) => report?.role === 'follower');
+  const [from = assert.fail(), to = assert.fail()] = followers;
+  const listener = endWithTest(t, new Redis(to.respPort ?? 0, to.host));
   const heard = new Set<string>();
   listener.on('message', (_channel, message) => heard.add(message));
   await listener.subscribe('news');
   const publish = (text: string) =>
-    withClient(cluster, 'n2', (client) => client.publish('news', text));
-  await cluster.cut('n2', 'n3');
-  await cluster.kill('n2');
-  await cluster.restart('n2');
+    withClient(cluster, from.id, (client) => client.publish('news', text));
+  await cluster.cut(from.id, to.id);
+  await cluster.kill(from.id);
+  await cluster.restart(from.id);
   await cluster.waitForReady();
   await publish('lost');
   await cluster.heal();

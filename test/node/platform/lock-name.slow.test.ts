@@ -24,7 +24,7 @@ test(
 );
 
 test('only one worker of node:cluster gets the lock on a folder', onLinux, (t) => {
-  const program = fileURLToPath(new URL('claim-in-workers.js', import.meta.url));
+  const program = fileURLToPath(new URL('./claim-in-workers.js', import.meta.url));
   const printed = execFileSync(process.execPath, [program, temporaryFolder(t)], {
     timeout: 50_000,
   });

@@ -31,15 +31,17 @@ export class ScriptEngines {
   scriptRunner(store: Store): ScriptRunner {
     const { scripts, texts } = this.#enginesOf(store);
     const { rules } = store.owner;
-    scripts[rules.number] ??= new ScriptRunner(this.#find, texts, rules);
-    return scripts[rules.number];
+    const { number } = rules;
+    scripts[number] ??= new ScriptRunner(this.#find, texts, rules);
+    return scripts[number];
   }
 
   functionRunner(store: Store): FunctionRunner {
     const { functions, texts } = this.#enginesOf(store);
     const { rules } = store.owner;
-    functions[rules.number] ??= new FunctionRunner(this.#find, texts, rules);
-    return functions[rules.number];
+    const { number } = rules;
+    functions[number] ??= new FunctionRunner(this.#find, texts, rules);
+    return functions[number];
   }
 
   #enginesOf({ scripts }: Store): Engines {
