@@ -116,7 +116,7 @@ test('a cluster loads the code for its control socket before any request, becaus
   setVariable(t, 'LETO_CLUSTER_HOME', temporaryFolder(t));
   const server = await ControlServer.claim('shop', () => {});
   atEnd(t, () => server.release(false));
-  await server.serve(stub({ dataDir: temporaryFolder(t), isTemporary: true }));
+  await server.serve(stub<LocalCluster>({ dataDir: temporaryFolder(t), isTemporary: true }));
   const loaded = Object.keys(createRequire(import.meta.url).cache);
   assert.ok(loaded.some((path) => path.includes('vscode-jsonrpc')));
 });
@@ -129,7 +129,7 @@ test("a test's cluster leaves the record of a stopped cluster with its name alon
   const server = await ControlServer.claim('shop', () => {});
   atEnd(t, () => server.release(false));
   await server.giveToTest();
-  await server.serve(stub({ dataDir: temporaryFolder(t), isTemporary: true }));
+  await server.serve(stub<LocalCluster>({ dataDir: temporaryFolder(t), isTemporary: true }));
   assert.deepEqual(await readHomeRecord('shop'), before);
 });
 
