@@ -91,6 +91,11 @@ export interface RuleSet {
    * @internal
    */
   readonly hasScriptOwners: boolean;
+  /**
+   * Whether Lua evaluates and names operands exactly as Lua 5.1 does. See `hasExactOperands` in lua/expression-compiler.ts.
+   * @internal
+   */
+  readonly hasExactOperands: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -114,6 +119,7 @@ export const firstRuleSet: RuleSet = {
   readsNumbersAsC: false,
   hasRedisCategories: false,
   hasScriptOwners: false,
+  hasExactOperands: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -153,6 +159,7 @@ export const latestRuleSet: RuleSet = {
   readsNumbersAsC: true,
   hasRedisCategories: true,
   hasScriptOwners: true,
+  hasExactOperands: true,
 };
 
 export const allRuleSets: readonly RuleSet[] = [

@@ -10,6 +10,7 @@ import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { until } from '../../helpers/leto.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
+import { withClient } from './fault-cluster.js';
 
 /** Enough rounds to catch a request that overtakes the fault, if that race exists. */
 const rounds = 20;
@@ -55,3 +56,24 @@ for (const transport of ['message-port', 'tcp'] as const) {
     );
   });
 }
+
+test('a cut link stays cut when the node that sends over it restarts', async (t) => {
+  const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
+  await cluster.waitForReady();
+  const followers = cluster.view().nodes.filter(({ report }) => report?.role === 'follower');
+  const [from = assert.fail(), to = assert.fail()] = followers;
+  const listener = endWithTest(t, new Redis(to.respPort ?? 0, to.host));
+  const heard = new Set<string>();
+  listener.on('message', (_channel, message) => heard.add(message));
+  await listener.subscribe('news');
+  const publish = (text: string) =>
+    withClient(cluster, from.id, (client) => client.publish('news', text));
+  await cluster.cut(from.id, to.id);
+  await cluster.kill(from.id);
+  await cluster.restart(from.id);
+  await cluster.waitForReady();
+  await publish('lost');
+  await cluster.heal();
+  await until(() => publish('heard').then(() => heard.has('heard')));
+  assert.deepEqual([...heard], ['heard']);
+});

@@ -190,6 +190,30 @@ test('election timers that are set to expire together split the vote when the le
   }
 });
 
+test('a leader that is cut off serves no read from its lease once the election timers have been forced', () => {
+  const states = [false, true].map((isAligned) => {
+    const world = readyWorld({ reads: 'lease' });
+    if (isAligned) world.act({ type: 'align' });
+    const [leader = ''] = world.act({ type: 'isolate', target: 'leader' });
+    const read = world.request(leader, 'GET lamp');
+    world.advance(50);
+    return read.state;
+  });
+  assert.deepEqual(states, ['done', 'pending']);
+});
+
+test('a write that a lying disk has lost does not complete a write of the restarted node', () => {
+  const world = createWorld({ nodes: 1 });
+  world.act({ type: 'disk', target: 'n1', fault: { type: 'lying' } });
+  world.act({ type: 'timeout', target: 'n1' });
+  world.act({ type: 'kill', target: 'n1' });
+  world.act({ type: 'disk', target: 'n1', fault: { type: 'slow', delayMs: 200 } });
+  world.act({ type: 'restart', target: 'n1' });
+  world.act({ type: 'timeout', target: 'n1' });
+  world.advance(100);
+  assert.equal(leaderOf(world.view), null);
+});
+
 test('nodes can be added, promoted and removed in a simulated cluster', () => {
   const world = readyWorld();
   assert.deepEqual(world.act({ type: 'add', learner: true }), ['n4']);

@@ -5,7 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
+import { defaultRaftOptions, type Message } from '../../../src/core/raft/index.js';
+import { encodeRequest } from '../../../src/node/resp/index.js';
 import { CommandRouter } from '../../../src/node/server/command-router.js';
 import { n1, n2 } from '../../core/raft/node.js';
 import { startElected } from './test-cluster.js';
@@ -86,6 +87,43 @@ test("a deposed leader forwards a client's pending writes to the new leader in t
   assert.deepEqual(await client.values(2), [1, 2]);
   const reader = await leader.connect(t);
   assert.deepEqual(await reader.ask('lrange l 0 -1'), ['1', '2']);
+});
+
+test('a write is not forwarded while an earlier write of its client is pending on a leader that is handing over', async (t) => {
+  const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+  const [leader, next, voter] = cluster.nodes;
+  const client = await leader.connect(t);
+  const [connection = assert.fail()] = leader.service.connections;
+  cluster.isolate(n1);
+  client.send('rpush l 1');
+  await leader.until(() => leader.replica.raftState.log.lastIndex === 2);
+  await beginTransfer(t, leader);
+  client.send('rpush l 2');
+  await leader.until(() => connection.routes.isBusy);
+  client.send('rpush l 3');
+  await leader.until(() => connection.socket.bytesRead === client.socket.bytesWritten);
+  voter.clock.advance(settings.electionTimeoutMsMin);
+  await next.lead();
+  cluster.shouldDrop = () => false;
+  next.clock.advance(settings.heartbeatIntervalMs);
+  assert.deepEqual(await client.values(3), [1, 2, 3]);
+});
+
+test('of the forwarded writes that wait behind a large one, none overtakes another that is rejected', async (t) => {
+  // With small entries, the large write takes several round trips to append.
+  const raft = { commandBytesPerEntryMax: 10_000 };
+  const cluster = await startElected(t, { settings: { maxMemoryBytes: 5000 }, raft });
+  const [leader] = cluster.nodes;
+  const forwarder = await leader.connect(t);
+  await forwarder.check(['raft follower error forwarder', '+OK']);
+  const large = 'x'.repeat(defaultRaftOptions.commandBytesPerEntryMax + 1);
+  const bytes = encodeRequest(['set', 'filler', large]);
+  const [{ socket } = assert.fail()] = leader.service.connections;
+  forwarder.socket.write(bytes.slice(0, -2));
+  await leader.until(() => socket.bytesRead === forwarder.socket.bytesWritten);
+  forwarder.socket.write('\r\nset k 1\r\ndel k\r\n');
+  const replies = await forwarder.values(3);
+  assert.match(replies.join('\n'), /^\+OK\n-OOM.*\n-not leader/);
 });
 
 test('a node keeps rejecting a follower\'s forwarded writes on a connection where it has once replied "not leader"', async (t) => {
