@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { endProcess, launch } from './processes.js';
 import type { JobRun } from './run-jobs.js';
-import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } from './servers.js';
+import { givenServers, type OwnServer, ownSystems, type RespServer } from './servers.js';
 import type { PeerSettings } from './settings.js';
 import { comparison, inRounds, namesOf } from './tables.js';
 
@@ -48,17 +48,10 @@ async function measureGiven(server: RespServer, settings: PeerSettings) {
 }
 
 export async function jobSection(settings: PeerSettings): Promise<string> {
-  const systems = settings.builds.map((build) => ({
-    name: build.name,
-    measure: async () => measureOwn(await startOurs(build, settings), settings),
+  const systems = ownSystems(settings).map(({ name, start }) => ({
+    name,
+    measure: async () => measureOwn(await start(), settings),
   }));
-  if (settings.hasRedis) {
-    const start = async () => (await startRedis(settings))[0] as OwnServer;
-    systems.push({
-      name: 'redis-server',
-      measure: async () => measureOwn(await start(), settings),
-    });
-  }
   for (const server of givenServers(settings))
     systems.push({ name: server.name, measure: () => measureGiven(server, settings) });
   const figure = await inRounds(settings.rounds ?? 3, systems, ({ measure }) => measure());

@@ -52,9 +52,8 @@ export async function labSection({ builds, rounds }: PeerSettings): Promise<stri
   const rows: FigureRow[] = [];
   for (const check of checks) {
     if (check.starter === python && missing('python3')) continue;
-    const figure = await inRounds(rounds ?? check.rounds, builds, (build) =>
-      timeCheck(build, check),
-    );
+    const measure = (build: Build) => timeCheck(build, check);
+    const figure = await inRounds(rounds ?? check.rounds, builds, measure, rows.length);
     rows.push([check.label, figure('seconds')]);
   }
   return comparison('`lab check`, s', namesOf(builds), rows);

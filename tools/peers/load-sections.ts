@@ -7,9 +7,16 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { integerIn } from '../../src/node/client/index.js';
 import { type Build, thisBuild } from './builds.js';
-import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } from './servers.js';
+import {
+  givenServers,
+  type OwnServer,
+  ownSystems,
+  type RespServer,
+  startOurs,
+  startRedis,
+} from './servers.js';
 import type { PeerSettings } from './settings.js';
-import { comparison, type FigureRow, formatFigure, inRounds, namesOf } from './tables.js';
+import { comparison, type FigureRow, formatFigure, inRounds, namesOf, orderIn } from './tables.js';
 
 /** Finding a server's leader with `leader()` writes one extra key, which must be subtracted from key counts. */
 const probeKeys = 1;
@@ -30,8 +37,7 @@ async function withServers<Result>(
   measure: (servers: readonly OwnServer[]) => Promise<Result>,
 ): Promise<Result> {
   const servers: OwnServer[] = [];
-  for (const build of settings.builds) servers.push(await startOurs(build, settings));
-  servers.push(...(await startRedis(settings)));
+  for (const { start } of ownSystems(settings)) servers.push(await start());
   const result = await measure(servers);
   for (const server of servers) await server.close();
   return result;
@@ -91,14 +97,15 @@ export function throughputSection(settings: PeerSettings): Promise<string> {
     const servers = [...own, ...givenServers(settings)];
     const rates: FigureRow[] = [];
     const latencies: FigureRow[] = [];
-    for (const kind of kinds) {
-      for (const server of servers) {
+    for (const [at, kind] of kinds.entries()) {
+      for (const server of orderIn(at, servers)) {
         await server.fill(kind.keys, kind.valueBytes);
         if (kind.valueBytes === small.valueBytes) await warmUp(server, kind.op, settings);
       }
       for (const shape of shapes) {
         const label = `${kind.op.toUpperCase()} ${kind.valueBytes} B, ${shape.clients} x ${shape.pipeline}`;
-        const figure = await inRounds(rounds, servers, (each) => each.load({ ...kind, ...shape }));
+        const measure = (server: RespServer) => server.load({ ...kind, ...shape });
+        const figure = await inRounds(rounds, servers, measure, rates.length);
         rates.push([label, figure('perSecond')]);
         latencies.push([label, figure('p99Ms')]);
       }
@@ -109,41 +116,40 @@ export function throughputSection(settings: PeerSettings): Promise<string> {
 }
 
 export async function restartSection(settings: PeerSettings): Promise<string> {
+  const systems = ownSystems(settings);
   const tables: string[] = [];
   for (const keys of settings.keys) {
-    tables.push(await withServers(settings, (servers) => restartTable(servers, keys, settings)));
+    const figure = await inRounds(settings.rounds ?? 3, systems, async ({ start }) => {
+      const server = await start();
+      return loadAndRestart(server, keys, settings).finally(() => server.close());
+    });
+    tables.push(
+      comparison(`${formatFigure(keys)} keys`, namesOf(systems), [
+        ['SETs per second, 50 x 16', figure('perSecond')],
+        ['Memory under that load, MiB', figure('loadedMiB')],
+        ['Disk, MiB', figure('diskMiB')],
+        ['Graceful stop, ms', figure('stopMs')],
+        ['Restart, ms', figure('startMs')],
+        ['Memory after the restart, MiB', figure('restartedMiB')],
+      ]),
+    );
   }
   return tables.join('\n');
 }
 
-async function restartTable(
-  servers: readonly OwnServer[],
-  keys: number,
-  settings: PeerSettings,
-): Promise<string> {
-  const { rounds = 3, seconds } = settings;
-  const load = { ...smallSets(settings), ...pipelined, keys };
-  for (const server of servers) await server.fill(keys, load.valueBytes);
-  const loaded = await inRounds(rounds, servers, async (server) => {
-    const { perSecond } = await server.load({ ...load, seconds: 2 * seconds });
-    return { perSecond, memoryMiB: server.memoryMiB(), diskMiB: server.diskMiB() };
-  });
-  const restarted = await inRounds(rounds, servers, async (server) => {
-    // Write before each restart. Otherwise only the first restart would have log entries to replay.
-    await server.load({ ...load, seconds: seconds / 2 });
-    const times = await server.restart();
-    const found = integerIn(await server.ask('DBSIZE')) - probeKeys;
-    if (found !== keys) throw new Error(`${server.name} restarted with ${found} of ${keys} keys`);
-    return { ...times, memoryMiB: server.memoryMiB() };
-  });
-  return comparison(`${formatFigure(keys)} keys`, namesOf(servers), [
-    ['SETs per second, 50 x 16', loaded('perSecond')],
-    ['Memory under that load, MiB', loaded('memoryMiB')],
-    ['Disk, MiB', loaded('diskMiB')],
-    ['Graceful stop, ms', restarted('stopMs')],
-    ['Restart, ms', restarted('startMs')],
-    ['Memory after the restart, MiB', restarted('memoryMiB')],
-  ]);
+/**
+ * Takes one round's figures from a new server. A server that stayed up between its turns would take a snapshot once it
+ * was idle, while another system is being measured.
+ */
+async function loadAndRestart(server: OwnServer, keys: number, settings: PeerSettings) {
+  const load = { ...smallSets(settings), ...pipelined, keys, seconds: 2 * settings.seconds };
+  await server.fill(keys, load.valueBytes);
+  const { perSecond } = await server.load(load);
+  const loaded = { perSecond, loadedMiB: server.memoryMiB(), diskMiB: server.diskMiB() };
+  const times = await server.restart();
+  const found = integerIn(await server.ask('DBSIZE')) - probeKeys;
+  if (found !== keys) throw new Error(`${server.name} restarted with ${found} of ${keys} keys`);
+  return { ...loaded, ...times, restartedMiB: server.memoryMiB() };
 }
 
 /**

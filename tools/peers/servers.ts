@@ -166,6 +166,21 @@ export async function startRedis({
   return [server];
 }
 
+interface OwnSystem {
+  readonly name: string;
+  start(): Promise<OwnServer>;
+}
+
+/** Lists the systems that this run can start: each build, and redis-server if it is installed. */
+export function ownSystems(settings: PeerSettings): OwnSystem[] {
+  const ours = settings.builds.map((build) => ({
+    name: build.name,
+    start: () => startOurs(build, settings),
+  }));
+  const start = async () => (await startRedis(settings))[0] as OwnServer;
+  return settings.hasRedis ? [...ours, { name: 'redis-server', start }] : ours;
+}
+
 export function givenServers({ against }: PeerSettings): RespServer[] {
   return against.map(({ name, address }) => new RespServer(name, [address]));
 }

@@ -4,20 +4,32 @@
 export type FigureRow = readonly [label: string, values: readonly (readonly number[])[]];
 
 /**
- * Measures each system once per round, so that changes in the machine's speed affect all systems
- * equally. Every other round runs in reverse, because a system's background work may slow the next one.
- * Returns a function that takes a figure's name and returns its values, by system and round.
+ * Returns the order of the systems in a round. It rotates, so that each system gets each place equally often. After
+ * a full rotation it is reversed, because a system's background work may slow the one that follows it.
+ */
+export function orderIn<System>(round: number, systems: readonly System[]): System[] {
+  const isReversed = Math.floor(round / systems.length) % 2 === 1;
+  const order = isReversed ? systems.toReversed() : systems;
+  const first = round % systems.length;
+  return [...order.slice(first), ...order.slice(0, first)];
+}
+
+/**
+ * Measures each system once per round, so that changes in the machine's speed affect all systems equally. Returns a
+ * function that takes a figure's name and returns its values, by system and round.
+ * @param row The number of the row in a table that measures its rows one by one. It continues the rotation, so that
+ * even rows of a single round do not all begin with the same system.
  */
 export async function inRounds<System, Figures extends Record<string, number>>(
   rounds: number,
   systems: readonly System[],
   measure: (system: System) => Promise<Figures>,
+  row = 0,
 ): Promise<(figure: keyof Figures) => number[][]> {
   const results = systems.map((): Figures[] => []);
-  const turns = [...systems.entries()];
   for (let round = 0; round < rounds; round += 1) {
-    for (const [at, system] of turns) results[at]?.push(await measure(system));
-    turns.reverse();
+    for (const [at, system] of orderIn(row * rounds + round, [...systems.entries()]))
+      results[at]?.push(await measure(system));
   }
   return (figure) => results.map((all) => all.map((figures) => Number(figures[figure])));
 }
