@@ -26,10 +26,14 @@ export function estimatedVisits(spec: CommandSpec, store: Store, args: Args): nu
 
 /** Estimates how many elements a command will touch, regardless of their size. */
 export function estimatedElements({ elements }: CommandCost, store: Store, args: Args): number {
-  if (!elements) return 0;
+  return elements ? runEstimate(elements, store, args) : 0;
+}
+
+/** Separate from its caller, because V8 allocates a closure's variables on entry, even if the function returns early. */
+function runEstimate(estimate: Estimate, store: Store, args: Args): number {
   let visits = 0;
   const refusal = refusalIn(() => {
-    visits = elements(store, args);
+    visits = estimate(store, args);
   });
   // Invalid arguments, which throw or yield NaN, cost nothing, because the command itself will reject them.
   return refusal ? 0 : Math.max(0, visits) || 0;

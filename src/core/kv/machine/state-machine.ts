@@ -25,7 +25,7 @@ import {
   decodeTime,
 } from './codec.js';
 import { CommandParts, decodePart } from './command-parts.js';
-import { type Session, Sessions } from './sessions.js';
+import { type Session, type SessionSerial, Sessions } from './sessions.js';
 import { StateMachineSnapshot } from './state-machine-snapshot.js';
 
 /**
@@ -131,6 +131,16 @@ export class StateMachine {
   ): Reply | null {
     if (stepsMax === null || scriptUseOf(command, findCommand) !== 'tried')
       return this.#applyCommand(command, metadata);
+    return this.#tryScripts(data, command, metadata, stepsMax);
+  }
+
+  /** Applies a command that runs scripts, or undoes and postpones it if they take more than `stepsMax` steps. */
+  #tryScripts(
+    data: ByteString,
+    command: Command,
+    metadata: CommandMetadata,
+    stepsMax: number,
+  ): Reply | null {
     const { keyspace, sessions } = this;
     const { rules, logTimeMs, scripts } = keyspace;
     const { runCount } = scripts;
@@ -180,6 +190,11 @@ export class StateMachine {
     this.#applyTime(logTimeMs);
     if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;
     if (session === null) return this.runWithin(usedBytesMax, command);
+    return this.#runOnce(session, usedBytesMax, command);
+  }
+
+  /** A method of its own, so that commands without a session do not allocate the variables of its closure. */
+  #runOnce(session: SessionSerial, usedBytesMax: number | undefined, command: Command): Reply {
     const run = () => this.runWithin(usedBytesMax, command);
     return this.sessions.runOnce(
       session,

@@ -251,7 +251,7 @@ export class Store {
     const before = this.owner.undo ? null : this.content.maps.maybeOverwrite(key, value);
     if (before === null) return false;
     this.#addToDigest(key, digestOf(value) - before);
-    this.#noteChange(key, value);
+    if (this.owner.events !== null) this.#noteChange(key, value);
     return true;
   }
 
