@@ -28,6 +28,12 @@ test('an array of bulk strings is decoded as a command, preserving the case of i
   });
 });
 
+test('a command keeps its own name when the previous one has the same or a similar name', () => {
+  const names = ['SET', 'SET', 'GET', 'GEt', 'GE', 'GETEX', '', '', 'x'.repeat(40), 'GETEX'];
+  const requests = names.map((name) => [name, 'SET']);
+  assert.deepEqual(decodeAll(encodeAll(requests)).requests, requests);
+});
+
 test('encodeRequest produces a RESP array of bulk strings', () => {
   const text = '*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue\r\n';
   assert.equal(encodeRequest(['SET', 'key', 'value']), text);

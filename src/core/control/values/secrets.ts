@@ -25,8 +25,19 @@ const secretsFollow: readonly (readonly string[])[] = [
 /** The internal commands that have other commands among their arguments. Of those above, only `user_set` can run there. */
 const wrappers = ['transaction', 'transaction_ro', 'for_user', 'for_user_ro'];
 
+/** The commands that `secretsStart` may find a secret in. */
+const namesWithSecrets = new Set([
+  'raft',
+  ...wrappers,
+  ...secretsFollow.map(([name = '']) => name),
+]);
+const nameCharsMax = Math.max(...[...namesWithSecrets].map(({ length }) => length));
+
 /** Returns how many of a command's words, counted from its name, may be shown. All later ones are secret. */
 export function publicWordCount(words: readonly string[]): number {
+  const name = words[0] ?? '';
+  // Under load, the slow log asks about most commands.
+  if (name.length > nameCharsMax || !namesWithSecrets.has(name.toLowerCase())) return words.length;
   return Math.min(words.length, secretsStart(words) ?? words.length);
 }
 

@@ -1,6 +1,8 @@
 /**
  * One client's connection to the RESP port. It decodes requests, passes them on one by one, and writes the replies in
  * order. Commands are interpreted in dispatch.ts.
+ *
+ * The private conditions are methods, because V8 leaves optimized code for every call of a private getter.
  */
 
 import type { Socket } from 'node:net';
@@ -118,7 +120,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     socket.on('drain', proceed);
     socket.on('end', () => {
       this.#hasEnded = true;
-      if (this.#isParked || this.isPostponed) this.closeNow();
+      if (this.#isParked() || this.isPostponed) this.closeNow();
       else this.proceed();
     });
     socket.on('error', () => {});
@@ -254,7 +256,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
       if ((this.#hasAnswered || request.length > quickWordsMax) && this.#handlers.turns.isOver)
         break;
     }
-    if (!this.#hasUnserved) this.#maybeCloseSoon();
+    if (!this.#hasUnserved()) this.#maybeCloseSoon();
     this.#write();
     const { requestBytes, replyBytes } = this.#answers;
     this.#recordMemory(
@@ -265,8 +267,8 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
         (this.client.transaction?.bytes ?? 0) +
         this.client.subscribed.bytes,
     );
-    if (this.#isDeserted) this.closeNow();
-    return this.#requests.length > 0 ? this.#mayTakeRequest() : this.#mayDecode;
+    if (this.#isDeserted()) this.closeNow();
+    return this.#requests.length > 0 ? this.#mayTakeRequest() : this.#mayDecode();
   }
 
   #recordMemory(bytes: number): void {
@@ -276,14 +278,14 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   }
 
   /** True when the client waits in a command such as BLPOP, and this node is not currently trying to run it. */
-  get #isParked(): boolean {
+  #isParked(): boolean {
     return this.isWaiting && this.submittedCount === 0;
   }
 
   /** True if the client hung up during a blocking command or CLIENT PAUSE. Its waiting command must never run. */
-  get #isDeserted(): boolean {
+  #isDeserted(): boolean {
     if (!this.#hasEnded) return false;
-    return this.isPostponed || (this.#isParked && this.#holding instanceof PendingCommand);
+    return this.isPostponed || (this.#isParked() && this.#holding instanceof PendingCommand);
   }
 
   /**
@@ -302,11 +304,11 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
 
   /** True if no write of this client can run until it, or another client, does something. */
   get isStalled(): boolean {
-    const isBlocked = this.#isParked || this.isPostponed || this.socket.writableNeedDrain;
+    const isBlocked = this.#isParked() || this.isPostponed || this.socket.writableNeedDrain;
     return this.isClosed || (isBlocked && this.writesPending === 0);
   }
 
-  get #hasUnserved(): boolean {
+  #hasUnserved(): boolean {
     return this.#requests.length > 0 || !this.#input.isEmpty;
   }
 
@@ -316,12 +318,12 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#handlers.onBytes(this);
   }
 
-  get #mayDecode(): boolean {
-    return !this.#input.isEmpty && this.#mayAnswerMore;
+  #mayDecode(): boolean {
+    return !this.#input.isEmpty && this.#mayAnswerMore();
   }
 
   #decodeNext(): void {
-    if (!this.#mayDecode) return;
+    if (!this.#mayDecode()) return;
     if (!this.#handlers.clientMemory.mayGrow(this.#ownBytes)) {
       this.answer(errorReply(outOfMemoryText));
       this.closeSoon();
@@ -342,14 +344,14 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
 
   #maybeCloseSoon(): void {
     // Do not report a protocol error yet: a pending AUTH may lift the size limit that caused it.
-    if (this.#isHeld) return;
+    if (this.#isHeld()) return;
     if (this.#protocolError !== null) this.answer(errorReply(this.#protocolError));
     if (this.#protocolError !== null || this.#hasEnded) this.closeSoon();
   }
 
   #mayTakeRequest(): boolean {
     const next = this.#requests.first;
-    if (!next || this.#isClosing || this.#isHeld || this.#requestCopies.isPending) return false;
+    if (!next || this.#isClosing || this.#isHeld() || this.#requestCopies.isPending) return false;
     if (this.readsPending > 0 && mayWrite(next[0] ?? '')) return false;
     // This request would be forwarded to the leader. Wait for earlier commands that are still running locally: they may
     // need forwarding too, and must not be overtaken.
@@ -357,20 +359,20 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     if (!this.#answers.isEmpty && this.#handlers.readsState(next)) return false;
     if (this.#handlers.clientPause.holds(this.client, next)) return false;
     if (this.#handlers.awaitsRules(this, next)) return false;
-    return this.#mayAnswerMore;
+    return this.#mayAnswerMore();
   }
 
-  get #isHeld(): boolean {
+  #isHeld(): boolean {
     return this.#holding?.reply === null;
   }
 
   /** True while a blocking command, such as BLPOP or WAIT, has no reply. */
   get isWaiting(): boolean {
-    return this.#isHeld && this.#holding?.mayWait === true;
+    return this.#isHeld() && this.#holding?.mayWait === true;
   }
 
   /** Backpressure: false while the reply queue or the socket's write buffer is full. */
-  get #mayAnswerMore(): boolean {
+  #mayAnswerMore(): boolean {
     return !this.#answers.isFull && !this.socket.writableNeedDrain;
   }
 
