@@ -9,6 +9,7 @@ import type { HeapProfiler, Profiler } from 'node:inspector';
 import { Session } from 'node:inspector/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { monitorEventLoopDelay, PerformanceObserver, performance } from 'node:perf_hooks';
+import { GCProfiler, getHeapStatistics } from 'node:v8';
 import {
   BroadcastChannel,
   isMainThread,
@@ -55,6 +56,10 @@ export interface Results {
   readonly allocations: HeapProfiler.SamplingHeapProfile;
   /** Only the allocations that survived a minor garbage collection, which had to copy them. */
   readonly survivors: HeapProfiler.SamplingHeapProfile;
+  /** The exact total of what `allocations` samples. */
+  readonly allocatedBytes: number;
+  /** The number of calls of JavaScript functions. V8 does not optimize while it counts them. */
+  readonly functionCalls: number;
 }
 
 export type Measurement = keyof Results;
@@ -83,6 +88,8 @@ const begin: { readonly [M in Measurement]: Begin<M> } = {
   cpu: beginCpuProfile,
   allocations: () => beginHeapProfile({ includeObjectsCollectedByMinorGC: true }),
   survivors: () => beginHeapProfile({ includeObjectsCollectedByMinorGC: false }),
+  allocatedBytes: beginAllocatedBytes,
+  functionCalls: beginFunctionCalls,
 };
 
 /** This thread's name in the profile. A node's thread is renamed when the node starts. */
@@ -245,5 +252,31 @@ async function beginHeapProfile(choice: {
     const { profile } = await session.post('HeapProfiler.stopSampling');
     session.disconnect();
     return profile;
+  };
+}
+
+/** What a thread has allocated is the growth of its heap, plus what the garbage collections have freed. */
+async function beginAllocatedBytes(): Promise<() => Promise<number>> {
+  const collections = new GCProfiler();
+  collections.start();
+  const usedBefore = getHeapStatistics().used_heap_size;
+  return async () => {
+    let bytes = getHeapStatistics().used_heap_size - usedBefore;
+    for (const { beforeGC, afterGC } of collections.stop().statistics)
+      bytes += beforeGC.heapStatistics.usedHeapSize - afterGC.heapStatistics.usedHeapSize;
+    return bytes;
+  };
+}
+
+async function beginFunctionCalls(): Promise<() => Promise<number>> {
+  const session = new Session();
+  session.connect();
+  await session.post('Profiler.enable');
+  await session.post('Profiler.startPreciseCoverage', { callCount: true });
+  return async () => {
+    const { result } = await session.post('Profiler.takePreciseCoverage');
+    session.disconnect();
+    const functions = result.flatMap((script) => script.functions);
+    return functions.reduce((sum, { ranges }) => sum + (ranges[0]?.count ?? 0), 0);
   };
 }

@@ -1,16 +1,17 @@
 /**
- * Measures the cost of a write by counting disk syncs, bytes, messages and allocations, which do not depend on the
- * machine's speed. A change that exceeds a bound has made every write more expensive: lower the cost, or explain in the
- * commit why it is worth it.
+ * Measures the cost of a write by counting disk syncs, bytes, messages, allocations and function calls, which do not
+ * depend on the machine's speed. A change that exceeds a bound has made every write more expensive: lower the cost, or
+ * explain in the commit why it is worth it.
  */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { before, describe, test } from 'node:test';
 import { ClientConnection } from '../../../src/node/client/index.js';
-import { allocationTree, totalOf } from '../../../tools/profile/call-tree.js';
+import { sendLoad } from '../../../tools/peers/load.js';
 import type { Measurement, ThreadCounts } from '../../../tools/profile/probe.js';
 import { ProfiledProcess, type ThreadResults } from '../../../tools/profile/profiled-process.js';
 import { fileScope } from '../../helpers/resources.js';
+import { countRetry } from '../../helpers/retries.js';
 
 /** The cost of one write when a client waits for each before it sends the next. */
 const alone = {
@@ -31,21 +32,32 @@ const piped = {
   messagesOfLeaderMax: 3.2 / pipeline,
 };
 
-/** The cost of one write in a pipeline so deep that the overhead per batch is negligible. */
-const crowded = { pipeline: 500, allocatedBytesOfLeaderMax: 4000 };
+/** The benchmark's pipelined SETs, over so many keys that the store keeps most of them outside V8's heap. */
+const crowd = { op: 'set', valueBytes: 64, clients: 50, pipeline: 16, keys: 100_000 } as const;
+type Costs = Readonly<Record<'leader' | 'follower' | 'disk', number>>;
+/** The cost of one of those writes in each kind of thread. The bounds are close, so that small additions add up to a failure. */
+const crowded = {
+  allocatedBytesMax: { leader: 3300, follower: 1400, disk: 170 },
+  functionCallsMax: { leader: 485, follower: 210, disk: 15 },
+};
+/** V8 allocates more until it has optimized the code, which takes more writes on a busy machine. */
+const warmUpRoundsMax = 6;
 
 /**
  * An allowance, per millisecond, for the messages and event loop iterations that an idle node spends on heartbeats and
  * status reports. It is subtracted from the counts, because a slower machine has more of them between two writes.
  */
 const idleHopsPerMsMax = 0.1;
+/** A similar allowance for a disk thread, which syncs the file `synced.mark` once a second. */
+const markSyncsPerMsMax = 1 / 1000;
 
+const nodeIds = ['n1', 'n2', 'n3'];
 const value = 'x'.repeat(64);
 const replyTimeoutMs = 60_000;
 const t = fileScope();
 const cluster = await ProfiledProcess.start(t, {
   isLeto: false,
-  nodes: 3,
+  nodes: nodeIds.length,
   transport: 'message-port',
 });
 const connection = await ClientConnection.open(cluster.address, replyTimeoutMs);
@@ -80,6 +92,10 @@ function hopsOf({ messages, immediates, elapsedMs }: ThreadCounts, writes: numbe
   return { messages: (messages - idleHops) / writes, immediates: (immediates - idleHops) / writes };
 }
 
+function logSyncsOf({ syncs, elapsedMs }: ThreadCounts): number {
+  return syncs - elapsedMs * markSyncsPerMsMax;
+}
+
 function countsOf(results: ThreadResults<'counts'>, name: string): ThreadCounts {
   const counts = results.get(name);
   assert.ok(counts, `${name} has counts`);
@@ -93,7 +109,7 @@ function nodesIn(results: ThreadResults<'counts'>, except = ''): ThreadCounts[] 
 }
 
 function disksIn(results: ThreadResults<'counts'>): ThreadCounts[] {
-  return ['n1', 'n2', 'n3'].map((id) => countsOf(results, `${id}-disk`));
+  return nodeIds.map((id) => countsOf(results, `${id}-disk`));
 }
 
 test('writes sent one at a time stay within their budgets for fsyncs, bytes written and messages', async () => {
@@ -104,7 +120,7 @@ test('writes sent one at a time stay within their budgets for fsyncs, bytes writ
   // The nodes that form the majority may differ for each write.
   const sum = syncs.reduce((total, count) => total + count, 0);
   assert.ok(sum >= 2 * writes, `${writes} writes were acknowledged after ${syncs} syncs`);
-  assert.ok(Math.max(...syncs) <= alone.syncsMax * writes, `${syncs} syncs`);
+  assert.ok(Math.max(...disks.map(logSyncsOf)) <= alone.syncsMax * writes, `${syncs} syncs`);
   for (const { writtenBytes } of disks) assert.ok(writtenBytes <= alone.writtenBytesMax * writes);
   for (const { messages } of disks) assert.ok(messages <= alone.messagesOfDiskMax * writes);
   for (const node of nodesIn(results)) assert.deepEqual([node.syncs, node.writtenBytes], [0, 0]);
@@ -132,21 +148,68 @@ test("INFO raft counts a node's disk syncs and its sent and received messages", 
 test('pipelined writes are batched into shared disk syncs and peer messages', async () => {
   const writes = 200 * pipeline;
   const results = await measure('counts', writes, pipeline);
-  for (const { syncs, writtenBytes } of disksIn(results)) {
-    assert.ok(syncs <= piped.syncsMax * writes, `${syncs} syncs`);
+  for (const disk of disksIn(results)) {
+    const { syncs, writtenBytes } = disk;
+    assert.ok(logSyncsOf(disk) <= piped.syncsMax * writes, `${syncs} syncs`);
     assert.ok(writtenBytes <= piped.writtenBytesMax * writes, `${writtenBytes} bytes`);
   }
   const { messages } = hopsOf(countsOf(results, cluster.leader), writes);
   assert.ok(messages <= piped.messagesOfLeaderMax, `${messages} messages`);
 });
 
-test("the leader's heap allocation per write stays within its budget", async () => {
-  const writes = 40 * crowded.pipeline;
-  // V8 allocates more before it has optimized the code.
-  await write(writes, crowded.pipeline);
-  const results = await measure('allocations', writes, crowded.pipeline);
-  const allocations = results.get(cluster.leader);
-  assert.ok(allocations);
-  const bytes = totalOf(allocationTree(allocations)) / writes;
-  assert.ok(bytes > value.length && bytes <= crowded.allocatedBytesOfLeaderMax, `${bytes} bytes`);
+describe('many clients that pipeline writes over many keys', () => {
+  before(async () => {
+    // Otherwise the machine's speed would decide how many commands the slow log records.
+    await connection.ask(['CONFIG', 'SET', 'slowlog-log-slower-than', '0']);
+    await connection.ask(['CONFIG', 'SET', 'slowlog-max-len', `${crowd.clients * crowd.pipeline}`]);
+    // So many writes take long enough for an overloaded machine to stall beyond a request's timeout.
+    await writeInCrowd(crowd.keys).catch((error: Error) => {
+      countRetry(error.message);
+      return writeInCrowd(crowd.keys);
+    });
+  });
+
+  test('the heap allocation per write stays within its budget in every thread', async () => {
+    let excesses: string[] = [];
+    for (let round = 0; round < warmUpRoundsMax; round += 1) {
+      const bytes = await costsInCrowd('allocatedBytes', 25_000);
+      excesses = excessesOf(bytes, crowded.allocatedBytesMax);
+      if (excesses.length === 0) break;
+    }
+    assert.deepEqual(excesses, []);
+  });
+
+  test('the function calls per write stay within their budget in every thread', async () => {
+    const calls = await costsInCrowd('functionCalls', 10_000);
+    assert.deepEqual(excessesOf(calls, crowded.functionCallsMax), []);
+  });
 });
+
+/** Waits for both followers, because the work of one that lags would count towards the next measurement. */
+async function writeInCrowd(writes: number): Promise<void> {
+  await sendLoad(cluster.address, { ...crowd, count: writes });
+  await write(1, 1);
+  await connection.ask(['WAIT', '2', '0']);
+}
+
+/** Returns the count per write for the leader, and the highest of the followers and of the disk threads. */
+async function costsInCrowd(measurement: 'allocatedBytes' | 'functionCalls', writes: number) {
+  const end = await cluster.begin(measurement);
+  await writeInCrowd(writes);
+  const results = await end();
+  const highestOf = (threads: readonly string[]) =>
+    Math.max(...threads.map((name) => Number(results.get(name)))) / writes;
+  const costs: Costs = {
+    leader: highestOf([cluster.leader]),
+    follower: highestOf(nodeIds.filter((id) => id !== cluster.leader)),
+    disk: highestOf(nodeIds.map((id) => `${id}-disk`)),
+  };
+  assert.ok(Math.min(...Object.values(costs)) > 1, `no ${measurement} were counted`);
+  return costs;
+}
+
+function excessesOf(costs: Costs, limits: Costs): string[] {
+  return (['leader', 'follower', 'disk'] as const)
+    .filter((kind) => costs[kind] > limits[kind])
+    .map((kind) => `${kind}: ${costs[kind].toFixed(1)} per write, at most ${limits[kind]}`);
+}
