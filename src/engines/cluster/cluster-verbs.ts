@@ -178,14 +178,14 @@ export abstract class ClusterVerbs {
   }
 
   /**
-   * Transfers leadership to any follower that can take over.
-   * @example const { nodes: [next] } = await cluster.transfer();
-   */
-  transfer(): Promise<MetNodes>;
-  /**
-   * Transfers leadership to a node (dissertation 3.10).
+   * Transfers leadership to a node (dissertation 3.10), or without `target` to any follower that can take over.
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it did not take over or there is no leader,
    * LETO_TIMED_OUT
+   * @example const { nodes: [next] } = await cluster.transfer();
+   */
+  transfer(target?: string): Promise<MetNodes>;
+  /**
+   * This signature keeps `target` required in `Parameters<Cluster['transfer']>`, which older programs rely on.
    * @example await cluster.transfer('n2');
    */
   transfer(target: string): Promise<MetNodes>;

@@ -17,6 +17,8 @@ import { type Ask, answerMsMax, withConnection } from './node-connection.js';
 const retryMs = 20;
 /** The share of the remaining time for which a reset waits for clients, so that one that never stops cannot fail it. */
 const drainShare = 0.5;
+/** After this long, a node may have stopped reading a client's backlog, which it cannot tell from a client that never stops. */
+const wholeDrainMsMax = 5000;
 
 /** @throws {LetoError} LETO_TIMED_OUT, LETO_NODE_STATE, LETO_CLUSTER_GONE, or what keeps a node from starting */
 export async function resetCluster(
@@ -106,13 +108,14 @@ class Reset {
     );
   }
 
-  /** Waits for the commands that clients have sent, and warns if `msMax` is too short for that. */
+  /** Waits for the commands that clients have sent, and warns if some may be left. */
   async #drain(msMax: number): Promise<void> {
-    const drained = this.#cluster.drainClients().then(() => true);
+    const deadlineMs = performance.now() + wholeDrainMsMax;
+    const drained = this.#cluster.drainClients().then(() => performance.now() < deadlineMs);
     if (await Promise.race([drained, delay(Math.min(msMax, timeoutMsMax))])) return;
     process.emitWarning(
-      'reset() stopped waiting for the commands of a client, so its writes may appear in the next test; ' +
-        'stop your application at the end of each test, or raise timeoutMs',
+      'reset() may not have waited for all commands of a busy client, so its writes may appear in the next test; ' +
+        'stop your application, and await its commands, at the end of each test',
       'LetoWarning',
     );
   }

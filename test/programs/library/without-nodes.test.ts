@@ -221,6 +221,19 @@ test('reset() empties the cluster with a warning if a client never stops sending
   assert.match(String(warnings.calls[0]?.arguments[0]), /its writes may appear in the next test/);
 });
 
+test("reset() warns if a node has read a client's backlog for so long that it may have given up", async (t) => {
+  const { cluster, inner } = await twoNodes(t);
+  const now = performance.now.bind(performance);
+  t.mock.method(
+    inner,
+    'drainClients',
+    async () => void t.mock.method(performance, 'now', () => now() + 5000),
+  );
+  const warnings = t.mock.method(process, 'emitWarning', () => {}).mock;
+  await cluster.reset();
+  assert.match(String(warnings.calls[0]?.arguments[0]), /its writes may appear in the next test/);
+});
+
 test('reset() kills a node that does not answer within two seconds', async (t) => {
   const { cluster, orders } = await twoNodes(t);
   const opens = t.mock.method(ClientConnection, 'open').mock;
