@@ -69,7 +69,9 @@ async function threeMembers(t: TestContext) {
     const untilConfirmedBy = (peer: string) => changes.until(() => confirmedBy.has(nodeId(peer)));
     return { transport, untilConfirmedBy };
   };
-  return { start, run };
+  // A member's wait may end before its own confirmation has left. Its peers then get that from the running node.
+  const startAndRun = (id: string) => start(id).then(() => run(id, withHistory));
+  return { start, run, startAndRun };
 }
 
 const blank = { isBlank: true, isAwaitingClaim: false };
@@ -77,8 +79,8 @@ const withHistory = { isBlank: false, isAwaitingClaim: false };
 
 for (const order of ['abc', 'cab', 'bca']) {
   test(`all three members of a new cluster finish starting when they are launched in the order ${order}`, async (t) => {
-    const { start } = await threeMembers(t);
-    await Promise.all([...order].map((id) => start(id)));
+    const { startAndRun } = await threeMembers(t);
+    await Promise.all([...order].map(startAndRun));
   });
 }
 
@@ -114,14 +116,14 @@ test('a node of a new cluster still starts if a peer had no Raft history at firs
 });
 
 test('a member of a new cluster does not start while a peer has not heard from it, because that peer could then never start', async (t) => {
-  const { start, run } = await threeMembers(t);
+  const { startAndRun, run } = await threeMembers(t);
   const deaf = await run('b', { isBlank: true, isAwaitingClaim: true });
   const c = await run('c', blank);
-  const aRuns = start('a').then(() => run('a', withHistory));
+  const aRuns = startAndRun('a');
   const aHasHeardAll = Promise.all([deaf.untilConfirmedBy('a'), c.untilConfirmedBy('a')]);
   await Promise.race([aRuns, aHasHeardAll]);
   await deaf.transport.close();
-  await Promise.all([start('b'), aRuns]);
+  await Promise.all([startAndRun('b'), aRuns]);
 });
 
 test("waiting for peers at a node's first start can be cancelled with an AbortSignal", async (t) => {
