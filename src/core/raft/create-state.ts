@@ -41,6 +41,7 @@ export function createState(options: RaftOptions, durable: DurableState, nowMs: 
     votes: new Map(),
     termVotes: null,
     expectsLateVotes: false,
+    delayedVoteCount: 0,
     missedRequest: null,
     leadership: null,
     following: null,

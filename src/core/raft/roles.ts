@@ -65,6 +65,7 @@ export function setLeader(state: RaftState, leaderId: NodeId | null): void {
   if (leaderId === null) return;
   state.termVotes = null;
   state.expectsLateVotes = false;
+  state.delayedVoteCount = 0;
 }
 
 function stepDown(state: RaftState, reason: FollowerReason): void {

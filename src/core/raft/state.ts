@@ -63,6 +63,8 @@ export interface RaftState {
   termVotes: Map<NodeId, boolean> | null;
   /** True from when a slow disk has delayed some node's vote until a leader is known (late-votes.ts). */
   expectsLateVotes: boolean;
+  /** @internal How many of this node's votes a slow disk has delayed since it last knew a leader (slow-disk.ts). */
+  delayedVoteCount: number;
   /** The RequestVote of the latest term that this node could not join, because its disk was busy with a vote. */
   missedRequest: Message | null;
   /** Null unless this node leads. */

@@ -2,17 +2,19 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { requestVoteReply } from './messages.js';
+import { requestVote, requestVoteReply } from './messages.js';
 import { Node, n1, n2, n3 } from './node.js';
 
-/** Returns the longest election timeout that 50 candidates draw after their vote has taken `writeMs`. */
-function timeoutMsMaxAfter(writeMs: number): number {
+/** Returns the longest election timeout that 50 voters draw after each of their votes has taken `writeMs`. */
+function timeoutMsMaxAfter(writeMs: number, voteCount = 1): number {
   const timeoutsMs = Array.from({ length: 50 }, (_, prngSeed) => {
     const node = new Node({ options: { preVote: false, prngSeed } });
-    node.raft.forceElectionTimeout();
-    node.take();
-    node.raft.diskWaited(writeMs);
-    node.sync();
+    for (let term = 1; term <= voteCount; term += 1) {
+      node.step(requestVote(n2, n1, term, [0, 0]));
+      node.take();
+      node.raft.diskWaited(writeMs);
+      node.sync();
+    }
     return node.state.electionTimeoutMs;
   });
   return Math.max(...timeoutsMs);
@@ -25,6 +27,11 @@ test('a slow vote widens the range of the next election timeout by the time that
 
 test('a vote that hung widens that range by at most ten election timeouts', () => {
   assert.ok(timeoutMsMaxAfter(60_000) < 6600);
+});
+
+test('repeated slow votes widen that range up to twice the time of a vote', () => {
+  const timeoutMs = timeoutMsMaxAfter(9000, 5);
+  assert.ok(timeoutMs > 15_000 && timeoutMs < 18_600, `${timeoutMs}`);
 });
 
 test('a candidate whose vote was slow keeps its wider timeout when it loses', () => {

@@ -207,6 +207,7 @@ const regressions: readonly Regression[] = [
     seed: 900063563,
     reason: 'a slow candidate that had lost drew a short timeout, and split the next vote again',
   },
+  { seed: 900430225, reason: 'even the widest election timeout was shorter than a very slow vote' },
 ];
 
 for (const { seed, reason } of regressions) {

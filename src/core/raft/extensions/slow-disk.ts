@@ -22,6 +22,9 @@ import { sendTimeoutNow, startTransfer } from './transfer.js';
 /** Pings start this many election timeouts before a leader would step down, because an idle voter skips the first. */
 const pingTimeouts = 2;
 
+/** The range of an election timeout is widened by at most this many times the duration of a slow vote. */
+const spreadWritesMax = 2;
+
 /** How often to report a write in flight. It is slow from the second report on, so one stall of the thread is not. */
 export function diskWaitIntervalMs({ electionTimeoutMsMin }: RaftOptions): number {
   return electionTimeoutMsMin / 6;
@@ -52,15 +55,23 @@ export function admitMessage(state: RaftState, message: Message): Message | null
 
 /** Gives the election a full timeout once a delayed vote can leave, and tells the voters to expect late votes. */
 export function resumeElection(state: RaftState): void {
-  const { outbox, durable, options, prng } = state;
+  const { outbox, options, prng } = state;
   if (state.leaderId !== null || !isHardStateDurable(state)) return;
   // A PreVote that was granted early in the write would end the term that the vote is about to decide.
   outbox.push(...outbox.splice(0).filter(({ message }) => message.type !== 'PreVoteReply'));
-  // Timeouts must differ by about as much as a vote takes (3.9), or else slow nodes can split the vote again and again.
-  const spreadMs = Math.min(durable.lastWaitedMs, hungWriteMs(options));
+  state.delayedVoteCount += 1;
   const { electionTimeoutMsMin: min, electionTimeoutMsMax: max } = options;
-  startElectionTimer(state, prng.between(min, max + spreadMs));
+  startElectionTimer(state, prng.between(min, max + spreadMs(state)));
   warnOfLateVotes(state);
+}
+
+/**
+ * Timeouts must differ by more than a vote takes (3.9), or else slow nodes can split the vote again and again. The spread
+ * grows with each delayed vote, so that a disk that hung only once does not hold up the next election for long.
+ */
+function spreadMs({ delayedVoteCount, durable: { lastWaitedMs }, options }: RaftState): number {
+  const stepMs = Math.min(lastWaitedMs, hungWriteMs(options));
+  return Math.min(delayedVoteCount * stepMs, spreadWritesMax * lastWaitedMs);
 }
 
 /**
