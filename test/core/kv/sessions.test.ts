@@ -133,11 +133,11 @@ test('a client session does not cache a huge reply, so retrying the command retu
 for (const [ruleSet, reply] of [
   [5, '(integer) 1'],
   [6, '(integer) 2'],
-]) {
+] as const) {
   test(`under rule set ${ruleSet}, a user's session "me" is ${ruleSet === 5 ? 'an alias of' : 'separate from'} "me\\x003"`, () => {
     const machine = new StateMachine();
-    machine.keyspace.rules = allRuleSets[ruleSet - 1];
-    const incr = (id) =>
+    machine.keyspace.rules = allRuleSets[ruleSet - 1] ?? assert.fail();
+    const incr = (id: string) =>
       show(run(machine, ['incr', 'n'], { logTimeMs: 0, session: { id, serial: 1, owner: 3 } }));
     assert.equal(incr('me\x003'), '(integer) 1');
     assert.equal(incr('me'), reply);

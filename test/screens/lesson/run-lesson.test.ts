@@ -451,14 +451,15 @@ test('after three seconds of waiting, a lesson says once what its step still lac
 for (const [type, word] of [
   ['transfer', 'any'],
   ['pause', 'all'],
-]) {
+] as const) {
   test(`in "${type} ${word}", a node that the lesson remembers by that name takes precedence`, () => {
     const line = parseActionLine(
       `${type} ${word}`,
       { expects: expectedReply(''), isDeferred: false },
       () => {},
     );
-    const targetWith = (memory) => line({ ...sceneOf(), memory })?.[0]?.intent.target;
-    assert.deepEqual([targetWith({}), targetWith({ [word]: 'n3' })], [word, 'n3']);
+    const on = (target: string) => [{ type: 'intent', intent: { type, target } }];
+    assert.deepEqual(line(sceneOf()), on(word));
+    assert.deepEqual(line({ ...sceneOf(), memory: { [word]: 'n3' } }), on('n3'));
   });
 }

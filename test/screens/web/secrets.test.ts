@@ -108,7 +108,10 @@ function assertOldRecordingIsSafe(recording: string): void {
     [hash],
   );
   const keyed = recording.replaceAll('USER_SET (hidden)', 'SADD MY_USER_SET ann');
-  assert.match(new Recording(linesOfText('keyed.jsonl', keyed)).text(Infinity), /MY_USER_SET ann/);
+  assert.match(
+    new Recording(linesOfText('keyed.jsonl', keyed)).text(Infinity) ?? '',
+    /MY_USER_SET ann/,
+  );
 }
 
 test("no viewer, recording, MONITOR or log gets a password, its hash or the nodes' secret", async (t) => {
