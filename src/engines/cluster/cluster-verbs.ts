@@ -186,6 +186,7 @@ export abstract class ClusterVerbs {
   transfer(target?: string): Promise<MetNodes>;
   /**
    * This signature keeps `target` required in `Parameters<Cluster['transfer']>`, which older programs rely on.
+   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_TIMED_OUT
    * @example await cluster.transfer('n2');
    */
   transfer(target: string): Promise<MetNodes>;

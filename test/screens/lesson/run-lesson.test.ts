@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { assertPresent } from '../../../src/core/base/assert.js';
 import { LetoError } from '../../../src/core/base/errors.js';
 import type { ClusterView } from '../../../src/core/control/index.js';
+import { nodeId } from '../../../src/core/raft/index.js';
 import { type Lesson, runLesson } from '../../../src/screens/lesson/index.js';
 import type { Action, Step } from '../../../src/screens/lesson/lesson.js';
 import { leaderIn } from '../../../src/screens/lesson/lesson-scene.js';
@@ -460,6 +461,6 @@ for (const [type, word] of [
     );
     const on = (target: string) => [{ type: 'intent', intent: { type, target } }];
     assert.deepEqual(line(sceneOf()), on(word));
-    assert.deepEqual(line({ ...sceneOf(), memory: { [word]: 'n3' } }), on('n3'));
+    assert.deepEqual(line({ ...sceneOf(), memory: { [word]: nodeId('n3') } }), on('n3'));
   });
 }
