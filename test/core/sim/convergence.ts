@@ -112,14 +112,14 @@ function followUnderLoad(world: DisturbedCluster): void {
     const isCaughtUp = () =>
       leaderOf(world.nodes) !== null &&
       membersOf(world).every(({ replica }) => hasApplied(replica, lastIndex));
-    // The limit may be extended by the time to send a snapshot, because clients may meanwhile grow the data far beyond
-    // what `limitMs` allowed for.
+    // Clients may meanwhile grow the data and the backlog far beyond what `limitMs` allowed for. The backlog counts
+    // even beyond `lastIndex`, because nodes that are busy with slow commands may be unable to elect a leader.
     runUntil(
       world,
       limitMs,
       `all members apply ${lastIndex} under load`,
       isCaughtUp,
-      snapshotMsMax,
+      () => snapshotMsMax(world) + applyMsMax(world),
     );
     const nextAtMs = world.nowMs + electionTimeoutMsMax;
     runUntil(world, limitMs, 'clients go on', () => world.nowMs >= nextAtMs);
@@ -152,13 +152,22 @@ export function limitOf(world: DisturbedCluster): number {
 export function catchUpMsOf(world: DisturbedCluster): number {
   const { nowMs, nodes, settings } = world;
   const { commandBytesPerEntryMax } = settings.replica;
-  const logs = nodes.map(({ replica, disk }) => replica?.raftState.log.lastIndex ?? disk.lastIndex);
-  const pieces = Math.max(...logs) + waitingBytes(nodes) / commandBytesPerEntryMax;
+  const pieces = lastIndexMax(nodes) + waitingBytes(nodes) / commandBytesPerEntryMax;
   const sendMs = pieces * pieceMsOf(settings) + snapshotMsMax(world);
   const diskMs = Math.max(0, ...nodes.map(({ diskBusyUntilMs }) => diskBusyUntilMs - nowMs));
-  const unapplied = Math.max(0, Math.max(...logs) - lastAppliedMin(world));
-  const applyMs = (unapplied + queuedWriteCount(nodes)) * longTurnMsMaxOf(settings.replica);
-  return sendMs + diskMs + applyMs;
+  return sendMs + diskMs + applyMsMax(world);
+}
+
+function applyMsMax(world: DisturbedCluster): number {
+  const { nodes, settings } = world;
+  const unapplied = Math.max(0, lastIndexMax(nodes) - lastAppliedMin(world));
+  return (unapplied + queuedWriteCount(nodes)) * longTurnMsMaxOf(settings.replica);
+}
+
+function lastIndexMax(nodes: readonly SimNode[]): number {
+  return Math.max(
+    ...nodes.map(({ replica, disk }) => replica?.raftState.log.lastIndex ?? disk.lastIndex),
+  );
 }
 
 /** Returns how long it may take to send the largest snapshot that a node has or may begin. */
@@ -295,12 +304,12 @@ function runUntil(
   limitMs: number,
   what: string,
   isDone: () => boolean,
-  extensionMsOf: (world: DisturbedCluster) => number = () => 0,
+  extensionMsOf: () => number = () => 0,
 ): void {
   const deadlineMs = world.nowMs + limitMs;
   let extensionMs: number | null = null;
   for (let events = 0; !isDone(); events += 1) {
-    if (world.nowMs > deadlineMs) extensionMs ??= extensionMsOf(world);
+    if (world.nowMs > deadlineMs) extensionMs ??= extensionMsOf();
     if (world.nowMs > deadlineMs + (extensionMs ?? 0) || events > eventsMax) {
       const allowedMs = Math.round(limitMs + (extensionMs ?? 0));
       violate('convergence', `not within ${allowedMs} ms after the last fault: ${what}`);

@@ -208,6 +208,10 @@ const regressions: readonly Regression[] = [
     reason: 'a slow candidate that had lost drew a short timeout, and split the next vote again',
   },
   { seed: 900430225, reason: 'even the widest election timeout was shorter than a very slow vote' },
+  {
+    seed: 900507286,
+    reason: "a checker's time limit ignored that slow commands can hold up an election",
+  },
 ];
 
 for (const { seed, reason } of regressions) {
