@@ -5,7 +5,7 @@ import { type CompilerContext, ExpressionCompiler, Label, localOf } from './expr
 import { otherFrame } from './interpreter.js';
 import { setIndex, toNumber } from './operators.js';
 import { parse } from './parser.js';
-import type { Read, ReadList } from './reads.js';
+import { type Read, type ReadList, readAfter, type Save } from './reads.js';
 import type { Variable } from './scope.js';
 import {
   type Block,
@@ -164,10 +164,11 @@ class FunctionCompiler extends ExpressionCompiler {
     const last = values.at(-1);
     const isOpen = last !== undefined && isMultiple(last) && values.length <= count;
     const singles = this.values(isOpen ? values.slice(0, -1) : values, isOpen && last.isLong);
-    const holdsAll = this.context.hasExactOperands && singles.length > count;
-    const reads = singles.slice(0, count).map((read) => (holdsAll ? this.hold(read, line) : read));
+    const savesAll = this.context.hasExactOperands && singles.length > count;
+    const saves: Save[] = [];
+    const reads = singles.slice(0, count).map((read) => (savesAll ? this.save(read, saves) : read));
     // Evaluate surplus expressions too, because they may raise errors.
-    for (const read of singles.slice(count)) this.hold(read, line);
+    for (const read of singles.slice(count)) this.hold(readAfter(saves.splice(0), read), line);
     if (!isOpen) {
       while (reads.length < count) reads.push(() => undefined);
       return reads;

@@ -21,6 +21,7 @@ import {
   readRegister,
   readUnary,
   readVarargs,
+  type Save,
 } from './reads.js';
 import type { Variable } from './scope.js';
 import {
@@ -49,7 +50,14 @@ import { cellAt, cellsFor } from './variables.js';
 const itemsPerBatch = 50;
 
 type Call = Extract<Expression, { readonly type: 'call' }>;
+type KeyedField = Exclude<TableField, { readonly key: null }>;
 type Composite = Extract<Expression, { readonly type: 'index' | 'call' | 'binary' | 'logical' }>;
+
+/** An array item in a table constructor. A pending one is evaluated only when its batch is stored. */
+interface Item {
+  read: Read;
+  isPending: boolean;
+}
 
 /** A jump target, whose position is filled in once it is known. */
 export class Label {
@@ -129,6 +137,16 @@ export abstract class ExpressionCompiler {
   }
 
   /**
+   * Like `hold`, but the value is saved by the instruction that passes `saves` to `readAfter`. So `hasExactOperands`
+   * adds no instructions, which would count towards a script's limit.
+   */
+  protected save(read: Read, saves: Save[]): Read {
+    const register = this.takeRegister();
+    saves.push([register, read]);
+    return readRegister(register);
+  }
+
+  /**
    * Compiles a single-valued expression. Left-associative chains such as `a.b.c` and `1 + 1 + 1` can be arbitrarily
    * long, so they are walked iteratively rather than recursively.
    */
@@ -189,16 +207,12 @@ export abstract class ExpressionCompiler {
     });
     const volatileAt = locals.findIndex((local) => local?.isVolatile);
     if (volatileAt === -1) return reads;
-    const saves: [number, Read][] = [];
+    const saves: Save[] = [];
     for (let at = volatileAt + 1; at < nodes.length; at += 1) {
       if (locals[at] || nodes[at]?.type === 'constant') continue;
-      const register = this.takeRegister();
-      saves.push([register, reads[at] as Read]);
-      reads[at] = readRegister(register);
+      reads[at] = this.save(reads[at] as Read, saves);
     }
-    return saves.length === 0
-      ? reads
-      : reads.with(volatileAt, readAfter(saves, reads[volatileAt] as Read));
+    return reads.with(volatileAt, readAfter(saves, reads[volatileAt] as Read));
   }
 
   protected readVariable(variable: Variable): Read {
@@ -383,39 +397,48 @@ export abstract class ExpressionCompiler {
       registers[register] = this.interpreter.newTable(arraySize, nodeCount);
       return next;
     });
-    const { hasExactOperands } = this.context;
-    // Items are read when their batch is stored, so those before a field that runs earlier are held.
-    const lastEarly = fields.findLastIndex(
-      (field) => field.key?.isLong || field.value.isLong || (hasExactOperands && isActive(field)),
-    );
-    let items: Read[] = [];
+    const lastLong = fields.findLastIndex((field) => field.key?.isLong || field.value.isLong);
+    let items: Item[] = [];
     let storedCount = 0;
     fields.forEach((field, at) => {
       if (items.length === itemsPerBatch) {
-        this.#storeItems(register, storedCount, readList(items), endLine);
+        this.#storeItems(register, storedCount, readList(items.map(({ read }) => read)), endLine);
         storedCount += items.length;
         items = [];
       }
-      if (field.key !== null) {
-        const pair = [field.key, field.value];
-        const reads = hasExactOperands ? this.operands(pair) : this.values(pair);
-        this.#storeField(register, reads, field.line);
-      } else if (field.value !== rest) {
-        const read = this.value(field.value);
-        const isHeld = at < lastEarly && !isFixed(field.value);
-        items.push(isHeld ? this.hold(read, field.value.line) : read);
-      }
+      if (field.key !== null) this.#storeField(register, field, items);
+      else if (field.value !== rest) items.push(this.#item(field.value, at < lastLong));
     });
-    const final = readList(items, rest && this.all(rest));
+    const reads = items.map(({ read }) => read);
+    const final = readList(reads, rest && this.all(rest));
     if (items.length > 0 || rest) this.#storeItems(register, storedCount, final, endLine);
     return readRegister(register);
   }
 
-  #storeField(register: number, [key, value]: readonly Read[], line: number): void {
-    const site = { line, names: [] };
+  #item(node: Expression, isFollowedByLong: boolean): Item {
+    const read = this.value(node);
+    if (isFixed(node)) return { read, isPending: false };
+    if (isFollowedByLong) return { read: this.hold(read, node.line), isPending: false };
+    return { read, isPending: true };
+  }
+
+  /** Compiles a field with a key. Where the order matters, it first evaluates the pending items before it. */
+  #storeField(register: number, field: KeyedField, items: Item[]): void {
+    const { hasExactOperands } = this.context;
+    const saves: Save[] = [];
+    if (hasExactOperands && isActive(field)) {
+      for (const item of items.filter(({ isPending }) => isPending)) {
+        item.read = this.save(item.read, saves);
+        item.isPending = false;
+      }
+    }
+    const pair = [field.key, field.value];
+    const reads = hasExactOperands ? this.operands(pair) : this.values(pair);
+    const [key, value] = [readAfter(saves, reads[0] as Read), reads[1] as Read];
+    const site = { line: field.line, names: [] };
     this.emit(site, (next) => (registers) => {
       const table = registers[register] as LuaTable;
-      rawSet(this.interpreter, table, key?.(registers), value?.(registers), site);
+      rawSet(this.interpreter, table, key(registers), value(registers), site);
       return next;
     });
   }
@@ -448,9 +471,9 @@ export function localOf(node: Expression): Variable | null {
   return essence.type === 'local' ? essence.variable : null;
 }
 
-/** True for a field with a key, unless storing it can neither fail nor affect or depend on the items before it. */
-function isActive({ key, value }: TableField): boolean {
-  return key !== null && !(key.type === 'constant' && key.value !== undefined && isFixed(value));
+/** True unless storing a field can neither fail nor affect or depend on the items before it. */
+function isActive({ key, value }: KeyedField): boolean {
+  return !(key.type === 'constant' && key.value !== undefined && isFixed(value));
 }
 
 /** Rounds a table constructor's size hint up to four significant bits, as Lua 5.1 does. */

@@ -33,11 +33,15 @@ export function readEnclosed(interpreter: Interpreter, inner: Read): Read {
   return (registers) => interpreter.readEnclosed(inner, registers);
 }
 
-/** Returns a read that first saves other values, each in its register. */
-export function readAfter(saves: readonly (readonly [number, Read])[], read: Read): Read {
+/** A register, and the value to save in it. */
+export type Save = readonly [number, Read];
+
+/** Returns a read that first saves other values. */
+export function readAfter(saves: readonly Save[], read: Read): Read {
+  if (saves.length === 0) return read;
   return (registers) => {
     for (let at = 0; at < saves.length; at += 1) {
-      const save = saves[at] as readonly [number, Read];
+      const save = saves[at] as Save;
       registers[save[0]] = save[1](registers);
     }
     return read(registers);

@@ -17,6 +17,31 @@ test('every operator evaluates its left operand first', () => {
   }
 });
 
+/** Returns the steps that one more pass through `statements` costs, under the first `ruleSetCount` rule sets. */
+function stepsOf(statements: string, ruleSetCount: number): number {
+  const stepsFor = (passes: number) => {
+    const client = new MachineClient(allRuleSets.slice(0, ruleSetCount));
+    const script = `${start} for _ = 1, ${passes} do seen = '' ${statements} end return 1`;
+    assert.equal(show(client.run(['eval', script, '0'])), '(integer) 1');
+    return client.machine.keyspace.scripts.spentSteps;
+  };
+  return stepsFor(2) - stepsFor(1);
+}
+
+test('a statement takes as many steps in the order of Redis as it did before', () => {
+  for (const statements of [
+    'local t = {m.a, m.b, m.c, k = m.a, m.b, [m.c] = 1}',
+    `local t = {${'m.a, k = m.b, '.repeat(60)}}`,
+    'local v, w = m.a, m.b, m.c',
+    'local v, w v, w = m.a, m.b, m.c',
+    'local t = {} t[x], t.k, x = 5, m.a, 1',
+    'local t = {} t[m.a] = x + m.b',
+    'for _ = 1, m.a do end',
+  ]) {
+    assert.equal(stepsOf(statements, 6), stepsOf(statements, 5), statements);
+  }
+});
+
 const corrections = [
   ['local t = {} t[m.a] = m.b return seen', '"ba"', '"ab"'],
   ['local t = {m.a, k = m.b} return seen', '"ba"', '"ab"'],
