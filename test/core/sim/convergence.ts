@@ -103,7 +103,8 @@ export function converge(world: DisturbedCluster): void {
  */
 function followUnderLoad(world: DisturbedCluster): void {
   const { committed } = world.checkers;
-  const { electionTimeoutMsMax } = world.settings.replica;
+  const { electionTimeoutMsMax, preVote } = world.settings.replica;
+  const allUsePreVote = preVote && !world.settings.mixesPreVote;
   for (let target = 0; target < targetsUnderLoad; target += 1) {
     // The time limit is recomputed on each pass, because clients may write faster than a node applies slow commands,
     // which grows the backlog.
@@ -113,13 +114,13 @@ function followUnderLoad(world: DisturbedCluster): void {
       leaderOf(world.nodes) !== null &&
       membersOf(world).every(({ replica }) => hasApplied(replica, lastIndex));
     // Clients may meanwhile grow the data and the backlog far beyond what `limitMs` allowed for. The backlog counts
-    // even beyond `lastIndex`, because nodes that are busy with slow commands may be unable to elect a leader.
+    // only without PreVote, because then nodes that are busy with slow commands may be unable to elect a leader.
     runUntil(
       world,
       limitMs,
       `all members apply ${lastIndex} under load`,
       isCaughtUp,
-      () => snapshotMsMax(world) + applyMsMax(world),
+      () => snapshotMsMax(world) + (allUsePreVote ? 0 : applyMsMax(world)),
     );
     const nextAtMs = world.nowMs + electionTimeoutMsMax;
     runUntil(world, limitMs, 'clients go on', () => world.nowMs >= nextAtMs);
