@@ -183,7 +183,8 @@ export abstract class ClusterVerbs {
    * LETO_TIMED_OUT
    * @example const { nodes: [next] } = await cluster.transfer();
    */
-  transfer(target?: string): Promise<MetNodes>;
+  // biome-ignore lint/suspicious/noExplicitAny: with `string`, a wrapper of an older program would get `string | undefined`
+  transfer(target?: any): Promise<MetNodes>;
   /**
    * This signature keeps `target` required in `Parameters<Cluster['transfer']>`, which older programs rely on.
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_TIMED_OUT

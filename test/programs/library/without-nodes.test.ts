@@ -180,6 +180,15 @@ async function twoNodes(t: TestContext, answer = (_line: string): unknown => 'OK
   return { ...libraryOn({ ...clusterView(), nodes }), leader, follower };
 }
 
+test('a wrapper of transfer() that was written while its target was required still compiles', async (t) => {
+  const { cluster } = await twoNodes(t);
+  const { mock } = t.mock.method(cluster, 'transfer', async () => ({ nodes: [n2] }));
+  const inferred: Cluster['transfer'] = (target) => cluster.transfer(target.toLowerCase());
+  const spread = (...[target]: Parameters<Cluster['transfer']>) => inferred(target.trim());
+  await spread(' N2 ');
+  assert.deepEqual(mock.calls[0]?.arguments, ['n2']);
+});
+
 test('reset() starts over if a node crashes or the default user is not restored, and ends with a wait and snapshots', async (t) => {
   const steps: string[] = [];
   const { cluster, inner, board } = await twoNodes(t, (line) => {
