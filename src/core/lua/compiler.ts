@@ -59,6 +59,7 @@ class FunctionCompiler extends ExpressionCompiler {
       parameterCount: scope.parameters.length,
       isVararg: scope.isVararg,
       registers: new Array(this.registerCount).fill(undefined),
+      chargedRegisterCount: this.chargedRegisterCount,
     };
   }
 
@@ -80,9 +81,9 @@ class FunctionCompiler extends ExpressionCompiler {
 
   #block(block: Block): void {
     for (const statement of block) {
-      const { freeRegister } = this;
+      const freeRegisters = this.markRegisters();
       this.#statement(statement);
-      this.freeRegister = freeRegister;
+      freeRegisters();
     }
   }
 

@@ -49,6 +49,9 @@ import { cellAt, cellsFor } from './variables.js';
 /** A table constructor stores its array items in batches of this size, as in Lua 5.1. */
 const itemsPerBatch = 50;
 
+/** The most registers of `save` that a call gets for free. They are enough for a batch of items. */
+const unchargedRegistersMax = 64;
+
 type Call = Extract<Expression, { readonly type: 'call' }>;
 type KeyedField = Exclude<TableField, { readonly key: null }>;
 type Composite = Extract<Expression, { readonly type: 'index' | 'call' | 'binary' | 'logical' }>;
@@ -89,6 +92,10 @@ export abstract class ExpressionCompiler {
   /** The first register not in use by the current statement. */
   protected freeRegister: number;
   protected registerCount: number;
+  /** How many of the registers in use belong to `save`. */
+  #savedCount = 0;
+  /** What `registerCount` would be without `save`. */
+  #unsavedRegisterCount: number;
 
   constructor(
     protected readonly context: CompilerContext,
@@ -97,6 +104,7 @@ export abstract class ExpressionCompiler {
     this.interpreter = context.interpreter;
     this.freeRegister = body.scope.registerCount;
     this.registerCount = this.freeRegister;
+    this.#unsavedRegisterCount = this.freeRegister;
   }
 
   protected abstract function(body: FunctionBody): Prototype;
@@ -124,7 +132,24 @@ export abstract class ExpressionCompiler {
     const register = this.freeRegister;
     this.freeRegister += 1;
     this.registerCount = Math.max(this.registerCount, this.freeRegister);
+    this.#unsavedRegisterCount = Math.max(
+      this.#unsavedRegisterCount,
+      this.freeRegister - this.#savedCount,
+    );
     return register;
+  }
+
+  /** Returns a function that frees all registers taken from now on. */
+  protected markRegisters(): () => void {
+    const [freeRegister, savedCount] = [this.freeRegister, this.#savedCount];
+    return () => {
+      this.freeRegister = freeRegister;
+      this.#savedCount = savedCount;
+    };
+  }
+
+  protected get chargedRegisterCount(): number {
+    return Math.max(this.#unsavedRegisterCount, this.registerCount - unchargedRegistersMax);
   }
 
   /** Emits code that saves an expression's value in a temporary register, so later side effects cannot change it. */
@@ -137,10 +162,11 @@ export abstract class ExpressionCompiler {
   }
 
   /**
-   * Like `hold`, but the value is saved by the instruction that passes `saves` to `readAfter`. So `hasExactOperands`
-   * adds no instructions, which would count towards a script's limit.
+   * Like `hold`, but the value is saved by the instruction that passes `saves` to `readAfter`. The register is not
+   * charged either, so that a script that stays within its limits without `hasExactOperands` also does with it.
    */
   protected save(read: Read, saves: Save[]): Read {
+    this.#savedCount += 1;
     const register = this.takeRegister();
     saves.push([register, read]);
     return readRegister(register);
@@ -400,11 +426,15 @@ export abstract class ExpressionCompiler {
     const lastLong = fields.findLastIndex((field) => field.key?.isLong || field.value.isLong);
     let items: Item[] = [];
     let storedCount = 0;
+    // After the last long field, only `save` takes registers, and it needs them only until the batch is stored.
+    let freeSaved = () => {};
     fields.forEach((field, at) => {
+      if (at === lastLong + 1) freeSaved = this.markRegisters();
       if (items.length === itemsPerBatch) {
         this.#storeItems(register, storedCount, readList(items.map(({ read }) => read)), endLine);
         storedCount += items.length;
         items = [];
+        freeSaved();
       }
       if (field.key !== null) this.#storeField(register, field, items);
       else if (field.value !== rest) items.push(this.#item(field.value, at < lastLong));
@@ -412,6 +442,7 @@ export abstract class ExpressionCompiler {
     const reads = items.map(({ read }) => read);
     const final = readList(reads, rest && this.all(rest));
     if (items.length > 0 || rest) this.#storeItems(register, storedCount, final, endLine);
+    freeSaved();
     return readRegister(register);
   }
 

@@ -302,14 +302,14 @@ export class Interpreter {
       throw this.errorAt(top?.prototype.sites[top.at] ?? null, 'stack overflow');
     }
     const registers = prototype.registers.slice();
-    const { parameterCount, isVararg } = prototype;
+    const { parameterCount, isVararg, chargedRegisterCount } = prototype;
     registers[cellsRegister] = cells;
     if (isVararg) registers[varargRegister] = args.slice(parameterCount);
     const passedCount = Math.min(args.length, parameterCount);
     for (let at = 0; at < passedCount; at += 1) registers[firstLocalRegister + at] = args[at];
-    this.meter.stepsLeft -= frameSteps + ((registers.length + args.length) >> 2);
+    this.meter.stepsLeft -= frameSteps + ((chargedRegisterCount + args.length) >> 2);
     frames.push({ prototype, registers, at: -1, caller });
-    if (this.meter.isStrict) this.#countFrame(registers.length + (isVararg ? args.length : 0));
+    if (this.meter.isStrict) this.#countFrame(chargedRegisterCount + (isVararg ? args.length : 0));
   }
 
   /**

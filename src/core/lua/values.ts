@@ -54,6 +54,8 @@ export interface Prototype {
   readonly isVararg: boolean;
   /** The initial registers, copied for each call. */
   readonly registers: Registers;
+  /** How many of them count towards a script's limits at each call. */
+  readonly chargedRegisterCount: number;
 }
 
 /** The maximum length of a chunk name in error messages. */

@@ -17,11 +17,11 @@ test('every operator evaluates its left operand first', () => {
   }
 });
 
-/** Returns the steps that one more pass through `statements` costs, under the first `ruleSetCount` rule sets. */
+/** Returns the steps that one more call of a function with `statements` costs, under the first `ruleSetCount` rule sets. */
 function stepsOf(statements: string, ruleSetCount: number): number {
-  const stepsFor = (passes: number) => {
+  const stepsFor = (calls: number) => {
     const client = new MachineClient(allRuleSets.slice(0, ruleSetCount));
-    const script = `${start} for _ = 1, ${passes} do seen = '' ${statements} end return 1`;
+    const script = `${start} local function f() seen = '' ${statements} end for _ = 1, ${calls} do f() end return 1`;
     assert.equal(show(client.run(['eval', script, '0'])), '(integer) 1');
     return client.machine.keyspace.scripts.spentSteps;
   };
@@ -31,7 +31,9 @@ function stepsOf(statements: string, ruleSetCount: number): number {
 test('a statement takes as many steps in the order of Redis as it did before', () => {
   for (const statements of [
     'local t = {m.a, m.b, m.c, k = m.a, m.b, [m.c] = 1}',
-    `local t = {${'m.a, k = m.b, '.repeat(60)}}`,
+    `local t = {${'m.a, k = m.b, '.repeat(300)}}`,
+    `local t = {${'{m.a, m.b, k = m.c}, '.repeat(100)}}`,
+    'local y = 0 local function change() y = 1 end y = y + m.a + (y + m.b) + (y + m.c) + (y + m.a)',
     'local v, w = m.a, m.b, m.c',
     'local v, w v, w = m.a, m.b, m.c',
     'local t = {} t[x], t.k, x = 5, m.a, 1',
