@@ -145,20 +145,22 @@ async function failuresOf(t: CleanupScope, folder: string, file: string): Promis
   });
   endWithTest(t, child);
   const failures: string[] = [];
-  let [lastTest, stderr, passed] = ['none', '', 0];
+  let [lastTest, stderr, results] = ['none', '', 0];
   child.stderr?.on('data', (text) => {
     stderr += text;
   });
   child.on('message', (message: Message) => {
     if (message.type === 'began') lastTest = message.title;
-    if (message.type === 'passed') passed += 1;
-    if (message.type === 'failed' || (message.type === 'skipped' && message.reason !== screenSkip))
+    // All the tests of a file may read the screen, so such a skip also shows that the file ran.
+    if (message.type === 'passed' || (message.type === 'skipped' && message.reason === screenSkip))
+      results += 1;
+    else if (message.type === 'failed' || message.type === 'skipped')
       failures.push(`${message.type}: ${message.title}\n${message.reason}`);
   });
   const [code, signal] = await once(child, 'close');
-  if (signal || (failures.length === 0 && (code !== 0 || passed === 0)))
+  if (signal || (failures.length === 0 && (code !== 0 || results === 0)))
     failures.push(
-      `it ends with ${signal ?? code} after ${passed} tests; last begun: ${lastTest}\n${stderr}`,
+      `it ends with ${signal ?? code} after ${results} tests; last begun: ${lastTest}\n${stderr}`,
     );
   return failures;
 }
