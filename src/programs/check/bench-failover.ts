@@ -29,7 +29,8 @@ export async function measureFailover(
   const addresses = nodes.map(({ address }) => address);
   const inserters = Array.from({ length: writers }, () => new Inserter(addresses, stopSignal));
   await Promise.all(inserters.map(write));
-  const writes = inserters.map((inserter) => writeUntil(inserter, stopSignal));
+  // An interrupted writer rejects before it is awaited below, which would crash the process.
+  const writes = Promise.allSettled(inserters.map((inserter) => writeUntil(inserter, stopSignal)));
   try {
     const beganMs = performance.now();
     const [endMs] = await Promise.all([
@@ -39,7 +40,7 @@ export async function measureFailover(
     return endMs - beganMs;
   } finally {
     stopping.abort();
-    await Promise.allSettled(writes);
+    await writes;
     await cluster.dispatch({ type: 'restart', target: 'all' });
   }
 }
