@@ -54,13 +54,19 @@ for (const [way, startAny] of Object.entries(starts)) {
   test(`${way} opens the Raft, HTTP and primary ports that it is given, and can keep connections on a former leader`, async (t) => {
     const raftPort = await reservePorts(5);
     const [httpPort, primaryPort] = [raftPort + 2, raftPort + 4];
-    const cluster = await start(
-      t,
-      withoutElections(
-        `--nodes 2 --transport tcp --raft-port ${raftPort} --http-port ${httpPort} --primary-port ${primaryPort} --keep-connections`,
-        { nodes: 2, transport: 'tcp', raftPort, httpPort, primaryPort, keepConnections: true },
-      ),
-    );
+    const ports = { raftPort, httpPort, primaryPort };
+    // Over TCP, the first request for a vote is lost if the peer does not listen yet. The start then takes a whole
+    // election timeout, which must fit into the wait for a ready cluster.
+    const cluster = await start(t, [
+      `--nodes 2 --transport tcp --election-timeout 4-6s --raft-port ${raftPort} --http-port ${httpPort} --primary-port ${primaryPort} --keep-connections`,
+      {
+        nodes: 2,
+        transport: 'tcp',
+        electionTimeoutMs: [4000, 6000],
+        ...ports,
+        keepConnections: true,
+      },
+    ]);
     assert.deepEqual(
       cluster.status().nodes.map((node) => [node.raftPort, node.httpPort]),
       [0, 1].map((at) => [raftPort + at, httpPort + at]),
