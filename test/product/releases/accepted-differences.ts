@@ -3,8 +3,15 @@
  * Each one is an edit to those tests, so that the rest of the test still runs.
  */
 
-/** The first 0.1.0, the second 0.1.0, 0.2.0, 0.3.0, 0.4.0 and 0.5.0. */
-export type Release = '7d4de23' | 'eeee35a' | 'e392ceda' | 'bcf2ca57' | '1bd065a7' | '79c388d6';
+/** The first 0.1.0, the second 0.1.0, 0.2.0, 0.3.0, 0.4.0, 0.5.0 and 0.6.0. */
+export type Release =
+  | '7d4de23'
+  | 'eeee35a'
+  | 'e392ceda'
+  | 'bcf2ca57'
+  | '1bd065a7'
+  | '79c388d6'
+  | '351d9650';
 
 type Edit = readonly [before: string, after: string];
 
@@ -138,15 +145,17 @@ const harmless: readonly Difference[] = [
     reason: "The engine `sentinel` refused `failover: 'fast'`, and now ignores it.",
     edit: ["    [{ failover: 'fast' }, '`failover`'],\n", ''],
   },
-  {
-    release: '79c388d6',
-    reason:
-      'The test expects the path of the program in its own checkout, but the current one runs.',
-    edit: [
-      'assert.equal(command, ownCommand());',
-      "assert.equal(command, ownCommand().replace(/dist\\/releases\\/[^/]+\\//, ''));",
-    ],
-  },
+  ...(['79c388d6', '351d9650'] as const).map(
+    (release): Difference => ({
+      release,
+      reason:
+        'The test expects the path of the program in its own checkout, but the current one runs.',
+      edit: [
+        'assert.equal(command, ownCommand());',
+        "assert.equal(command, ownCommand().replace(/dist\\/releases\\/[^/]+\\//, ''));",
+      ],
+    }),
+  ),
   {
     release: 'eeee35a',
     reason: 'A backup created its temporary file before it connected, and now does so afterwards.',
@@ -256,6 +265,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
   bcf2ca57: [...suggestions, goSuggestion],
   '1bd065a7': [...suggestions, goSuggestion],
   '79c388d6': [],
+  '351d9650': [],
 };
 
 export function editsFor(release: Release): Edit[] {

@@ -134,6 +134,8 @@ for (const [cluster, client] of [
   [null, '1bd065a'],
   ['79c388d', null],
   [null, '79c388d'],
+  ['351d965', null],
+  [null, '351d965'],
 ] as const) {
   test(`the CLI of ${client ? `release ${client}` : 'this build'} controls a cluster started by ${cluster ? `release ${cluster}` : 'this build'}`, async (t) => {
     const pair = await upWith(t, cluster, client);

@@ -35,6 +35,7 @@ const failures = [
   fixtureText('f3c0a47', 'failure.html.gz'),
   fixtureText('1bd065a', 'failure.html.gz'),
   fixtureText('79c388d', 'failure.html.gz'),
+  fixtureText('351d965', 'failure.html.gz'),
 ];
 
 test('lab challenge solutions that earlier releases encoded in URLs still load and win', () => {

@@ -34,6 +34,7 @@ const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('4896331', 'world-links.json'),
   ...linksOf('3ede1c8', 'world-links.json'),
   ...linksOf('6a3dbc9', 'world-links.json'),
+  ...linksOf('351d965', 'world-links.json'),
 };
 
 function linksOf(commit: string, file: string): typeof links {

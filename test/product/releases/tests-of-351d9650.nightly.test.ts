@@ -1,0 +1,5 @@
+/** Runs the tests of release 0.6.0 against the current build. */
+
+import { testRelease } from './release-tests.js';
+
+await testRelease('351d9650');
