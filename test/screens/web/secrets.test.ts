@@ -12,6 +12,7 @@ import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
 import { withClient } from '../../../src/programs/cli/cluster/show/web-page.js';
 import { WebServer } from '../../../src/screens/web/index.js';
+import { until } from '../../helpers/leto.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { TestClient } from '../../node/server/test-client.js';
@@ -66,7 +67,11 @@ async function dropEntry(cluster: LocalCluster, client: TestClient, line: string
   const index = entries.length + 1;
   await cluster.isolate(node);
   client.send(line);
-  await cluster.waitUntil(() => leader()?.report?.lastLogIndex === index, patienceMs, 'the entry');
+  // An entry that is not on disk yet would vanish with the kill, and leave nothing to drop.
+  await until(async () => {
+    const history = await cluster.ask({ type: 'why', node, index });
+    return history.entries.some(({ heldBy }) => heldBy.includes(node));
+  });
   await cluster.kill(node);
   await cluster.waitUntil(() => (leader()?.id ?? node) !== node, patienceMs, 'a new leader');
   await cluster.heal();
