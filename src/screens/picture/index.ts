@@ -33,7 +33,7 @@ export {
 } from './log-labels.js';
 export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
 export { type NodePhase, phaseGlyphs, phaseName, phaseOf, phaseText } from './node-phase.js';
-export { onTermFill, palettes, termColour, termFills } from './palette.js';
+export { distinctTermColours, onTermFill, palettes, termColour, termFills } from './palette.js';
 export { partitionOf } from './partition.js';
 export { pluralize } from './pluralize.js';
 export {

@@ -56,3 +56,17 @@ const termColours = 6;
 export function termColour(term: number | undefined): number | undefined {
   return term ? term % termColours : undefined;
 }
+
+/** The index of a grey, which a term gets only from `distinctTermColours`. */
+export const spareTermColour = termColours;
+
+/** Returns a `termColour` that gives the ascending `terms` different colours, their usual ones where it can. */
+export function distinctTermColours(terms: readonly number[]): typeof termColour {
+  const all = Array.from({ length: termColours + 1 }, (_, colour) => colour);
+  const colours: (number | undefined)[] = [];
+  for (const term of terms) {
+    const free = [termColour(term), ...all].find((colour) => !colours.includes(colour));
+    colours.push(free ?? colours.at(-all.length));
+  }
+  return (term) => colours[terms.indexOf(term ?? 0)] ?? termColour(term);
+}

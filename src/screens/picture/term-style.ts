@@ -1,5 +1,5 @@
 import { figureStyle } from './figure-style.js';
-import { onTermFill, type Palette, palettes, termFills } from './palette.js';
+import { onTermFill, type Palette, palettes, spareTermColour, termFills } from './palette.js';
 
 /**
  * Returns the CSS shared by the web page and the HTML report: the colours of Raft terms and faults, and the figures.
@@ -20,6 +20,7 @@ ${variable(`--edge-${at}`, (palette) => palette.edges[at])}
 }
 ${variable('--alert', (palette) => palette.alert)}
 ${terms.join('\n')}
+[data-term="${spareTermColour}"] { --term: var(--quiet); --edge: var(--quiet); --fill: #c5cbd6; }
 ${figureStyle}`;
 }
 

@@ -1,7 +1,8 @@
 /** One log entry, as it looks in a log, in a message and in the legend. */
 
 import type { ReactNode } from 'react';
-import { type Emphasis, type Slide, termColour } from '../../../picture/index.js';
+import type { Emphasis, Slide } from '../../../picture/index.js';
+import { useTermColour } from '../use-term-colour.js';
 import { variables } from '../variables.js';
 
 /**
@@ -50,6 +51,7 @@ export function LogCell({
   flip,
   children,
 }: LogCellProps): ReactNode {
+  const termColour = useTermColour();
   return (
     <span
       className="log-cell"

@@ -2,7 +2,8 @@
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { HeldIntent, MessageNote } from '../../../../core/control/index.js';
-import { fieldRows, messageTitle, termColour } from '../../../picture/index.js';
+import { fieldRows, messageTitle } from '../../../picture/index.js';
+import { useTermColour } from '../use-term-colour.js';
 import { messageName } from './travelling-message.js';
 
 interface MessageCardProps {
@@ -15,6 +16,7 @@ interface MessageCardProps {
 }
 
 export function MessageCard({ note, side, onChange, onClose }: MessageCardProps): ReactNode {
+  const termColour = useTermColour();
   const ref = useRef<HTMLElement>(null);
   // If the popup was opened by keyboard, move the focus into it, and restore the focus on close.
   useEffect(() => {

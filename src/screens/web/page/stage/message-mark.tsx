@@ -2,7 +2,8 @@
 
 import type { ReactNode } from 'react';
 import type { MessageNote } from '../../../../core/control/index.js';
-import { type MessageKind, messageWords, termColour } from '../../../picture/index.js';
+import { type MessageKind, messageWords } from '../../../picture/index.js';
+import { useTermColour } from '../use-term-colour.js';
 import { carriedCells } from './carried-cells.js';
 import { LogCell } from './log-cell.js';
 
@@ -47,6 +48,7 @@ interface MessageMarkProps {
 }
 
 export function MessageMark({ note, label, hasTerm, isDecoration }: MessageMarkProps): ReactNode {
+  const termColour = useTermColour();
   const { kind } = messageWords(note);
   // A leader repeats its entries to a node that is cut off, and so many cells would hide the wall.
   const cells = carriedCells(note).slice(0, note.isLost ? 1 : undefined);

@@ -8,7 +8,7 @@ import {
   isSupported,
   type MessageNote,
 } from '../../../../core/control/index.js';
-import { messageWords, type Slide, termColour } from '../../../picture/index.js';
+import { messageWords, type Slide } from '../../../picture/index.js';
 import { useKeys } from '../input/use-keys.js';
 import {
   crossingShare,
@@ -22,6 +22,7 @@ import {
 import type { Transition } from '../motion/transition.js';
 import { translation } from '../motion/traveller.js';
 import { prefersReducedMotion } from '../motion/use-paced-view.js';
+import { useTermColour } from '../use-term-colour.js';
 import { type Flight, isDetailed } from './flights.js';
 import { isDead } from './is-dead.js';
 import { MessageCard } from './message-card.js';
@@ -153,6 +154,7 @@ interface LanesProps {
 
 /** Draws an arrow along each message's path while time is stopped. The arrow ends early if the message is lost. */
 function Lanes({ layout, arrows }: LanesProps): ReactNode {
+  const termColour = useTermColour();
   const byLink = new Map(arrows.map((arrow) => [`${arrow.note.from} ${arrow.note.to}`, arrow]));
   return (
     <svg className="lanes" width={layout.size.width} height={layout.size.height} aria-hidden="true">

@@ -8,9 +8,9 @@ import {
   phaseText,
   type Slide,
   type SlideRow,
-  termColour,
 } from '../../../picture/index.js';
 import type { Point } from '../motion/geometry.js';
+import { useTermColour } from '../use-term-colour.js';
 import { isDetailed } from './flights.js';
 import type { StageLayout } from './stage-layout.js';
 import { TimerArc } from './timer-arc.js';
@@ -31,6 +31,7 @@ const wordRadiusMin = 26;
 const wordRadiusEmsMin = 1.7;
 
 export function StageNode(props: StageNodeProps): ReactNode {
+  const termColour = useTermColour();
   const { view, slide, row, place, layout, isSelected, onSelect } = props;
   const { node, emphasis } = row;
   const { radius, reach, em } = layout;
