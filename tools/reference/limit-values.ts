@@ -51,7 +51,8 @@ export {
 export { recipeShape } from '../../src/engines/world/check-recipe.js';
 export { actsMax } from '../../src/engines/world/index.js';
 export { advanceMsMax, replayMsMax } from '../../src/engines/world/world.js';
-export { challengeStepsMax, tableLimits } from '../../src/lab/harness/index.js';
+export { tableLimits } from '../../src/lab/harness/exercise/index.js';
+export { challengeStepsMax } from '../../src/lab/harness/index.js';
 export { typedFileBytesMax } from '../../src/node/platform/index.js';
 export { socketPathBytesMax } from '../../src/node/platform/local-socket.js';
 export { requestLimits, unauthenticatedLimits } from '../../src/node/resp/index.js';

@@ -15,11 +15,6 @@ export { labLatencyMs, nextDueStep } from './cluster/schedule.js';
 export type * from './cluster/state.js';
 export type * from './cluster/steps.js';
 export { intercepted, runTask } from './cluster/tasks.js';
-export { type Answer, answersOf, type Claim, tableAssumptions } from './exercise/answers.js';
-export type { LogTable } from './exercise/logs.js';
-export { exampleTable, readTable, tableLimits, tableText } from './exercise/read-table.js';
-export { solveTable, type TableSolution } from './exercise/solve-table.js';
-export { playTableRun, type TableRun } from './exercise/table-run.js';
 export { labLeaderOf } from './judge/calm-goal.js';
 export { labCommandText } from './judge/entries.js';
 export {

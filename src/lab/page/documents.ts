@@ -10,15 +10,15 @@ import {
   type PageDocument,
   pageParts,
 } from '../../screens/web/index.js';
+import type { ReadTable } from '../harness/exercise/index.js';
 import {
   type LabFailure,
   type LabTrace,
-  type LogTable,
   type ReportContext,
   stderrOfStep,
 } from '../harness/index.js';
 import { playbackId, valueTableOf } from './playback.js';
-import { firstTableId, toTableLink } from './table-link.js';
+import { firstTableId, ignoredId, toTableLink } from './table-link.js';
 import { labTraceSchema } from './trace-schema.js';
 
 /** The file name of the challenges page when it is published next to the main page. */
@@ -49,10 +49,13 @@ export function isChallengesDocument(html: string): boolean {
 
 /** Returns the page for a table of logs. It begins with `table`, unless its link holds another. */
 export function exerciseDocument(
-  table: LogTable | null = null,
+  table: ReadTable | null = null,
   baseUrl: string | null = null,
 ): PageDocument {
-  const data = { [firstTableId]: table ? toTableLink(table) : '' };
+  const data = {
+    [firstTableId]: table ? toTableLink(table) : '',
+    [ignoredId]: table?.ignored ?? [],
+  };
   return documentOf(pageParts('exercise'), {
     title: 'Raft logs',
     meta: { [baseUrlName]: baseUrl },

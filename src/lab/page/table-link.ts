@@ -1,22 +1,27 @@
 /**
  * Encodes a table of logs as a URL fragment: `#table=n1_1.1.2-n2_1.1-n3_&v=1`. In a name, a character other than a letter
- * or a digit is a dot and two hex digits. The version comes last, so that a link that was cut short is noticed.
+ * or a digit is a dot and two hex digits. Version 2 adds the positions of the crashed nodes, as in `&crashed=0.2`. The
+ * version comes last, so that a link that was cut short is noticed.
  */
 
 import { checkFormatVersion } from '../../core/base/index.js';
 import { damagedLinkError, fieldsOfLink } from '../../screens/picture/index.js';
-import { type LogTable, readTable } from '../harness/index.js';
+import { clusterNodesMin, type LogTable, tableOf } from '../harness/exercise/index.js';
 
-const linkVersion = 1;
+const linkVersion = 2;
 
 /** The id of the HTML element that holds the link to the page's own table, for a URL without one. */
 export const firstTableId = 'first-table';
+/** The id of the element with the text that was ignored when that table was read. */
+export const ignoredId = 'ignored-text';
 
-export function toTableLink({ names, logs }: LogTable): string {
+export function toTableLink({ names, logs, crashed }: LogTable): string {
   const escaped = (name: string) =>
     name.replace(/[^\p{L}\p{M}\p{N}]/gu, (char) => `.${char.charCodeAt(0).toString(16)}`);
   const rows = names.map((name, node) => `${escaped(name)}_${logs[node]?.join('.')}`);
-  return `#table=${rows.join('-')}&v=${linkVersion}`;
+  // A table that earlier releases can show keeps their version.
+  const isPlain = crashed.length === 0 && names.length >= clusterNodesMin;
+  return `#table=${rows.join('-')}${isPlain ? '&v=1' : `&crashed=${crashed.join('.')}&v=${linkVersion}`}`;
 }
 
 /**
@@ -29,14 +34,17 @@ export function fromTableLink(fragment: string): LogTable | null {
   const version = Number(fields.get('v')) || 0;
   checkFormatVersion('it', version, linkVersion);
   const rows = fields.get('table')?.split('-');
-  if (!rows || version !== linkVersion) throw damagedLinkError();
-  const lines = rows.map((row) => {
+  const crashed = (version > 1 && fields.get('crashed')?.match(/[^.]+/g)) || [];
+  if (!rows || version < 1 || crashed.some((node) => !Object.hasOwn(rows, Number(node))))
+    throw damagedLinkError();
+  const logs = rows.map((row, node) => {
     const [, name, terms] = /^([^_]+)_([\d.]*)$/.exec(row) ?? [];
     if (name === undefined) throw damagedLinkError();
     const plain = name.replace(/\.([\da-f]{2})/g, (_, code) =>
       String.fromCharCode(Number.parseInt(code, 16)),
     );
-    return `${plain}: [${terms?.replaceAll('.', ' ')}]`;
+    const cells = terms?.match(/\d+/g) ?? [];
+    return { text: row, name: plain, cells, isCrashed: crashed.map(Number).includes(node) };
   });
-  return readTable(lines.join('\n'));
+  return tableOf(logs);
 }

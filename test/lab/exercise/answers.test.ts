@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { answersOf, readTable, solveTable } from '../../../src/lab/harness/index.js';
+import { answersOf, readTable, solveTable } from '../../../src/lab/harness/exercise/index.js';
 import { paperTables } from '../../../src/lab/page/browser/exercise/paper-tables.js';
 
 function answerLines(text: string): string[][] {
@@ -59,7 +59,11 @@ test('each kind of impossible table gets its own reason', () => {
     '1 1 1; 2 3 3; 1 1 4':
       /entry 3 with term 4\. .* the log \[1 1\], but the logs \[1 1 1\] \(now on n1\) and \[2 3 3\] .* at least 2 of the 3 nodes/,
     '1; 1; 2 2; 2 3':
-      /entry 1 with term 2\. .* an empty log, but the log \[1\] .* Later leaders cannot have made all the copies/,
+      /entry 1 with term 2\. .* an empty log, but n1 and n2 already had entry 1 with term 1\. So 2 of the 4 .* the leader of term 3 did not have it, and in term 4, n3 and n4 would have refused/,
+    '-; 1; 3; 2 2; 2 4':
+      /n4 and n5 cannot have got entry 1 with term 2 later: n5 needed it to lead term 4/,
+    '1; 1; 3; 2 2; 2 5':
+      /n1 and n2 cannot .*: term 4 is needed to copy the log of n4, and the leader of term 5/,
   };
   for (const [text, reason] of Object.entries(reasons)) {
     const [verdict, sentence = ''] = answerLines(text)[0] ?? [];
@@ -76,4 +80,51 @@ test('a name that calls its node the leader is said to be unchecked', () => {
 test('safe entries that not all nodes have are explained by the votes that a candidate needs', () => {
   const [, , safety] = answerLines(paperTables['Figure 8 (e)']);
   assert.match(safety?.[2] ?? '', /^No candidate gets a majority without one of S1, S2 and S3\./);
+});
+
+test('each row that breaks a rule for logs is named with its reason, and no other', () => {
+  const [past = []] = answerLines(
+    'boss: 1 4 4 6; kim: 1 2 4; lee: 1 3 5 6; max: 1 4 2; ned: 1 1 1',
+  );
+  assert.deepEqual(
+    past.map((line) => line.split(/[,.]/)[0]),
+    [
+      'No',
+      'max has term 2 at index 3',
+      'boss and kim both have term 4 at index 3',
+      'boss and lee both have term 6 at index 4',
+    ],
+  );
+});
+
+test('one log or two are only checked against the rules for logs', () => {
+  const verdicts = (text: string) => answerLines(text).map(([verdict]) => verdict);
+  assert.deepEqual(['1 1 3', '1 3 1', '1 2; 1 3', '1 3; 2 3'].map(verdicts), [
+    ['Yes.'],
+    ['No.'],
+    ['Yes.'],
+    ['No.'],
+  ]);
+});
+
+test('a crashed node neither votes nor stands, and changes no other verdict', () => {
+  const verdicts = (text: string) => answerLines(text).map(([verdict]) => verdict);
+  const [past, , safety] = verdicts('1 2; 1 2 2; 1');
+  assert.deepEqual(verdicts('1 2; 1 2 2 (dead); 1'), [past, 'n1.', safety]);
+  assert.deepEqual(verdicts('1 2; 1 2 2; 1 (down)'), [past, 'n2.', safety]);
+  assert.deepEqual(verdicts('1 2 (crashed); 1 2 2; 1 (crashed)'), [past, 'Nobody.', safety]);
+});
+
+test('an entry that is not safe is either open, with a run that commits it, or can never be committed', () => {
+  const [, , safety = []] = answerLines(paperTables['Figure 7']);
+  assert.deepEqual(
+    safety.filter((line) => /^Entr.* be /.test(line)),
+    [
+      'Entry 10 with term 6 is only on top, c and d, and can be lost, with all that follows it:',
+      'Entries 10 and 11 of c can also be committed, so they are open:',
+      'Entries 10 to 12 of d can also be committed, so they are open:',
+      'Entry 6 with term 4 can never be committed, nor can any that follows it, because e can never win an election with it. One way to lose it:',
+      'Entry 4 with term 2 can never be committed, nor can any that follows it, because f can never win an election with it. One way to lose it:',
+    ],
+  );
 });

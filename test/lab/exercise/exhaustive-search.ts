@@ -107,6 +107,27 @@ export function safeThrough(table: Table, { futureTerms }: { futureTerms: number
   }
 }
 
+/** For each row, the length of the longest prefix that some leader of the next terms has at its election. */
+export function committableThrough(
+  table: Table,
+  { futureTerms }: { futureTerms: number },
+): number[] {
+  const play = newSearch();
+  const start = encode(table);
+  const leaders = new Set<Log>();
+  let fresh = [start];
+  for (let future = 1; ; future++) {
+    for (const leader of fresh.flatMap(electable)) leaders.add(leader);
+    if (future >= futureTerms || start.every((log) => leaders.has(log))) break;
+    fresh = fresh.flatMap((logs) => play(logs, highestTerm([...start, ...logs]) + 1, () => 1));
+  }
+  return table.map((row) => {
+    let prefix = row.map(entry).join('');
+    while (![...leaders].some((leader) => leader.startsWith(prefix))) prefix = prefix.slice(0, -1);
+    return prefix.length;
+  });
+}
+
 /** Every list of `length` items that keeps the order of `items` and may repeat them. */
 function* multisets<T>(items: T[], length: number): Generator<T[]> {
   if (length === 0) return yield [];

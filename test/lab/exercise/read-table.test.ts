@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readTable, tableText } from '../../../src/lab/harness/index.js';
+import { Prng } from '../../../src/core/base/index.js';
+import { readTable, tableText } from '../../../src/lab/harness/exercise/index.js';
+import { pastedTable } from './pasted-tables.js';
 
 const logs = [[1, 1, 2], [1], []];
 
@@ -42,13 +44,14 @@ const forms: Readonly<Record<string, readonly string[]>> = {
     'S1 = [1, 1, 2], S2 = [1], S3 = []',
     'Figure 7; S1: 1 1 2; S2: 1; S3:',
     '| Member | 1 | 2 | 3 |\n|-|-|-|-|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | -- |\n| S3 | -- | -- |',
-    'Raft logs\nS1 1 1 2  <- the old leader\nS2 1 (down)\nS3 -',
+    'Raft logs\nS1 1 1 2  <- the old leader\nS2 1 (slow)\nS3 -',
     'Scenario 2\nS1 T1 T1 T2\nS2 T1\nS3',
     'Question: 2\nS1 1 1 2\nS2 1 _ _\nS3 none\nWho can win?',
     '(a) (3 points)\nS1 1 1 2  Leader for term 2\nS2 1\nS3',
     'S1 [1, 1, 2], S2 [1], S3 [].',
     'S1: 1 1 2; S2: 1; and S3: -',
     'S1: 1 1 2.\nS2: 1.\nS3:\nS1 and S2 might have executed; does Raft preserve it?',
+    'S1: 1 1 2\nS2: 1\nS3: -\nS1 is elected for term 4 by S2; entry 3 (term 2) is only on S1.',
     'Q3.\nS1: 1 1 2\nS2: 1\nS3:',
     'Server,Log\nS1,1 1 2\nS2,1\nS3,',
     '\tS1 1 1 2\n\tS2 1\n\tS3',
@@ -76,8 +79,11 @@ const forms: Readonly<Record<string, readonly string[]>> = {
 
 test('a table is read in the forms that people paste, and so is the form in which it is printed', () => {
   for (const [names, texts] of Object.entries(forms)) {
-    const table = { names: names.split(','), logs };
-    for (const text of [...texts, tableText(table)]) assert.deepEqual(readTable(text), table, text);
+    const table = { names: names.split(','), logs, crashed: [] };
+    for (const text of [...texts, tableText(table)]) {
+      const { ignored, ...read } = readTable(text);
+      assert.deepEqual(read, table, text);
+    }
   }
 });
 
@@ -99,6 +105,16 @@ test('text that is ambiguous, mistyped or too large is refused, with the reason'
       '1 2 3\n1 1 2\n1 1\n1',
       /"1 2 3" may be a header of indexes or a log; begin a header with "index:"/,
     ],
+    ['Knoten;1;2;3\nS1;1;1;2\nS2;1;;\nS3;1;;\nPunkte;10;;', /"Knoten 1 2 3" may be a header/],
+    ['Server,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,\nCopies,3,2,1', /"Copies 3 2 1" may be a title/],
+    ['S1: [1]\nS2: [1]\nS3: [1]\nmatchIndex: [1,1,1]', /is not a log/],
+    ['S1: 1 1\nS2: 1\nS3, S4: 1', /"S3, S4: 1" names several nodes/],
+    ['S1: 1 1\nS2: 1\nS3-S5: 1', /names several nodes/],
+    ['a: 1 1\nb, c: 1\nd: 1', /names several nodes/],
+    ['S1: [1,1] [1,2]\nS2: [1,1]\nS3: [1,1]', /has several lists/],
+    ['S1: 1 1 (leader, crashed)\nS2: 1\nS3: 1', /may mark a crash; write \(crashed\)/],
+    ['Server\tLast term\tLast index\nS1\t2\t3\nS2\t1\t2\nS3\t1\t1', /leave out all other columns/],
+    ['A,1,2,,up\nB,1,,,up\nC,1,2,2,up', /"up" is not a term/],
     ['1 1; 1; 1;', /the last semicolon may or may not begin a row/],
     ['Cluster:\nAnn: 1\nBo: 1\nCy: 1', /"Cluster:" may be a title or a node; .* "Cluster: \[\]"/],
     ['Round 2\nS1 1\nS2 1\nS3 1', /"Round 2" may be a title or a node/],
@@ -106,7 +122,7 @@ test('text that is ambiguous, mistyped or too large is refused, with the reason'
     ['pos: 1 2 3\nS1: 1\nS2: 1\nS3: 1', /may be a header of indexes or a log/],
     ['S1: 1\nS2: 1\nS3: 1\ncommitIndex = 1', /"commitIndex = 1" is not a log/],
     ['S1:\n1 1\nS2:\n1\nS3:\n1', /keep each log on the line of its name/],
-    ['1;1;2\n1;1\n1;3', /semicolons and lines both separate rows/],
+    ['1;1;2\n1\n1', /semicolons and lines both separate rows/],
     ['Index S1 S2 S3\n1 1 1 1\n2 1 2 2\n3 3 2 2', /give each node a row/],
     ['n1,1,,2\nn2,1\nn3,1', /index 2 is blank/],
     ['S1 1 2\nS2 - 1\nS3 1', /index 1 is blank/],
@@ -127,8 +143,11 @@ test('text that is ambiguous, mistyped or too large is refused, with the reason'
     ['0 1; 1; 1', /terms begin at 1/],
     ['112; 11; 1', /112 is above the highest term, 99; put spaces between the terms/],
     [`${'1 '.repeat(21)}; 1; 1`, /there are 21 entries, and the limit is 20/],
-    ['1 1\n\n1', /3 to 7 nodes, but this one has 2; .* write - for an empty log/],
-    [`1${'; 1'.repeat(7)}`, /3 to 7 nodes, but this one has 8/],
+    ['Figure 7', /1 to 7 logs, but this one has 0; give each node one row/],
+    ['Exercise 3\t\n\t\n1\t1\n1\t2', /an empty row may be an empty log or not/],
+    ['Node,1,2\nS1,1,\nNode,1,2\nS2,1,1', /"Node 1 2" may be a title or a node/],
+    ['Server Term Log\nS1 2 1 1\nS2 2 1\nS3 2 1', /leave out all other columns/],
+    [`1${'; 1'.repeat(7)}`, /1 to 7 logs, but this one has 8/],
     ['1\n'.repeat(51), /the text has 51 rows/],
     ['a: 1; b: 1; a: 1', /two rows are named a/],
     ['<b>: 1; b: 1; c: 1', /"<b>" cannot be the name of a node/],
@@ -136,4 +155,41 @@ test('text that is ambiguous, mistyped or too large is refused, with the reason'
   ] as const;
   for (const [text, message] of cases)
     assert.throws(() => readTable(text), { code: 'LETO_BAD_OPTION', message }, text);
+});
+
+test('generated tables are read as they were meant or refused, and all text around them is listed', () => {
+  const prng = new Prng(1);
+  for (let count = 0; count < 3000; count += 1) {
+    const { text, table, naming, isPlain, extras } = pastedTable(prng);
+    // Beside Ann and Bo, nothing shows that "Round 2" is not a node.
+    if (naming === 'free' && !isPlain) continue;
+    let read: ReturnType<typeof readTable>;
+    try {
+      read = readTable(text);
+    } catch (error) {
+      assert.ok(!isPlain || naming === 'free' || naming === 'none', `${text}${error}`);
+      assert.match(String(error), /may be|has no name|is not a term/, text);
+      continue;
+    }
+    const { ignored, ...logs } = read;
+    assert.deepEqual(logs, table, text);
+    assert.deepEqual(
+      ignored.filter((line) => !/1.2.3.4$/.test(line)).map((line) => line.replace(/,$/, '')),
+      extras,
+      text,
+    );
+  }
+});
+
+test('a mark of a crash may follow the name or the log, and any other remark is listed as ignored', () => {
+  for (const text of [
+    'a: 1 2 (old)\nb (Dead): 1\nc: - (down)',
+    'a: 1 2 (old); b: 1 (crashed); c: (crashed)',
+    'a\t1\t2\t(old)\nb\t1\t\t(down)\nc (down)\t\t\t',
+  ]) {
+    const { ignored, ...table } = readTable(text);
+    assert.deepEqual(table, { names: ['a', 'b', 'c'], logs: [[1, 2], [1], []], crashed: [1, 2] });
+    assert.deepEqual(ignored, ['(old)']);
+    assert.deepEqual(readTable(tableText(table)), { ...table, ignored: [] });
+  }
 });

@@ -4,22 +4,31 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Prng } from '../../../src/core/base/index.js';
 import {
-  LabCluster,
-  type LabMoment,
   type LogTable,
-  nameOfMessage,
-  nodesOfClass,
-  PaperRaft,
-  type PlainStep,
   playTableRun,
   readTable,
   solveTable,
   type TableRun,
   tableText,
+} from '../../../src/lab/harness/exercise/index.js';
+import {
+  LabCluster,
+  type LabMoment,
+  nameOfMessage,
+  nodesOfClass,
+  PaperRaft,
+  type PlainStep,
 } from '../../../src/lab/harness/index.js';
-import { allTables, reachableTables, safeThrough, tableKey } from './exhaustive-search.js';
+import {
+  allTables,
+  committableThrough,
+  reachableTables,
+  safeThrough,
+  tableKey,
+} from './exhaustive-search.js';
 
 const tableOf = (logs: LogTable['logs']): LogTable => ({
+  crashed: [],
   names: logs.map((_, at) => `n${at + 1}`),
   logs,
 });
@@ -40,7 +49,8 @@ function randomTable(prng: Prng): LogTable {
     const branch = prng.pick(branches);
     return prng.chance(0.7) ? branch : branch.slice(0, prng.below(branch.length + 1));
   };
-  return tableOf(Array.from({ length: 3 + prng.below(5) }, row));
+  const table = tableOf(Array.from({ length: 3 + prng.below(5) }, row));
+  return { ...table, crashed: [...table.logs.keys()].filter(() => prng.chance(0.1)) };
 }
 
 function endOf(run: TableRun): LabMoment {
@@ -62,9 +72,14 @@ function solvedAndPlayed(table: LogTable) {
     assert.deepEqual(run.start.logs.flat(), [], about);
     assert.deepEqual(logsIn(endOf(run)), table.logs, about);
   }
-  for (const { name, voters, run } of candidates) {
+  for (const { name, voters, run } of candidates ?? []) {
     if (!run) continue;
     const { nodes } = endOf(run);
+    assert.deepEqual(
+      [...nodes.keys()].filter((at) => !nodes[at]?.isRunning),
+      table.crashed,
+      about,
+    );
     assert.deepEqual(run.start.logs, table.logs, about);
     assert.equal(nodes.find(({ role }) => role === 'leader')?.id, name, about);
     assert.deepEqual(
@@ -79,6 +94,12 @@ function solvedAndPlayed(table: LogTable) {
     assert.deepEqual(run.start.logs, table.logs, about);
     assert.deepEqual(holding(table.logs), holders, about);
     assert.deepEqual(holding(logsIn(endOf(run))), [], about);
+  }
+  for (const { log, run } of safety?.commits ?? []) {
+    const leader = endOf(run).nodes.find(({ role }) => role === 'leader') ?? assert.fail(about);
+    const committed = leader.log.slice(0, leader.commitIndex).map(({ term }) => term);
+    assert.deepEqual(run.start.logs, table.logs, about);
+    assert.deepEqual(committed.slice(0, -1), log, about);
   }
   return solution;
 }
@@ -103,11 +124,17 @@ for (const size of [
     const reachable = reachableTables({ ...size, laterTerms: 3 });
     let possibleCount = 0;
     for (const logs of allTables(size)) {
-      const { possible, reason, safety } = solveTable(tableOf(logs));
+      const { possible, reasons, safety } = solveTable(tableOf(logs));
       const about = JSON.stringify(logs);
       assert.equal(possible, reachable.has(tableKey(logs)), about);
-      assert.equal(reason === null, possible, about);
+      assert.equal(reasons.length === 0, possible, about);
       if (safety) assert.equal(safety.safe.length, safeThrough(logs, { futureTerms: 3 }), about);
+      if (safety)
+        assert.deepEqual(
+          safety.committableThrough,
+          committableThrough(logs, { futureTerms: 4 }),
+          about,
+        );
       possibleCount += Number(possible);
     }
     assert.equal(possibleCount, reachable.size);
@@ -162,7 +189,7 @@ test('an entry that all possible winners have is not safe, if leaders can make i
   for (const [text, elections] of Object.entries(tables)) {
     const table = readTable(text);
     const { candidates, safety } = solvedAndPlayed(table);
-    assert.equal(candidates[0]?.run, null);
+    assert.equal(candidates?.[0]?.run, null);
     assert.equal(safety?.safe.length, safeThrough(table.logs, { futureTerms: 1 }) - 1);
     assert.equal(safety?.safe.length, safeThrough(table.logs, { futureTerms: 4 }));
     assert.equal(safety?.losses[0]?.history.length, elections);
@@ -185,5 +212,5 @@ test('the largest table is solved and played, whatever its nodes are called', ()
   const logs = names.map((_, node) =>
     Array.from({ length: 20 }, (_, at) => (at < 19 ? 4 * at + 1 : 96 + (node % 4))),
   );
-  assert.equal(solvedAndPlayed({ names, logs }).possible, true);
+  assert.equal(solvedAndPlayed({ names, logs, crashed: [] }).possible, true);
 });

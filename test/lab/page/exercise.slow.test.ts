@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
-import { type LogTable, readTable } from '../../../src/lab/harness/index.js';
+import { type ReadTable, readTable } from '../../../src/lab/harness/exercise/index.js';
 import { exerciseDocument } from '../../../src/lab/page/index.js';
 import { DocumentServer } from '../../../src/screens/web/index.js';
 import { eventually } from '../../engines/cluster/fakes.js';
@@ -17,7 +17,7 @@ const options = { skip: missing('chromium'), timeout: 300_000 };
 const scope = fileScope();
 let browser: Promise<Browser> | null = null;
 
-async function openExercise(t: CleanupScope, table: LogTable | null): Promise<Page> {
+async function openExercise(t: CleanupScope, table: ReadTable | null): Promise<Page> {
   browser ??= openBrowser(scope);
   const started = DocumentServer.start({
     document: exerciseDocument(table),
@@ -41,9 +41,9 @@ const reveal = (page: Page, question: string) =>
 /** Waits until the picture shows these logs, written as `a:11 b:1`. */
 async function untilDrawn(page: Page, logs: string): Promise<void> {
   await eventually(() =>
-    page.evaluate(`[...document.querySelectorAll('.logs tbody tr')].map((row) =>
+    page.evaluate(`[...document.querySelectorAll('tbody tr')].map((row) =>
     row.querySelector('th b').textContent + ':' +
-    [...row.querySelectorAll('.slot > .log-cell b')].map((term) => term.lastChild.data).join('')
+    [...row.querySelectorAll('td > .log-cell b')].map((term) => term.lastChild.data).join('')
   ).join(' ') === ${JSON.stringify(logs)}`),
   );
 }
@@ -99,5 +99,44 @@ test(
     assert.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'));
     await page.goto(page.url().replace('&v=1', ''));
     await page.getByText('This link does not work: a part of it is missing').waitFor();
+  },
+);
+
+test(
+  'a teacher crashes a node, sees the answers in the table, and steps through a run with a remote',
+  options,
+  async (t) => {
+    const page = await openExercise(t, readTable('Quiz 2\na: 1 1 7\nb: 1 2\nc: 1 1 7 7'));
+    const rows = () =>
+      page
+        .locator('tbody tr')
+        .allInnerTexts()
+        .then((all) =>
+          all.map((row) =>
+            row
+              .replace(/term|\s+/g, ' ')
+              .trim()
+              .replace(/ +/g, ' '),
+          ),
+        );
+    await page.getByText('Ignored: "Quiz 2"').waitFor();
+    const colours = await page
+      .locator('tbody .log-cell')
+      .evaluateAll((cells) => cells.map((cell) => cell.getAttribute('data-term')));
+    assert.equal(new Set(colours).size, 3);
+    await button(page, 'c has crashed').click();
+    assert.match(page.url(), /&crashed=2&v=2$/);
+    await page.reload();
+    await reveal(page, 'Who can win the next election?');
+    await reveal(page, 'Which entries are safe?');
+    assert.deepEqual(await rows(), [
+      'a can win 1 safe 1 safe 7 safe',
+      'b 1 safe 2 can never be committed',
+      'c crashed 1 safe 1 safe 7 safe 7 open',
+    ]);
+    await checkAccessible(page);
+    await button(page, /^Play: a can win/).click();
+    for (const key of ['Home', 'PageDown', 'PageDown', 'PageUp']) await page.keyboard.press(key);
+    await page.getByText('Step 1 of 3').waitFor();
   },
 );

@@ -192,7 +192,7 @@ const pure = [...Object.keys(groups.core), 'world', 'harness'];
  * The npm packages that use no I/O, clock or randomness. Only these may be used in the deterministic folders, and only
  * where `homes` allows it.
  */
-const purePackages = ['valibot'];
+const purePackages = ['valibot', 'papaparse'];
 
 export const homes = {
   'redis-parser': ['resp'],
@@ -201,6 +201,7 @@ export const homes = {
   piscina: ['cluster'],
   'vscode-jsonrpc': ['cluster'],
   valibot: ['library', 'recording', 'web', 'page'],
+  papaparse: ['harness'],
   ioredis: ['library'],
   ink: ['tui'],
   react: ['tui', 'web', 'page'],
@@ -275,13 +276,13 @@ const forbidden = [
     to: { path: '^src/', pathNot: within(layer, ...allowed) },
   })),
   // Other folders must import a folder through its index.ts. The folder `web` has a second index file in page/, for its
-  // browser code.
+  // browser code, and `harness` has one in exercise/.
   ...Object.keys(layers).map((layer) => ({
     name: `index-of-${layer}`,
     comment: `Import ${pathOf(layer)}/index.ts: export there what you need.`,
     severity: 'error',
     from: { path: '^src/', pathNot: within(layer) },
-    to: { path: within(layer), pathNot: `${within(layer)}(page/)?index\\.ts$` },
+    to: { path: within(layer), pathNot: `${within(layer)}((page|exercise)/)?index\\.ts$` },
   })),
   ...Object.entries(homes).map(([name, folders]) => ({
     name: `home-of-${name}`,

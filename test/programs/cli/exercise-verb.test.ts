@@ -30,7 +30,7 @@ test('a table that cannot occur is an answer, and one that cannot be read is an 
   assert.ok((await program.lines('exercise', '2 1; 1; 1')).includes('1. Can it occur? No.'));
   assert.deepEqual((await program.json('exercise', '-; 1; 1')).canWin, ['n2', 'n3']);
   await program.fails(2, /"x" is not a term/, 'exercise', '1 x; 1; 1');
-  await program.fails(2, /this one has 1/, 'exercise', 'n1: 1 1');
+  assert.equal((await program.json('exercise', 'n1: 2 1')).possible, false);
   await program.fails(2, /put the whole table in quotes/, 'exercise', 'n1:', '1', '1');
   await program.fails(
     2,
@@ -38,6 +38,19 @@ test('a table that cannot occur is an answer, and one that cannot be read is an 
     'exercise',
     'homework.md',
   );
+});
+
+test('the answer lists crashed nodes and ignored text, without passing on control characters', async (t) => {
+  const program = programInProcess(t);
+  const text = 'Exercise 3 \u001b[2J now\n3 3 4\n2\n3 3 (down)';
+  const { crashed, ignored, committableThrough } = await program.json('exercise', text);
+  assert.deepEqual(
+    [crashed, ignored, committableThrough],
+    [['n3'], ['Exercise 3 \u001b[2J now'], [3, 0, 2]],
+  );
+  const { stdout } = await program.run('exercise', text);
+  assert.match(stdout, /^n3: 3 3 \(crashed\)\n\nIgnored: "Exercise 3 .*2J now"$/m);
+  assert.ok(!stdout.includes('\u001b'));
 });
 
 test('the table may come from standard input', () => {

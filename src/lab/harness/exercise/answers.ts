@@ -1,15 +1,36 @@
 /** Puts the solution of a table into words, which the command prints and the page shows. */
 
-import { joinNames } from '../../../core/base/index.js';
+import { joinNames, withVisibleControls } from '../../../core/base/index.js';
 import { entriesText } from './history.js';
-import { type Log, type LogTable, lastTermOf, logOf, majorityOf, startsWith } from './logs.js';
-import type { Candidate, Loss, Refusal, TableSolution } from './solve-table.js';
+import { entryText } from './impossible.js';
+import {
+  branchesOf,
+  canWin,
+  type Log,
+  type LogTable,
+  lastTermOf,
+  logOf,
+  majorityOf,
+  namesText,
+  nodesWhere,
+  startsWith,
+} from './logs.js';
+import {
+  type Candidate,
+  type Commit,
+  holdersOf,
+  type Loss,
+  type Refusal,
+  type Safety,
+  type TableSolution,
+} from './solve-table.js';
 import type { TableRun } from './table-run.js';
 
 export const tableAssumptions =
   "Assumed: the rules of the paper's Figure 2, with fixed members and without a no-op after an election. Terms may have passed without leaving an entry, also after the table's last one. At present nobody leads, and no message is in flight.";
 
 export interface Answer {
+  readonly topic: 'past' | 'election' | 'safety';
   readonly question: string;
   /** The answer in a few words. */
   readonly verdict: string;
@@ -24,21 +45,42 @@ export interface Claim {
 }
 
 export function answersOf(solution: TableSolution): Answer[] {
+  const { candidates } = solution;
+  if (!candidates) return [{ topic: 'past', question: 'Can it occur?', ...rulesAnswer(solution) }];
   return [
-    { question: 'Can it occur?', ...pastAnswer(solution) },
-    { question: 'Who can win the next election?', ...electionAnswer(solution) },
-    { question: 'Which entries are safe?', ...safetyAnswer(solution) },
+    { topic: 'past', question: 'Can it occur?', ...pastAnswer(solution) },
+    {
+      topic: 'election',
+      question: 'Who can win the next election?',
+      ...electionAnswer(solution, candidates),
+    },
+    { topic: 'safety', question: 'Which entries are safe?', ...safetyAnswer(solution) },
   ];
 }
 
-type Reply = Omit<Answer, 'question'>;
+export function ignoredText(ignored: readonly string[]): string {
+  return `Ignored: ${ignored.map((text) => `"${withVisibleControls(text)}"`).join(', ')}`;
+}
+
+type Reply = Pick<Answer, 'verdict' | 'claims'>;
 
 function remark(text: string): Claim {
   return { text, details: [], run: null };
 }
 
-function pastAnswer({ possible, reason, history, run, start }: TableSolution): Reply {
-  if (reason !== null) return { verdict: 'No.', claims: [remark(reason)] };
+function rulesAnswer({ reasons, start }: TableSolution): Reply {
+  const obeyed =
+    start.logs.length === 1
+      ? 'The terms never fall along this log.'
+      : 'The terms never fall along these logs, and the two are equal up to each term that both have.';
+  const limit =
+    'One or two logs are taken for a part of a larger cluster. The other questions need a row for every node, and at least three.';
+  const verdict = reasons.length > 0 ? 'No.' : 'Yes.';
+  return { verdict, claims: [...(reasons.length > 0 ? reasons : [obeyed]), limit].map(remark) };
+}
+
+function pastAnswer({ possible, reasons, history, run, start }: TableSolution): Reply {
+  if (reasons.length > 0) return { verdict: 'No.', claims: reasons.map(remark) };
   if (possible === null) {
     const text =
       'Any history would need entries that were written and have vanished again. The search tries only some of those histories, and found none.';
@@ -61,15 +103,20 @@ function caveatsOf({ possible }: TableSolution): Claim[] {
     : [];
 }
 
-function electionAnswer(solution: TableSolution): Reply {
-  const { candidates, start } = solution;
+function electionAnswer(solution: TableSolution, candidates: readonly Candidate[]): Reply {
+  const { start } = solution;
+  const { names, crashed } = start;
+  const absent = `${namesText(names, crashed)} ${crashed.length > 1 ? 'have' : 'has'} crashed, and can neither vote nor stand.`;
   const winners = candidates.filter(({ run }) => run).map(({ name }) => name);
   return {
-    verdict: `${joinNames(winners)}.`,
+    verdict: winners.length > 0 ? `${joinNames(winners)}.` : 'Nobody.',
     claims: [
       ...caveatsOf(solution),
       remark(`A candidate needs ${majorityOf(start.logs)} of the ${candidates.length} votes.`),
-      ...candidates.map((one) => candidateClaim(one, start)),
+      ...(crashed.length > 0 ? [remark(absent)] : []),
+      ...candidates
+        .filter((_, node) => !crashed.includes(node))
+        .map((one) => candidateClaim(one, start)),
     ],
   };
 }
@@ -105,12 +152,13 @@ function candidateClaim({ name, voters, refusals, run }: Candidate, table: LogTa
 }
 
 function safetyAnswer(solution: TableSolution): Reply {
-  const { safety } = solution;
+  const { safety, start } = solution;
   if (!safety) {
     const text = 'These logs break a rule of Raft, so none of its guarantees applies to them.';
     return { verdict: 'There is no answer.', claims: [remark(text)] };
   }
-  const { safe, losses } = safety;
+  const { safe, losses, commits } = safety;
+  const isDoomed = ({ index, term }: Loss) => !commits.some(({ log }) => log[index - 1] === term);
   const entries = entriesText(1, safe.length).replace('e', 'E');
   return {
     verdict:
@@ -122,16 +170,24 @@ function safetyAnswer(solution: TableSolution): Reply {
       remark(
         'An entry is safe if every future leader must have it. A table cannot show what a leader has already marked as committed.',
       ),
-      ...(safe.length === 0 ? [] : [remark(whySafe(solution, safe))]),
-      ...losses.map((loss) => lossClaim(loss, solution.start)),
+      ...(start.crashed.length > 0
+        ? [remark('A crashed node may come back, so its log counts too.')]
+        : []),
+      ...(safe.length === 0 ? [] : [remark(whySafe(start, safe))]),
+      ...losses.filter((loss) => !isDoomed(loss)).map((loss) => lossClaim(loss, start)),
+      ...commits.map((commit) => commitClaim(commit, safe, start)),
+      ...doomedEntries(start, safety).map((entry) => doomClaim(entry, start, safety)),
     ],
   };
 }
 
-function whySafe({ start, candidates }: TableSolution, safe: Log): string {
-  if (start.logs.every((log) => startsWith(log, safe)))
+function whySafe({ names, logs }: LogTable, safe: Log): string {
+  if (logs.every((log) => startsWith(log, safe)))
     return 'Every node has the safe entries, so no leader can bring one that conflicts with them.';
-  const winners = joinNames(candidates.filter(({ run }) => run).map(({ name }) => name));
+  const winners = namesText(
+    names,
+    nodesWhere(logs, (log) => canWin(logs, log)),
+  );
   return `No candidate gets a majority without one of ${winners}. They all have the safe entries, and will always refuse a candidate that lacks one.`;
 }
 
@@ -144,4 +200,33 @@ function lossClaim(loss: Loss, table: LogTable): Claim {
     ? `${entry} is on a majority (${joinNames(holders)}), and can still be lost${rest}:`
     : `${entry} is only on ${joinNames(holders)}, and can be lost${rest}:`;
   return { text, details: history, run };
+}
+
+function commitClaim({ log, history, run }: Commit, safe: Log, table: LogTable): Claim {
+  const entries = entriesText(safe.length + 1, log.length).replace('e', 'E');
+  const text = `${entries} of ${holdersOf(table, log)[0]} can also be committed, so ${log.length > safe.length + 1 ? 'they are' : 'it is'} open:`;
+  const last = `A majority then has entry ${log.length + 1}, which is of the leader's own term. That commits it, and all before it.`;
+  return { text, details: [...history, last], run };
+}
+
+/** Returns the first entry of each log that can never be committed, as the log that ends with it. */
+function doomedEntries({ logs }: LogTable, { committableThrough }: Safety): Log[] {
+  return branchesOf(
+    committableThrough.flatMap((last, node) =>
+      last < logOf(logs, node).length ? [logOf(logs, node).slice(0, last + 1)] : [],
+    ),
+  );
+}
+
+function doomClaim(entry: Log, table: LogTable, { losses }: Safety): Claim {
+  const holders = holdersOf(table, entry);
+  const isFollowed = holders.some((name) => logNamed(table, name).length > entry.length);
+  const why = `${joinNames(holders)} can never win an election with it`;
+  const text = `${entryText(entry).replace('e', 'E')} can never be committed${isFollowed ? ', nor can any that follows it' : ''}, because ${why}`;
+  const loss = losses.find(
+    ({ index, term }) => index === entry.length && term === lastTermOf(entry),
+  );
+  return loss
+    ? { text: `${text}. One way to lose it:`, details: loss.history, run: loss.run }
+    : remark(`${text}.`);
 }

@@ -20,6 +20,7 @@ import {
   logOf,
   nodesWhere,
   startsWith,
+  votersFor,
 } from './logs.js';
 
 /** How many states one search may visit. */
@@ -30,9 +31,14 @@ export interface LostElection {
   readonly term: number;
   /** The log that the leader must have had at its election. */
   readonly candidate: Log;
+  /** The logs at the election, if the later leaders make as many of the table's copies as they can. */
+  readonly before: readonly Log[];
+  /** The logs at the end of the term, and the later terms that lead from there to the table. */
+  readonly after: readonly Log[];
+  readonly later: readonly LeaderTerm[];
 }
 
-export type SearchResult =
+type SearchResult =
   | { readonly possible: true; readonly history: readonly LeaderTerm[] }
   | { readonly possible: false; readonly lostElection: LostElection }
   | { readonly possible: null };
@@ -61,7 +67,7 @@ class HistorySearch {
   readonly #vanished: VanishedEntries;
   readonly #writtenTerms: ReadonlySet<number>;
   readonly #visited = new Set<string>();
-  /** The earliest one: all that happened after it can be explained. */
+  /** The earliest one, so that all that happened after it can be explained, and with the most votes. */
   #lostElection: LostElection | null = null;
 
   constructor(table: readonly Log[], vanished: VanishedEntries) {
@@ -90,7 +96,7 @@ class HistorySearch {
     const shorter = written ? null : this.#undoFrom(logs, term - 1, later);
     if (shorter) return shorter;
     const ways = written
-      ? this.#undoWrites(logs, term, written)
+      ? this.#undoWrites(logs, term, written, later)
       : this.#undoCopies(logs, term, later);
     for (const [before, undone] of ways) {
       const history = this.#undoFrom(before, term - 1, [undone, ...later]);
@@ -99,7 +105,12 @@ class HistorySearch {
     return null;
   }
 
-  *#undoWrites(logs: readonly Log[], term: number, written: Log): Generator<Undone> {
+  *#undoWrites(
+    logs: readonly Log[],
+    term: number,
+    written: Log,
+    later: LeaderTerm[],
+  ): Generator<Undone> {
     const [before, undone] = undoTerm(logs, term, written);
     const candidate = logOf(before, undone.leader);
     if (canWin(before, candidate)) yield [before, undone];
@@ -107,9 +118,14 @@ class HistorySearch {
       // The leader that wrote a vanished entry may itself have needed an earlier one.
       for (const longer of this.#withVanishedEntry(before, term, candidate))
         yield [before.with(undone.leader, longer), undone];
-    } else if (term < (this.#lostElection?.term ?? Number.POSITIVE_INFINITY)) {
-      this.#lostElection = { term, candidate };
-    }
+    } else this.#noteLostElection({ term, candidate, before, after: logs, later });
+  }
+
+  #noteLostElection(lost: LostElection): void {
+    const votes = ({ before, candidate }: LostElection) => votersFor(before, candidate).length;
+    const known = this.#lostElection;
+    if (!known || (known.term - lost.term || votes(lost) - votes(known)) > 0)
+      this.#lostElection = lost;
   }
 
   *#undoCopies(logs: readonly Log[], term: number, later: LeaderTerm[]): Generator<Undone> {

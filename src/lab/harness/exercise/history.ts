@@ -1,6 +1,6 @@
 /** Makes a history easy to follow, and tells it in one line for each term. */
 
-import { assertPresent, joinNames } from '../../../core/base/index.js';
+import { assertPresent } from '../../../core/base/index.js';
 import {
   type LeaderTerm,
   logsAfter,
@@ -11,11 +11,11 @@ import {
 import {
   areSameLogs,
   commonLength,
+  electorsOf,
   type Log,
   logOf,
-  majorityOf,
+  namesText,
   startsWith,
-  votersFor,
 } from './logs.js';
 
 /**
@@ -55,12 +55,6 @@ function earlierCopies(history: readonly PlayedTerm[], at: number, node: number)
   );
 }
 
-/** The other nodes whose votes elect the leader. */
-export function electorsIn({ before, leader }: PlayedTerm): number[] {
-  const others = votersFor(before, logOf(before, leader)).filter((node) => node !== leader);
-  return others.slice(0, majorityOf(before) - 1);
-}
-
 export function entriesText(from: number, to: number): string {
   return from === to ? `entry ${from}` : `entries ${rangeText(from, to)}`;
 }
@@ -85,7 +79,7 @@ export function termLines(
 
 function termText(names: readonly string[], one: PlayedTerm): string {
   const { leader, writes, before, after } = one;
-  const named = (nodes: readonly number[]) => joinNames(nodes.map((node) => names[node] ?? ''));
+  const named = (nodes: readonly number[]) => namesText(names, nodes);
   const { length } = logOf(after, leader);
   const receivers = receiversIn(one);
   const lengths = new Set(receivers.map((node) => logOf(after, node).length).sort((a, b) => b - a));
@@ -96,7 +90,7 @@ function termText(names: readonly string[], one: PlayedTerm): string {
   const overwritten = receivers.filter(
     (node) => !startsWith(logOf(after, node), logOf(before, node)),
   );
-  const voters = [leader, ...electorsIn(one)].sort((a, b) => a - b);
+  const voters = [leader, ...electorsOf(before, leader)].sort((a, b) => a - b);
   const elected = `${names[leader]} is elected by ${named(voters)}`;
   const written = writes > 0 ? `, and writes ${entriesText(length - writes + 1, length)}` : '';
   if (receivers.length === 0) return `${elected}${written}.`;

@@ -2,27 +2,38 @@
 
 import { joinNames } from '../../../core/base/index.js';
 import type { LostElection } from './history-search.js';
+import { logsAfter } from './leader-terms.js';
 import {
   branchesOf,
   commonLength,
   compareLogs,
   type Log,
   type LogTable,
+  lastTermOf,
   logOf,
   majorityOf,
+  namesText,
+  nodesWhere,
   startsWith,
 } from './logs.js';
 
-/** Returns the first rule for logs that the table breaks, or null. The solver relies on these rules. */
-export function brokenLogRule({ names, logs }: LogTable): string | null {
+/**
+ * Returns how the table breaks the rules for logs, on which the solver relies. Each row that breaks one, alone or beside
+ * another row, is named at least once.
+ */
+export function brokenLogRules({ names, logs }: LogTable): string[] {
   const rows = names.map((name, node) => ({ name, log: logOf(logs, node) }));
-  const pairs = rows.flatMap((a, node) => rows.slice(node + 1).map((b) => [a, b] as const));
-  const reasons = [
-    ...rows.map(fallingTerm),
-    ...pairs.map(([a, b]) => brokenLogMatching(a, b)),
-    ...pairs.map(([a, b]) => termBegunTwice(a, b)),
-  ];
-  return reasons.find((reason) => reason !== null) ?? null;
+  const named = new Set(rows.filter(fallingTerm));
+  const reasons = rows.flatMap((row) => fallingTerm(row) ?? []);
+  for (const [a, b] of rows.flatMap((a, node) =>
+    rows.slice(node + 1).map((b) => [a, b] as const),
+  )) {
+    const reason = brokenLogMatching(a, b) ?? termBegunTwice(a, b);
+    if (reason === null || (named.has(a) && named.has(b))) continue;
+    reasons.push(reason);
+    named.add(a).add(b);
+  }
+  return reasons;
 }
 
 interface Row {
@@ -51,43 +62,90 @@ function termBegunTwice(a: Row, b: Row): string | null {
   return `${a.name} has term ${term} at index ${inA}, and ${b.name} has it at index ${inB}. A term has one leader, which only appends, so both logs must match that leader's log up to index ${Math.min(inA, inB)}. But they differ at index ${common + 1}.`;
 }
 
-/** Returns the first election that is lost even if no entry was ever copied, or null. It is the easiest to explain. */
-export function electionLostToConflicts(logs: readonly Log[]): LostElection | null {
+type Election = Pick<LostElection, 'term' | 'candidate'>;
+
+/** Returns why an election is lost even if no entry was ever copied, or null. That is the easiest to explain. */
+export function conflictReason({ names, logs }: LogTable): string | null {
   const elections = logs.flatMap((log) =>
     [...new Set(log)].map((term) => ({ term, candidate: log.slice(0, log.indexOf(term)) })),
   );
   const lost = elections.filter((one) => rivalsIn(logs, one).length >= refusalsToLose(logs));
-  return lost.sort((a, b) => a.term - b.term)[0] ?? null;
+  const [election] = lost.sort((a, b) => a.term - b.term);
+  if (!election) return null;
+  const rivals = rivalsIn(logs, election).map(
+    (rival) =>
+      `${logText(rival)} (now on ${names[logs.findIndex((log) => startsWith(log, rival))]})`,
+  );
+  return (
+    `${campaignText(election)}, but the logs ${joinNames(rivals)} already existed, and are more up to date. ` +
+    `They conflict, so they were on different nodes, and at least ${refusalsToLose(logs)} of the ${logs.length} nodes would have refused their votes.`
+  );
 }
 
-export function lostElectionReason({ names, logs }: LogTable, election: LostElection): string {
-  const { term, candidate } = election;
-  const rivals = rivalsIn(logs, election);
-  const refusals = refusalsToLose(logs);
-  const listed = joinNames(
-    rivals.map(
-      (rival) =>
-        `${logText(rival)} (now on ${names[logs.findIndex((log) => startsWith(log, rival))]})`,
-    ),
+/** Explains an election that is lost because of copies which no later leader can have made. */
+export function copiesReason({ names }: LogTable, election: LostElection): string {
+  const { before, candidate } = election;
+  const refusing = nodesWhere(before, (log) => compareLogs(log, candidate) > 0);
+  const groups = branchesOf(refusing.map((node) => logOf(before, node))).map((branch) => {
+    const nodes = refusing.filter((node) => startsWith(branch, logOf(before, node)));
+    const lengths = nodes.map((node) => logOf(before, node).length);
+    return { nodes, entry: branch.slice(0, Math.min(...lengths)) };
+  });
+  const had = groups.map(({ nodes, entry }) =>
+    nodes.length > 1
+      ? `${namesText(names, nodes)} already had ${entryText(entry)}`
+      : `one node already had ${entryText(entry)} (now on ${namesText(names, nodes)})`,
   );
+  return [
+    `${campaignText(election)}, but ${had.join(', and ')}.`,
+    `So ${refusing.length} of the ${before.length} nodes would have refused their votes.`,
+    ...groups
+      .filter(({ nodes }) => nodes.length > 1)
+      .map((group) => whyNotLater(names, election, group)),
+  ].join(' ');
+}
+
+/** Looks at the first later term that has left no entry, whose leader could be any node. */
+function whyNotLater(
+  names: readonly string[],
+  { term, after, later }: LostElection,
+  { nodes, entry }: { readonly nodes: readonly number[]; readonly entry: Log },
+): string {
+  const start = `${namesText(names, nodes)} cannot have got ${entryText(entry)} later`;
+  const gap = later.findIndex((one, at) => one.term !== term + at + 1);
+  const passed = gap === -1 ? later : later.slice(0, gap);
+  const needing = passed.find(({ leader }) => nodes.includes(leader));
+  if (needing)
+    return `${start}: ${names[needing.leader]} needed it to lead term ${needing.term}, and no leader could copy it before that.`;
+  const logs = logsAfter(after, passed) ?? after;
+  const [best = entry] = logs
+    .filter((log) => startsWith(log, entry))
+    .sort((a, b) => compareLogs(b, a));
+  const refusing = namesText(
+    names,
+    nodesWhere(logs, (log) => compareLogs(log, best) > 0),
+  );
+  const reasons = passed.map(({ term, writes, leader }) =>
+    writes > 0
+      ? `the leader of term ${term} did not have it`
+      : `term ${term} is needed to copy the log of ${names[leader]}`,
+  );
+  const last = `in term ${term + passed.length + 1}, ${refusing} would have refused a candidate that had it`;
+  return `${start}: ${[...reasons, last].join(', and ')}.`;
+}
+
+function campaignText({ term, candidate }: Election): string {
   const own = candidate.length === 0 ? 'an empty log' : `the log ${logText(candidate)}`;
-  const existing =
-    rivals.length === 1
-      ? `the log ${listed} already existed, and is more up to date`
-      : `the logs ${listed} already existed, and are more up to date`;
-  const why =
-    rivals.length >= refusals
-      ? 'They conflict, so they were on different nodes'
-      : 'Later leaders cannot have made all the copies that the table needs, so some were there already';
-  return (
-    `No elected leader could have written entry ${candidate.length + 1} with term ${term}. ` +
-    `It would have campaigned with ${own}, but ${existing}. ` +
-    `${why}, and at least ${refusals} of the ${logs.length} nodes would have refused their votes.`
-  );
+  return `No elected leader could have written ${entryText([...candidate, term])}. It would have campaigned with ${own}`;
+}
+
+/** Names the last entry of a log. */
+export function entryText(log: Log): string {
+  return `entry ${log.length} with term ${lastTermOf(log)}`;
 }
 
 /** The conflicting logs that existed before the election, and were more up to date than the candidate's. */
-function rivalsIn(logs: readonly Log[], { term, candidate }: LostElection): Log[] {
+function rivalsIn(logs: readonly Log[], { term, candidate }: Election): Log[] {
   const earlier = logs.map((log) => log.filter((written) => written < term));
   return branchesOf(earlier).filter((log) => compareLogs(log, candidate) > 0);
 }

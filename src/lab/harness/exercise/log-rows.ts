@@ -6,123 +6,161 @@
 import { badOption } from '../../../core/base/index.js';
 import { type PastedRow, quoted } from './pasted-rows.js';
 
-const titleStart =
-  /^(?:#+ *\p{L}|\/\/|q\d+\W*$|(?:fig(?:ure)?|table|exercise|question|problem|task|example|homework|quiz|exam|week|lab|scenario|case|part|logs)\b)/iu;
-const indexLabel =
-  /^(?:#|i|(?:log ?)?(?:index|indexes|indices|idx|entry|entries)|(?:position|slot|log)s?|.*[/\\] ?index)$/i;
-const nameLabel = /^(?:node|server|replica|peer|name)s?(?: id)?$/i;
-const indexCell = /^(?:index|idx|entry|slot|i|#)? ?(\d+)$/i;
-const raftVariable =
-  /^(?:(?:current ?)?term|(?:commit|next|match) ?index|last ?applied|voted ?for)$/i;
-/** A line with this many words and no log is text, wherever it stands. */
-const sentenceWordsMin = 4;
+type Rows = readonly PastedRow[];
 
-/** @throws {LetoError} LETO_BAD_OPTION */
-export function logRows(pasted: readonly PastedRow[]): readonly PastedRow[] {
-  const transposed = pasted.find(({ text }) =>
-    /^(?:\S+[\s,]+)?(?:\p{L}+\d[\s,]+){2,}\p{L}+\d$/u.test(text.replace(/\bt\d/gi, '')),
-  );
-  if (transposed) throw otherColumnsError(transposed);
-  const start = pasted.findIndex((row) => !isText(row, pasted, 'title'));
-  const end = pasted.findLastIndex((row) => !isText(row, pasted, 'caption'));
-  const rows = start === -1 ? [] : withoutHeader(pasted.slice(start, end + 1));
-  const variable = rows.find(({ name }) => raftVariable.test(name ?? ''));
-  if (variable)
-    throw badOption(
-      `${quoted(variable)} is not a log, and the answers depend only on the logs; delete it`,
-    );
-  const doubtful = [rows[0], rows.at(-1)].find((row) => row && mayBeText(row, rows));
-  if (!doubtful) return rows;
-  throw badOption(
-    `${quoted(doubtful)} may be a title or a node; delete it, or write its log in brackets, as in "${doubtful.name}: [${doubtful.cells.join(' ')}]"`,
-  );
-}
+const titleStart =
+  /^(?:#+ *\p{L}|\/\/|q\d+\W*$|(?:fig(?:ure)?|table|exercise|question|problem|task|example|homework|quiz|exam|week|lab|scenario|case|part|logs|page|slide)\b)|\?$|\d (?:points?|marks?|pts)\b/iu;
+const headerName =
+  /^(?:#|i|(?:log ?)?(?:index|indexes|indices|idx|entry|entries)|(?:position|slot|log)s?|.*[/\\] ?index|(?:node|server|replica|peer|name)s?(?: id)?)$/i;
+const indexCell = /^(?:index|idx|entry|slot|i|#)? ?(\d+)$/i;
+/** Rows that look like the log of one running node, but are not, each with what to do about it. */
+const misleading = [
+  [
+    /^(?:(?:current ?)?term|(?:commit|next|match|log) ?index|index(?!: \[)|committed|last ?applied|voted ?for)(?: *[:=]| +[[\d])/i,
+    'is not a log, and the answers depend only on the logs; delete it',
+  ],
+  [
+    /^(?:(\p{L}+) ?\d+(?: ?[,&/–-] ?| and )\1 ?\d|\p{L}, ?\p{L}\b[^;]*:)/u,
+    'names several nodes; give each its own row',
+  ],
+  [/\d+, ?\d+\] *\[/, 'has several lists; write only the term of each entry'],
+  [
+    /(?:, |<- ?|← ?|\()(?:failed|offline)\b|(?:, |<- ?|← ?)(?:crashed|dead|down)\b/i,
+    'may mark a crash; write (crashed) after the log',
+  ],
+] as const;
+/** The heading of a table that has a column for each node, or one for the current term. */
+const otherColumns =
+  /^(?:\S+[\s,]+)?(?:(?:\p{L}+\d|[A-Za-z])(?:[\s,]+|$)){3,}$|^(?:node|server)[\s,]+(?:current ?)?term\b|^index(?:[\s,]+\p{L}\S*){3}/iu;
+const roleName = /(?:leader|follower|candidate|\bterm \d+)\)?$/i;
+/** A line with this many words and no log is text. */
+const sentenceWordsMin = 4;
 
 export function isNumber(cell: string): boolean {
   return /^\d+$/.test(cell);
 }
 
-/** Whether the row ends with a list in brackets, or with the mark of an empty log. */
-function isMarkedAsLog({ text }: PastedRow): boolean {
-  return /(?:\]|[\s:][-–—∅]|\bempty\)?)$/i.test(text);
+/**
+ * Returns the rows that are logs. With `isUnderlined`, the first row with cells is the header of a Markdown table.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function logRows(pasted: Rows, isUnderlined: boolean): Rows {
+  const heading = pasted.find(
+    ({ text, cells }) => !cells.some(isNumber) && otherColumns.test(text),
+  );
+  if (heading) throw otherColumnsError(heading);
+  // In a grid without names, a blank row is an empty log.
+  const last = pasted.findLast((row) => row.text !== '' && !isText(row, pasted));
+  const hasBlankLogs = last?.style === 'columns' && !last.name;
+  const others = pasted.filter((row) =>
+    row.text || !row.isWholeLine ? !isText(row, pasted) : hasBlankLogs,
+  );
+  const header = headerOf(others, isUnderlined);
+  const rows = others.slice(header ? others.indexOf(header) + 1 : 0);
+  for (const row of rows) {
+    const beside = [-1, 1].flatMap((step) => pasted[pasted.indexOf(row) + step] ?? []);
+    if (!row.text && row.isWholeLine && beside.some((line) => !others.includes(line)))
+      throw badOption('an empty row may be an empty log or not; delete it, or write - in it');
+    const [, advice] = misleading.find(([form]) => form.test(row.text)) ?? [];
+    if (advice) throw badOption(`${quoted(row)} ${advice}`);
+    const isHeaderAgain =
+      row.name === header?.name && row.text === header.text && row.name !== null;
+    if (isHeaderAgain || mayBeText(row, rows, row === others[0]))
+      throw badOption(
+        `${quoted(row)} may be a title or a node; delete it, or write its log in brackets, as in "${row.name}: [${row.cells.join(' ')}]"`,
+      );
+  }
+  return rows;
 }
 
-/** Whether another row has a name of the same pattern, as n1 and n2 have, or a and b. */
-function hasUsualName(row: PastedRow, rows: readonly PastedRow[]): boolean {
+/** Whether the row ends with a list in brackets or the mark of an empty log, or is marked as crashed. */
+function isMarkedAsLog({ text, isCrashed }: PastedRow): boolean {
+  return isCrashed || /(?:\]|[\s:][-–—∅]|\bempty\)?)$/i.test(text);
+}
+
+/** Whether two rows have different names of one pattern, as n1 and n2 have, or a and b. */
+function areAlike(a: PastedRow, b: PastedRow): boolean {
   const patternOf = ({ name }: PastedRow) =>
     name?.replace(/\d+|(?<!\S)\p{L}$/gu, (end) => (isNumber(end) ? '#' : '@'));
-  return row.name !== null && rows.some((one) => one !== row && patternOf(one) === patternOf(row));
+  return a.name !== b.name && patternOf(a) === patternOf(b);
 }
 
-function isText(row: PastedRow, rows: readonly PastedRow[], place: 'title' | 'caption'): boolean {
+function hasNodeName(row: PastedRow, rows: Rows): boolean {
+  const mayBeRole =
+    isNumber(row.cells[0] ?? '') || (row.style === 'columns' && wordCount(row.text) < 3);
+  return rows.some((other) => areAlike(row, other)) || (mayBeRole && roleName.test(row.name ?? ''));
+}
+
+function hasSeveralTerms({ cells }: PastedRow): boolean {
+  return cells.length > 1 && cells.slice(0, 2).every(isNumber);
+}
+
+function wordCount(text: string | null): number {
+  return text?.match(/\p{L}{2,}/gu)?.length ?? 0;
+}
+
+/** Text begins with a word such as "Figure", is a sentence, or has no terms and more words than the names have. */
+function isText(row: PastedRow, rows: Rows): boolean {
   const { text, cells, style, isWholeLine } = row;
-  if (style === 'columns' || isMarkedAsLog(row) || hasUsualName(row, rows)) return false;
-  const hasOnlyTerms = cells.every(isNumber);
-  if (hasOnlyTerms && cells.length > 1) return false;
-  if (titleStart.test(text) || /\?$|\d (?:points?|marks?|pts)\b/.test(text)) return true;
-  if (hasOnlyTerms && cells.length === 1 && style === 'colon') return false;
-  const words = text.match(/\p{L}{2,}/gu)?.length ?? 0;
-  const isHeading = place === 'title' && cells.length === 0 && style === 'spaces' && words > 1;
-  const isLabelWithTerm = /\bterm \d+\)?:? \d+$/i.test(text);
-  return isWholeLine && !isLabelWithTerm && (isHeading || words >= sentenceWordsMin);
+  const logs = rows.filter(hasSeveralTerms);
+  if (isMarkedAsLog(row) || (logs.includes(row) && !/\p{L}[.?]$/u.test(text))) return false;
+  if (titleStart.test(text)) return !logs.some((log) => areAlike(row, log));
+  const isRow =
+    style === 'columns' ? cells.length > 0 : style === 'colon' && isNumber(cells.join(' '));
+  if (isRow || hasNodeName(row, rows) || !isWholeLine) return false;
+  const hasShortNames = logs.every((log) => wordCount(log.name) < 2 || hasNodeName(log, rows));
+  return wordCount(text) >= (cells.length === 0 && hasShortNames ? 2 : sentenceWordsMin);
 }
 
-/** Whether a row has so little of a log, and so little in common with the others, that it may be a title. */
-function mayBeText(row: PastedRow, rows: readonly PastedRow[]): boolean {
+/** Whether a row is written unlike most others, or has an odd name and too few terms to be surely a log. */
+function mayBeText(row: PastedRow, rows: Rows, isFirst: boolean): boolean {
   const { name, cells, style, isWholeLine } = row;
-  if (name === null || !isWholeLine || style === 'columns') return false;
-  if (isMarkedAsLog(row) || hasUsualName(row, rows)) return false;
-  if (cells.length === 0) return true;
+  if (!name || !isWholeLine || isMarkedAsLog(row) || hasNodeName(row, rows)) return false;
   const others = rows.filter((other) => other !== row);
-  const areAlike = others.every(
-    (one) => one.style !== style || !one.name || hasUsualName(one, others),
+  const most = (test: (other: PastedRow) => boolean) =>
+    2 * others.filter(test).length > others.length;
+  if (most((other) => other.style !== style || !other.name))
+    return style !== 'colon' || cells.length < 2;
+  const mayBeTotal = style === 'columns' && (row === rows.at(-1) || cells.length === 1);
+  if (cells.length > (style === 'spaces' ? 1 : 0) && !mayBeTotal) return false;
+  const isAtEdge = isFirst || (row === rows.at(-1) && style !== 'columns');
+  const isOdd = most(
+    (other) => hasNodeName(other, others) || (name.includes(' ') && !other.name?.includes(' ')),
   );
-  return style === 'spaces' && cells.length === 1 && others.length > 0 && areAlike;
+  return isOdd || (cells.length === 0 && isAtEdge);
 }
 
-function withoutHeader(rows: readonly PastedRow[]): readonly PastedRow[] {
-  const [first, ...others] = rows;
-  if (!first || isMarkedAsLog(first) || hasUsualName(first, rows)) return rows;
-  const { name, cells, style } = first;
-  if (
-    style === 'columns' &&
-    cells.some((cell) => cell !== '') &&
-    !cells.some((cell) => indexCell.test(cell))
-  ) {
-    // The logs may share one column, with a heading such as "Log".
-    if (/\|\s*[^|\s][^|]*\|\s*[^|\s][^|]*\|\s*[^|\s]|\t.*\t/.test(`|${first.text}`))
-      throw otherColumnsError(first);
-    return others;
-  }
+/** The header can only be the first row with cells. Whatever stands above it is a title. */
+function headerOf(rows: Rows, isUnderlined: boolean): PastedRow | undefined {
+  const isLog = (row: PastedRow) => isMarkedAsLog(row) || hasNodeName(row, rows);
+  const [first, ...below] = rows.slice(rows.findIndex((row) => row.cells[0] || isLog(row)));
+  if (!first?.cells[0] || isLog(first)) return undefined;
+  const isGrid = first.style === 'columns';
+  if (!isGrid || /\d/.test(first.cells.join('')))
+    return isHeaderOfIndexes(first, below, isUnderlined && isGrid) ? first : undefined;
+  // The logs may share one column with a heading such as "Log", or have that heading above their indexes.
+  if (first.cells.length > 1) throw otherColumnsError(first);
+  return (!below[0]?.name && headerOf(below, false)) || first;
+}
+
+function isHeaderOfIndexes(row: PastedRow, below: Rows, isUnderlined: boolean): boolean {
+  const { name, cells, isWholeLine } = row;
   const indexes = cells.map((cell) => Number(indexCell.exec(cell)?.[1]));
   const [start = 1] = indexes;
-  if (!indexes.every((index, at) => index === start + at) || !isHeader(first, others)) return rows;
-  if (start !== 1) {
-    const advice =
-      start === 0
-        ? 'count from 1'
-        : 'add the earlier entries, or delete the header to count these from 1';
+  if (indexes.some((index, at) => index !== start + at)) return false;
+  const spansAll = isWholeLine && below.every((other) => other.cells.length <= cells.length);
+  const isAboveNames = !name && spansAll && below.length > 0 && below.every((other) => other.name);
+  if (isUnderlined || isAboveNames || (isWholeLine ? headerName : /index/i).test(name ?? '')) {
+    if (start === 1) return true;
+    const advice = start === 0 ? 'count from 1' : 'add the earlier entries, or delete the header';
     throw badOption(`the header begins at index ${start}, but a log begins at index 1; ${advice}`);
   }
-  // Below a heading such as "node", a number is a name.
-  if (!nameLabel.test(name ?? '') || others.some((row) => row.name !== null)) return others;
-  return others.map((row) => ({ ...row, name: row.cells[0] ?? null, cells: row.cells.slice(1) }));
-}
-
-/** Whether a first row of consecutive numbers is the header. */
-function isHeader(first: PastedRow, others: readonly PastedRow[]): boolean {
-  const { name, cells, isWholeLine, isUnderlined } = first;
-  if (/leader/i.test(name ?? '')) return false;
-  if (!isWholeLine) return /index/i.test(name ?? '');
-  if (isUnderlined || indexLabel.test(name ?? '') || nameLabel.test(name ?? '')) return true;
-  const isLongest = others.every((other) => other.cells.length <= cells.length);
-  if (name === null && isLongest && others.every((other) => other.name !== null)) return true;
-  const namesAgree = others.every((other) => other.name === null || hasUsualName(other, others));
-  // Fewer than three other rows would not be a table.
-  if (cells[0] !== '1' || cells.length < 2 || !isLongest || !namesAgree || others.length < 3)
-    return false;
+  // With fewer than three other rows, this one is needed for a cluster.
+  const isOdd =
+    row.style === 'columns' || below.every((one) => !one.name || hasNodeName(one, below));
+  if (start !== 1 || cells.length < 2 || !spansAll || !isOdd || below.length < 3) return false;
   throw badOption(
-    `${quoted(first)} may be a header of indexes or a log; begin a header with "index:", or write a log in brackets`,
+    `${quoted(row)} may be a header of indexes or a log; begin a header with "index:", or write a log in brackets`,
   );
 }
 

@@ -1,5 +1,7 @@
 /** A table of logs, as homework and exams on Raft show it, and the comparisons of logs that Raft makes. */
 
+import { joinNames } from '../../../core/base/index.js';
+
 /** The terms of a node's entries. The entry at index i is at position i - 1. */
 export type Log = readonly number[];
 
@@ -7,7 +9,12 @@ export interface LogTable {
   readonly names: readonly string[];
   /** One log for each name. Elsewhere in this folder, a node is its position in this list. */
   readonly logs: readonly Log[];
+  /** The nodes that miss the next election. They may come back after it. */
+  readonly crashed: readonly number[];
 }
+
+/** Fewer logs are taken for a part of a cluster, and are only checked against the rules for logs. */
+export const clusterNodesMin = 3;
 
 export function lastTermOf(log: Log): number {
   return log.at(-1) ?? 0;
@@ -40,6 +47,10 @@ export function logOf(logs: readonly Log[], node: number): Log {
   return logs[node] ?? [];
 }
 
+export function namesText(names: readonly string[], nodes: readonly number[]): string {
+  return joinNames(nodes.map((node) => names[node] ?? ''));
+}
+
 export function nodesWhere(logs: readonly Log[], isWanted: (log: Log) => boolean): number[] {
   return [...logs.keys()].filter((node) => isWanted(logOf(logs, node)));
 }
@@ -51,6 +62,12 @@ export function majorityOf(logs: readonly Log[]): number {
 /** The nodes that would vote for a candidate with the log `candidate`, in a term that is new to all of them. */
 export function votersFor(logs: readonly Log[], candidate: Log): number[] {
   return nodesWhere(logs, (log) => compareLogs(log, candidate) <= 0);
+}
+
+/** The other nodes whose votes elect a node that can win. */
+export function electorsOf(logs: readonly Log[], leader: number): number[] {
+  const others = votersFor(logs, logOf(logs, leader)).filter((node) => node !== leader);
+  return others.slice(0, majorityOf(logs) - 1);
 }
 
 export function canWin(logs: readonly Log[], candidate: Log): boolean {

@@ -2,11 +2,11 @@
 
 import { badOption, shortened } from '../../../core/base/index.js';
 import { isNumber, logRows } from './log-rows.js';
-import { type Log, type LogTable, logOf } from './logs.js';
+import { clusterNodesMin, type Log, type LogTable, logOf } from './logs.js';
+import { pastedLines, underline } from './pasted-lines.js';
 import { type PastedRow, pastedRows, quoted } from './pasted-rows.js';
 
 export const tableLimits = {
-  nodesMin: 3,
   nodesMax: 7,
   entriesMax: 20,
   termMax: 99,
@@ -21,35 +21,50 @@ export const exampleTable = 'n1: 1 1 2; n2: 1 1; n3: 1 3';
 const emptyLogAdvice = 'write - for an empty log';
 const validName = /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _.,'()-]*$/u;
 
+type LogRow = Pick<PastedRow, 'text' | 'name' | 'cells' | 'isCrashed'>;
+
+export interface ReadTable extends LogTable {
+  /** The titles, headers, captions and remarks, in their order. */
+  readonly ignored: readonly string[];
+}
+
 /** @throws {LetoError} LETO_BAD_OPTION */
-export function readTable(text: string): LogTable {
-  const { nodesMin, nodesMax, textLengthMax, pastedRowsMax } = tableLimits;
-  if (text.length > textLengthMax)
+export function readTable(typed: string): ReadTable {
+  const { textLengthMax, pastedRowsMax } = tableLimits;
+  if (typed.length > textLengthMax)
     throw badOption(`the text has more than ${textLengthMax} characters; give only the table`);
-  const pasted = pastedRows(text);
+  const text = typed.replace(/\r\n?/g, '\n').replace(/[│┃║]/g, '|');
+  const pasted = withLastRow(pastedRows(pastedLines(text)), text);
   if (pasted.length > pastedRowsMax)
-    throw badOption(
-      `the text has ${pasted.length} rows; give only a table of ${nodesMin} to ${nodesMax} nodes`,
-    );
-  const rows = logRows(withNumbersInNames(withLastRow(pasted, text)));
+    throw badOption(`the text has ${pasted.length} rows; give only the table`);
+  const rows = logRows(pasted, underline.test(text));
   checkSeparators(rows);
+  const ignored = pasted.flatMap((row) => (rows.includes(row) ? row.remark : row.text) || []);
+  return { ...tableOf(rows), ignored: ignored.map((one) => one.trim().replace(/\s+/g, ' ')) };
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION */
+export function tableOf(rows: readonly LogRow[]): LogTable {
   const logs = rows.map(termsOf);
-  if (rows.length < nodesMin || rows.length > nodesMax) {
-    const advice = `give each node a row, as in "${exampleTable}", and ${emptyLogAdvice}`;
+  if (rows.length === 0 || rows.length > tableLimits.nodesMax)
     throw badOption(
-      `a table has ${nodesMin} to ${nodesMax} nodes, but this one has ${rows.length}${rows.length < nodesMin ? `; ${advice}` : ''}`,
+      `a table has 1 to ${tableLimits.nodesMax} logs, but this one has ${rows.length}; give each node one row, as in "${exampleTable}"`,
     );
-  }
-  return { names: namesOf(rows), logs };
+  return {
+    names: namesOf(rows),
+    logs,
+    crashed: rows.flatMap(({ isCrashed }, node) => (isCrashed ? node : [])),
+  };
 }
 
 /** Returns the table as it can be typed, with the columns aligned. */
-export function tableText({ names, logs }: LogTable): string {
+export function tableText({ names, logs, crashed }: LogTable): string {
   const nameWidth = Math.max(...names.map(({ length }) => length)) + 1;
   const termWidth = Math.max(...logs.flat().map((term) => `${term}`.length));
   const row = (name: string, node: number) => {
     const terms = logOf(logs, node).map((term) => `${term}`.padStart(termWidth));
-    return `${`${name}:`.padEnd(nameWidth)} ${terms.join(' ') || '-'}`;
+    const mark = crashed.includes(node) ? ' (crashed)' : '';
+    return `${`${name}:`.padEnd(nameWidth)} ${terms.join(' ') || '-'}${mark}`;
   };
   return names.map(row).join('\n');
 }
@@ -58,7 +73,7 @@ export function tableText({ names, logs }: LogTable): string {
 function withLastRow(rows: readonly PastedRow[], text: string): readonly PastedRow[] {
   const last = rows.at(-1);
   if (!last || last.name !== null || last.isWholeLine || !/;\s*$/.test(text)) return rows;
-  if (rows.length < tableLimits.nodesMin) return [...rows, { ...last, text: '', cells: [] }];
+  if (rows.length < clusterNodesMin) return pastedRows(pastedLines(`${text.trimEnd()} -`));
   throw badOption(`the last semicolon may or may not begin a row; delete it, or ${emptyLogAdvice}`);
 }
 
@@ -69,38 +84,22 @@ function checkSeparators(rows: readonly PastedRow[]): void {
       `the row ${quoted(unnamed[0])} has no name, but others have one; name all rows or none, and keep each log on the line of its name`,
     );
   }
-  const split = unnamed.find(({ isWholeLine }) => !isWholeLine);
-  if (split && unnamed.some(({ line }) => line !== split.line))
+  if (new Set(unnamed.map(({ isWholeLine }) => isWholeLine)).size > 1)
     throw badOption(
       'semicolons and lines both separate rows; put spaces between the terms of one log',
     );
 }
 
-/** In `Server 1 1 1 2`, the first number is a part of the name. That shows only in the other rows. */
-function withNumbersInNames(rows: readonly PastedRow[]): readonly PastedRow[] {
-  return rows.map((row) => {
-    const { name, style, cells } = row;
-    const alike = rows.filter((other) => other.name === name);
-    const first = Number(alike[0]?.cells[0]);
-    const counts =
-      alike.length > 1 &&
-      first <= 1 &&
-      alike.every((other, at) => other.cells[0] === `${first + at}`);
-    const isLikeOthers = rows.some((other) => other.name?.match(/^(.*) \d+$/)?.[1] === name);
-    if (name === null || style !== 'spaces' || !cells[0] || !(counts || isLikeOthers)) return row;
-    return { ...row, name: `${name} ${cells[0]}`, cells: cells.slice(1) };
-  });
-}
-
-function termsOf(row: PastedRow): Log {
+function termsOf(row: LogRow): Log {
   const { entriesMax, termMax } = tableLimits;
   const refuse = (problem: string) => badOption(`in the row ${quoted(row)}, ${problem}`);
+  const text = row.cells.find((cell) => cell !== '' && !isNumber(cell));
+  if (text)
+    throw refuse(
+      `${quoted({ text })} is not a term; give each node a line with only its name and its terms, and delete any other text`,
+    );
   const terms = row.cells.map((cell, at) => {
     if (cell === '') throw refuse(`index ${at + 1} is blank, but a log has no holes; fill it in`);
-    if (!isNumber(cell))
-      throw refuse(
-        `${quoted({ text: cell })} is not a term; write one whole number for each entry, and nothing else`,
-      );
     const term = Number(cell);
     if (term === 0)
       throw refuse('a term is 0, but terms begin at 1; leave out a placeholder, or count from 1');
@@ -114,7 +113,7 @@ function termsOf(row: PastedRow): Log {
   throw refuse(`there are ${terms.length} entries, and the limit is ${entriesMax}; leave some out`);
 }
 
-function namesOf(rows: readonly PastedRow[]): string[] {
+function namesOf(rows: readonly LogRow[]): string[] {
   const { nameLengthMax } = tableLimits;
   const names = rows.map((row, at) => {
     const alike = rows.filter(({ name }) => name === row.name);

@@ -6,9 +6,8 @@ import type { StepRecord } from '../judge/harm.js';
 import { JudgedRun } from '../judge/judged-run.js';
 import { PaperRaft } from '../paper/paper-raft.js';
 import { nodesOfClass } from '../paper/plumbing.js';
-import { electorsIn } from './history.js';
 import { type PlayedTerm, receiversIn } from './leader-terms.js';
-import { commonLength, type Log, type LogTable, logOf } from './logs.js';
+import { commonLength, electorsOf, type Log, type LogTable, logOf } from './logs.js';
 
 export interface TableRun {
   /** What the nodes have on their disks when they start. */
@@ -39,17 +38,26 @@ function diskWith(terms: Log, currentTerm: number): LabDisk {
   return { currentTerm, votedFor: null, log };
 }
 
-/** The candidate asks all others. Those that refuse are asked first, while the outcome is still open. */
+/** Every node that is marked as crashed is killed first. */
+export function crashSteps({ names, crashed }: LogTable): LabStep[] {
+  return crashed.map((node) => ({ type: 'kill', node: names[node] ?? '' }));
+}
+
+/** The candidate asks all running nodes. Those that refuse are asked first, while the outcome is still open. */
 export function electionRun(
   start: TableRun['start'],
   candidate: string,
   voters: readonly string[],
 ): TableRun {
-  const asked = [...start.names.filter((name) => !voters.includes(name)), ...voters];
+  const running = start.names.filter((_, node) => !start.crashed.includes(node));
+  const asked = [...running.filter((name) => !voters.includes(name)), ...voters];
   const requests = asked
     .filter((name) => name !== candidate)
     .map((name) => delivery(candidate, name, 'RequestVote'));
-  return { start, steps: [{ type: 'timeout', node: candidate }, ...requests] };
+  return {
+    start,
+    steps: [...crashSteps(start), { type: 'timeout', node: candidate }, ...requests],
+  };
 }
 
 /** Each leader but the last crashes at the end of its term, because a leader does not campaign. */
@@ -61,7 +69,7 @@ export function runOfTerms(start: TableRun['start'], terms: readonly PlayedTerm[
     // A node that has missed terms times out once for each.
     const length = one.term - (currentTerms[one.leader] ?? 0);
     const timeouts = Array.from({ length }, () => ({ type: 'timeout', node }) as const);
-    for (const told of [one.leader, ...electorsIn(one), ...receiversIn(one)])
+    for (const told of [one.leader, ...electorsOf(one.before, one.leader), ...receiversIn(one)])
       currentTerms[told] = one.term;
     const crash = at < terms.length - 1 ? [{ type: 'restart', node } as const] : [];
     return [...timeouts, ...stepsOfTerm(names, one), ...crash];
@@ -73,7 +81,9 @@ function stepsOfTerm(names: readonly string[], one: PlayedTerm): LabStep[] {
   const { term, writes, before, after } = one;
   const leader = names[one.leader] ?? '';
   const elected = logOf(before, one.leader);
-  const votes = electorsIn(one).map((node) => delivery(leader, names[node] ?? '', 'RequestVote'));
+  const votes = electorsOf(before, one.leader).map((node) =>
+    delivery(leader, names[node] ?? '', 'RequestVote'),
+  );
   const write = { type: 'set', node: leader, key: 'x', value: `${term}`, count: writes } as const;
   const copies = receiversIn(one).flatMap((node) => {
     const append = delivery(leader, names[node] ?? '', 'AppendEntries');

@@ -35,11 +35,8 @@ export interface LabPictureProps {
   readonly onIntent?: ((intent: Intent) => void) | undefined;
   /** The banner that says whether a guarantee was broken, shown above the drawing of the nodes. */
   readonly verdict?: ReactNode;
-  /**
-   * For a table of logs, in which only the terms of the entries matter: `terms` leaves out commands and keys, and `logs`
-   * the nodes too. Both show the logs whole, however long they are.
-   */
-  readonly shows?: 'terms' | 'logs' | undefined;
+  /** For a table of logs: leaves out commands and keys, and shows the logs whole, however long they are. */
+  readonly shows?: 'terms' | undefined;
   /** Extra content to show below the table of the nodes' logs. */
   readonly children?: ReactNode;
 }
@@ -79,7 +76,6 @@ export function LabPicture(props: LabPictureProps): ReactNode {
 }
 
 function layersOf(view: ClusterView, shows: LabPictureProps['shows']) {
-  if (shows === 'logs') return { subject: 'logs', layers: [], hidesCommitment: true } as const;
   const { subject, layers } = dashboardLayers(view, !shows);
   const hidden = shows ? ['commands', 'client'] : [];
   return { subject, layers: layers.filter((layer) => !hidden.includes(layer)) };

@@ -29,6 +29,9 @@ export function usePlayhead(last: number, start: Pick<Playhead, 'at' | 'isPlayin
     const to = new Map([
       ['ArrowLeft', at - 1],
       ['ArrowRight', at + 1],
+      // A presentation remote sends these two.
+      ['PageUp', at - 1],
+      ['PageDown', at + 1],
       ['Home', 0],
       ['End', last],
     ]).get(key);

@@ -11,4 +11,7 @@ export { Problem } from './panels/problem.js';
 export { ThemeButton, useIsProjected } from './panels/theme-button.js';
 export { blankState, type ShownCluster } from './sources/shown-cluster.js';
 export { unpackedText } from './sources/unpacked-text.js';
+export { LogCell } from './stage/log-cell.js';
 export { useSize } from './use-size.js';
+export { TermColours } from './use-term-colour.js';
+export { variables } from './variables.js';

@@ -2,13 +2,12 @@
 
 import type { ReactNode } from 'react';
 import { scrolledByKeys } from '../../../../screens/web/page/index.js';
-import { type Answer, type Claim, tableAssumptions } from '../../../harness/index.js';
+import { type Answer, type Claim, tableAssumptions } from '../../../harness/exercise/index.js';
 
 interface AnswerListProps {
   readonly answers: readonly Answer[];
-  /** The questions whose answers are shown. */
-  readonly shown: readonly string[];
-  readonly onShown: (questions: readonly string[]) => void;
+  readonly shown: readonly Answer['topic'][];
+  readonly onShown: (topics: readonly Answer['topic'][]) => void;
   readonly onPlay: (claim: Claim) => void;
 }
 
@@ -19,10 +18,10 @@ function scrollToAnswer(verdict: HTMLElement | null): void {
 export function AnswerList({ answers, shown, onShown, onPlay }: AnswerListProps): ReactNode {
   return (
     <section className="answers" aria-label="Questions" {...scrolledByKeys}>
-      {answers.map(({ question, verdict, claims }) => {
-        const isShown = shown.includes(question);
+      {answers.map(({ topic, question, verdict, claims }) => {
+        const isShown = shown.includes(topic);
         const toggle = () =>
-          onShown(isShown ? shown.filter((one) => one !== question) : [...shown, question]);
+          onShown(isShown ? shown.filter((one) => one !== topic) : [...shown, topic]);
         return (
           <article key={question} className="lab-card" aria-label={question}>
             <header>

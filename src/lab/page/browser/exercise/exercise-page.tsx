@@ -1,29 +1,46 @@
 /** The page for a table of logs. It shows the table and its questions, or one of the runs that the answers offer. */
 
 import { type ReactNode, useMemo, useState } from 'react';
-import { CopyLink, Problem, ThemeButton } from '../../../../screens/web/page/index.js';
-import { answersOf, type Claim, type LogTable, solveTable } from '../../../harness/index.js';
+import { distinctTermColours } from '../../../../screens/picture/index.js';
+import { CopyLink, Problem, TermColours, ThemeButton } from '../../../../screens/web/page/index.js';
+import {
+  type Answer,
+  answersOf,
+  type Claim,
+  type LogTable,
+  type ReadTable,
+  solveTable,
+} from '../../../harness/exercise/index.js';
 import { toTableLink } from '../../table-link.js';
 import { AnswerList } from './answer-list.js';
 import { HandView, RunView } from './run-views.js';
 import { TableCard } from './table-card.js';
 import { type TableState, useTable } from './use-table.js';
 
-export function ExercisePage({ firstTable }: { readonly firstTable: LogTable }): ReactNode {
+export function ExercisePage({ firstTable }: { readonly firstTable: ReadTable }): ReactNode {
   const [problem, setProblem] = useState<string | null>(null);
   const state = useTable(firstTable, setProblem);
+  const colours = useMemo(() => coloursOf(state.table), [state.table]);
   return (
-    <>
+    <TermColours value={colours}>
       {problem && <Problem text={problem} onClose={() => setProblem(null)} />}
       <Exercise {...state} onProblem={setProblem} />
-    </>
+    </TermColours>
   );
+}
+
+/** The runs go on for a few terms after the table's last. */
+const laterTerms = [1, 2, 3, 4];
+
+function coloursOf({ logs }: LogTable) {
+  const terms = [...new Set(logs.flat())].sort((a, b) => a - b);
+  return distinctTermColours([...terms, ...laterTerms.map((later) => (terms.at(-1) ?? 0) + later)]);
 }
 
 /** What the reader has asked for. It is about the table with this link, so another table hides all answers again. */
 interface Asked {
   readonly link: string;
-  readonly questions: readonly string[];
+  readonly questions: readonly Answer['topic'][];
   readonly run: Claim | 'by hand' | null;
 }
 
@@ -61,7 +78,12 @@ function Exercise(props: TableState & { readonly onProblem: (text: string) => vo
       {run !== 'by hand' && run?.run && <RunView claim={run} run={run.run} />}
       {!run && (
         <>
-          <TableCard {...props} start={solution.start} onGoOn={() => show('by hand')} />
+          <TableCard
+            {...props}
+            solution={solution}
+            shown={questions}
+            onGoOn={() => show('by hand')}
+          />
           <AnswerList
             answers={answers}
             shown={questions}

@@ -4,12 +4,15 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { joinNames } from '../../../../core/base/index.js';
 import {
   type Claim,
+  crashSteps,
+  playTableRun,
+  type TableRun,
+} from '../../../harness/exercise/index.js';
+import {
   type EntriesText,
   type LabStep,
-  playTableRun,
   type StepRecord,
   stepSentences,
-  type TableRun,
 } from '../../../harness/index.js';
 import { LabPicture } from '../lab-picture.js';
 import { PlayByHand } from '../play-by-hand.js';
@@ -50,7 +53,7 @@ export function HandView(props: {
   onProblem: (text: string) => void;
 }): ReactNode {
   const { start, onProblem } = props;
-  const [steps, onSteps] = useState<readonly LabStep[]>([]);
+  const [steps, onSteps] = useState<readonly LabStep[]>(() => crashSteps(start));
   const records = useMemo(() => playTableRun({ start, steps }), [start, steps]);
   const sentences = useMemo(() => sentencesOf(start, records), [start, records]);
   return (

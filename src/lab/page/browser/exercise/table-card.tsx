@@ -1,24 +1,37 @@
-/** The table of logs, drawn as in every other picture, with its editor. */
+/** The table of logs, with its editor. */
 
-import { type ReactNode, useMemo, useState } from 'react';
-import { playTableRun, readTable, type TableRun, tableText } from '../../../harness/index.js';
-import { LabPicture } from '../lab-picture.js';
+import { type ReactNode, useState } from 'react';
+import {
+  type Answer,
+  ignoredText,
+  readTable,
+  type TableSolution,
+  tableText,
+} from '../../../harness/exercise/index.js';
 import { paperTables } from './paper-tables.js';
+import { TableFigure } from './table-figure.js';
 import type { TableState } from './use-table.js';
 
 interface TableCardProps extends TableState {
-  readonly start: TableRun['start'];
+  readonly solution: TableSolution;
+  /** The answers to mark in the table. */
+  readonly shown: readonly Answer['topic'][];
   readonly onGoOn: () => void;
 }
 
 export function TableCard(props: TableCardProps): ReactNode {
-  const { table, start, text, mistake, edit, choose, onGoOn } = props;
+  const { table, solution, shown, text, mistake, edit, choose, onGoOn } = props;
   const [isEditing, setEditing] = useState(false);
-  const records = useMemo(() => playTableRun({ start, steps: [] }), [start]);
-  const shown = tableText(table);
+  const onCrash = (node: number) => {
+    const crashed = [...table.names.keys()].filter(
+      (at) => table.crashed.includes(at) !== (at === node),
+    );
+    choose({ ...table, crashed, ignored: [] });
+  };
   return (
     <section className="table-card" aria-label="The table" data-stale={mistake !== null}>
-      <LabPicture key={shown} records={records} at={0} shows="logs" />
+      <TableFigure {...{ solution, shown, onCrash }} />
+      {table.ignored.length > 0 && <p className="ignored">{ignoredText(table.ignored)}</p>}
       {isEditing && (
         <div className="editor">
           <textarea
@@ -48,7 +61,7 @@ export function TableCard(props: TableCardProps): ReactNode {
           <button
             key={name}
             type="button"
-            aria-pressed={tableText(readTable(figure)) === shown}
+            aria-pressed={tableText(readTable(figure)) === tableText(table)}
             onClick={() => choose(readTable(figure))}
           >
             {name}
@@ -56,6 +69,7 @@ export function TableCard(props: TableCardProps): ReactNode {
         ))}
         <button
           type="button"
+          hidden={!solution.candidates}
           className="go-on"
           title="Start a cluster with these logs, and control it yourself"
           onClick={onGoOn}

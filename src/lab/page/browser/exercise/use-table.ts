@@ -2,31 +2,32 @@
 
 import { useEffect, useState } from 'react';
 import { LetoError, thrownMessage } from '../../../../core/base/index.js';
-import { type LogTable, readTable, tableText } from '../../../harness/index.js';
+import { type ReadTable, readTable, tableText } from '../../../harness/exercise/index.js';
 import { fromTableLink, toTableLink } from '../../table-link.js';
 
 interface Edited {
   readonly text: string;
-  readonly table: LogTable;
+  readonly table: ReadTable;
   /** Why the text is not a table. `table` is then the last one that could be read. */
   readonly mistake: string | null;
 }
 
 export interface TableState extends Edited {
   readonly edit: (text: string) => void;
-  readonly choose: (table: LogTable) => void;
+  readonly choose: (table: ReadTable) => void;
 }
 
-function chosen(table: LogTable): Edited {
+function chosen(table: ReadTable): Edited {
   return { text: tableText(table), table, mistake: null };
 }
 
-export function useTable(first: LogTable, onProblem: (text: string | null) => void): TableState {
+export function useTable(first: ReadTable, onProblem: (text: string | null) => void): TableState {
   const [edited, setEdited] = useState(() => chosen(first));
   useEffect(() => {
     const follow = () => {
       try {
-        setEdited(chosen(fromTableLink(location.hash) ?? first));
+        const linked = fromTableLink(location.hash);
+        setEdited(chosen(linked ? { ...linked, ignored: [] } : first));
         onProblem(null);
       } catch (error) {
         onProblem(`This link does not work: ${thrownMessage(error)}.`);

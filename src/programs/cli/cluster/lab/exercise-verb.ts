@@ -3,7 +3,7 @@
 import { existsSync, fstatSync } from 'node:fs';
 import type { Command } from 'commander';
 import { badOption } from '../../../../core/base/index.js';
-import type { Answer, LogTable, TableSolution } from '../../../../lab/harness/index.js';
+import type { Answer, ReadTable, TableSolution } from '../../../../lab/harness/exercise/index.js';
 import {
   type FileKind,
   readTextFile,
@@ -36,7 +36,7 @@ export function defineExercise(verb: Command): void {
       const wantsPage = open || out !== undefined || verb.getOptionValueSource('port') === 'cli';
       const text = await textOf(words, wantsPage);
       // Loaded on demand: most subcommands need neither the lab nor the web UI.
-      const { exampleTable, readTable } = await import('../../../../lab/harness/index.js');
+      const { exampleTable, readTable } = await import('../../../../lab/harness/exercise/index.js');
       const table = words.length === 0 && text.trim() === '' ? null : readTable(text);
       const options = globalOptionsOf(verb);
       if (!wantsPage) {
@@ -82,16 +82,20 @@ async function standardInput(): Promise<string> {
   return textOfFile(Buffer.concat(chunks), 'on standard input', tableFile);
 }
 
-async function printAnswers(table: LogTable, isJson: boolean): Promise<void> {
-  const { answersOf, solveTable, tableAssumptions, tableText } = await import(
-    '../../../../lab/harness/index.js'
+async function printAnswers(table: ReadTable, isJson: boolean): Promise<void> {
+  const { answersOf, ignoredText, solveTable, tableAssumptions, tableText } = await import(
+    '../../../../lab/harness/exercise/index.js'
   );
   const solution = solveTable(table);
-  if (isJson) return printJson({ ...jsonOf(solution), assumptions: tableAssumptions });
+  const { ignored } = table;
+  if (isJson) return printJson({ ...jsonOf(solution), ignored, assumptions: tableAssumptions });
+  const notes = [...(ignored.length > 0 ? [ignoredText(ignored)] : []), tableAssumptions];
   print(
-    [tableText(table), fitted(tableAssumptions, ''), ...answersOf(solution).map(answerText)].join(
-      '\n\n',
-    ),
+    [
+      tableText(table),
+      ...notes.map((note) => fitted(note, '')),
+      ...answersOf(solution).map(answerText),
+    ].join('\n\n'),
   );
 }
 
@@ -109,15 +113,18 @@ function fitted(text: string, indent: string): string {
   return isTTY && columns > 0 ? wrapIndented(text, indent, columns).join('\n') : indent + text;
 }
 
-function jsonOf({ possible, reason, history, start, candidates, safety }: TableSolution) {
+function jsonOf({ possible, reasons, history, start, candidates, safety }: TableSolution) {
+  const { names, logs, crashed } = start;
   return {
     possible,
-    canWin: candidates.filter(({ run }) => run).map(({ name }) => name),
+    canWin: (candidates ?? []).filter(({ run }) => run).map(({ name }) => name),
     safeThrough: safety?.safe.length ?? 0,
-    table: start.names.map((name, node) => ({ name, log: start.logs[node] })),
-    reason,
+    committableThrough: safety?.committableThrough ?? logs.map(() => 0),
+    table: names.map((name, node) => ({ name, log: logs[node] })),
+    crashed: crashed.map((node) => names[node]),
+    reason: reasons.join(' ') || null,
     history,
-    candidates: candidates.map(({ run, ...candidate }) => candidate),
+    candidates: (candidates ?? []).map(({ run, ...candidate }) => candidate),
     losses: (safety?.losses ?? []).map(({ run, ...loss }) => loss),
   };
 }

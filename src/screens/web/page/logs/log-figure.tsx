@@ -48,7 +48,7 @@ export function LogFigure(props: LogFigureProps): ReactNode {
   const layout =
     props.logColumns === undefined
       ? logLayout(shown, slide, size, scroll.focus, props.font)
-      : wholeLogsLayout(shown, slide, size, props.logColumns);
+      : wholeLogsLayout(shown, size, props.logColumns);
   const { grid, kind, em, nameWidth, columnWidth, rowHeight, slots } = layout;
   useEffect(() => scroll.shown(grid));
   useEntryCommands(cluster, props.isOutdated ? null : grid);

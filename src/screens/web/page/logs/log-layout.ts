@@ -42,8 +42,9 @@ const projectedEms = { command: 0.87, column: 3 } as const;
 const wholeEms = {
   padding: 1.1,
   cellMax: 2.6,
-  plain: { outside: 1.8, slotsMin: 4, pixelsMax: 44 },
-  withKey: { outside: 3.8, slotsMin: 11, pixelsMax: 28 },
+  outside: 3.8,
+  slotsMin: 11,
+  pixelsMax: 28,
 } as const;
 /** The width of the logs beside the stage of a lesson, which have few columns, and the height of their rows. */
 const lessonEms = {
@@ -111,13 +112,12 @@ export function logLayout(
 /** Lays out logs whose cells hold only a term, in the largest font in which `columns` entries fit. */
 export function wholeLogsLayout(
   view: ClusterView,
-  slide: Slide,
   { width, height }: PixelSize,
   columns: number,
 ): LogLayout {
   const rows = Math.max(1, view.nodes.length);
   const nameWidth = nameWidthOf(view, ems.small.name);
-  const { outside, slotsMin, pixelsMax } = wholeEms[slide.showsCommitment ? 'withKey' : 'plain'];
+  const { outside, slotsMin, pixelsMax } = wholeEms;
   const slots = Math.max(slotsMin, columns + 1);
   const digits = Math.max(1, ...view.nodes.map(({ report }) => `${report?.term ?? 0}`.length));
   const column = wholeEms.padding + digits * ems.char;
