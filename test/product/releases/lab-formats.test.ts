@@ -50,15 +50,22 @@ test('lab challenge solutions that earlier releases encoded in URLs still load a
 });
 
 test('a saved link to a table of logs opens whole, and is refused if it was cut anywhere', () => {
-  for (const [link, table] of Object.entries(
-    JSON.parse(fixtureText('ac0288c', 'table-links.json')),
-  )) {
-    assert.deepEqual(fromTableLink(`${link.replaceAll('&', '&amp;')}).`), table);
+  const saved = ['ac0288c', '2bc5507'].map((commit) =>
+    JSON.parse(fixtureText(commit, 'table-links.json')),
+  );
+  for (const [link, table] of saved.flatMap((links) => Object.entries<object>(links))) {
+    assert.deepEqual(fromTableLink(`${link.replaceAll('&', '&amp;')}).`), {
+      crashed: [],
+      ...table,
+    });
     assert.equal(toTableLink(fromTableLink(link) ?? assert.fail()), link);
     for (let length = 2; length < link.length; length += 1)
       assert.throws(() => fromTableLink(link.slice(0, length)), /a part of it is missing/);
   }
   assert.throws(() => fromTableLink('#table=a_1&v=99'), newerError);
+  assert.throws(() => fromTableLink('#table=a_1&crashed=1&v=2'), /a part of it is missing/);
+  // In version 1, this was only a name.
+  assert.equal(fromTableLink('#table=a.20.28down.29_1-b_1-c_1&v=1')?.names[0], 'a (down)');
 });
 
 test('a malformed link to a lab challenge is rejected with an error that says what is wrong', () => {
