@@ -120,9 +120,8 @@ test(
           ),
         );
     await page.getByText('Ignored: "Quiz 2"').waitFor();
-    const colours = await page
-      .locator('tbody .log-cell')
-      .evaluateAll((cells) => cells.map((cell) => cell.getAttribute('data-term')));
+    const cells = await page.locator('tbody .log-cell').all();
+    const colours = await Promise.all(cells.map((cell) => cell.getAttribute('data-term')));
     assert.equal(new Set(colours).size, 3);
     await button(page, 'c has crashed').click();
     assert.match(page.url(), /&crashed=2&v=2$/);
