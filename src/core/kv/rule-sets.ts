@@ -96,6 +96,11 @@ export interface RuleSet {
    * @internal
    */
   readonly hasExactOperands: boolean;
+  /**
+   * Whether a script's calls are parsed to find their keys and their BLOCK option. If not, commands/keyword-search.ts is used.
+   * @internal
+   */
+  readonly parsesKeywords: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -120,6 +125,7 @@ export const firstRuleSet: RuleSet = {
   hasRedisCategories: false,
   hasScriptOwners: false,
   hasExactOperands: false,
+  parsesKeywords: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -152,7 +158,7 @@ const fifthRuleSet: RuleSet = {
   hasSessionAliases: true,
 };
 
-export const latestRuleSet: RuleSet = {
+const sixthRuleSet: RuleSet = {
   ...fifthRuleSet,
   number: 6,
   hasSessionAliases: false,
@@ -162,12 +168,15 @@ export const latestRuleSet: RuleSet = {
   hasExactOperands: true,
 };
 
+export const latestRuleSet: RuleSet = { ...sixthRuleSet, number: 7, parsesKeywords: true };
+
 export const allRuleSets: readonly RuleSet[] = [
   firstRuleSet,
   secondRuleSet,
   thirdRuleSet,
   fourthRuleSet,
   fifthRuleSet,
+  sixthRuleSet,
   latestRuleSet,
 ];
 

@@ -348,8 +348,8 @@ test('INFO shows the state of the node', async (t) => {
     raft_synced_writes: '7',
     raft_messages_sent: '8',
     raft_messages_received: '9',
-    raft_rule_set: '6',
-    raft_rule_set_max: '6',
+    raft_rule_set: '7',
+    raft_rule_set_max: '7',
     db0: 'keys=1,expires=0,avg_ttl=0',
   };
   for (const [name, value] of Object.entries(expected)) assert.equal(fields.get(name), value, name);

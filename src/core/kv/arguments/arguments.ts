@@ -38,9 +38,11 @@ export function popCountOf([, count, ...rest]: Args): number | null {
 
 /**
  * Parses the value of one option. It consumes the following arguments one at a time with `next`, or all of them with
- * `rest`. `true` stands for a flag, which has no arguments, and `false` for an option that is not allowed.
+ * `rest`; `at` is the index of the first. `true` stands for a flag, and `false` for an option that is not allowed.
  */
-type OptionReader = boolean | ((next: () => ByteString, rest: () => ByteString[]) => unknown);
+type OptionReader =
+  | boolean
+  | ((next: () => ByteString, rest: () => ByteString[], at: number) => unknown);
 export type OptionReaders = Readonly<Record<string, OptionReader>>;
 
 type ValueOf<Reader> = Reader extends (...args: never) => infer Value ? Value : Reader & true;
@@ -72,7 +74,7 @@ export function readOptions<R extends OptionReaders>(
     const word = keyword.toLowerCase();
     const reader = Object.hasOwn(readers, word) && readers[word];
     if (!reader) refuse(keyword);
-    values[word] = reader === true || reader(next, rest);
+    values[word] = reader === true || reader(next, rest, at);
   }
   return values as OptionValues<R>;
 }

@@ -89,10 +89,11 @@ export interface AccessFacts {
    */
   readonly subcommands?: SubcommandSpecs;
   /**
-   * Extracts the keys from the arguments, for commands where fixed positions cannot describe them.
+   * Extracts the keys where fixed positions cannot describe them. If they depend on options, it must call the parser that
+   * `run` calls, because any difference between the two is a way around ACL rules.
    * @internal
    */
-  readonly findKeys?: (args: readonly ByteString[]) => readonly ByteString[];
+  readonly findKeys?: (args: readonly ByteString[], rules: RuleSet) => readonly ByteString[];
   /**
    * Redis's `movablekeys` flag: key positions depend on the options, so clients must ask COMMAND GETKEYS.
    * @internal

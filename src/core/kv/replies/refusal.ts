@@ -53,6 +53,16 @@ export function refusalIn(run: () => unknown): Reply | null {
   }
 }
 
+/** Returns the result of `read`, or null if it aborts the Redis command. */
+export function unlessRefused<Result>(read: () => Result): Result | null {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof Refusal) return null;
+    throw error;
+  }
+}
+
 export function replyOfRefusal(error: unknown): Reply {
   if (error instanceof Refusal) return error.reply;
   throw error;

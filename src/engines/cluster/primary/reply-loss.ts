@@ -170,8 +170,8 @@ export function fetchesItems(name: string): boolean {
   return blocking.test(name) || polling.test(name);
 }
 
-/** True for a command whose reply may have to wait for another client. */
-function mayWait({ name, args }: SentCommand): boolean {
+/** True for a command whose reply may have to wait for another client. It is not parsed, as a newer Redis has more options. */
+export function mayWait({ name, args }: SentCommand): boolean {
   if (!blocking.test(name)) return false;
   return !name.startsWith('xread') || args().some((arg) => /^block$/i.test(arg));
 }

@@ -9,7 +9,14 @@ import {
   readReply,
   requestLimits,
 } from '../../../node/resp/index.js';
-import type { Outcome, ReplyLoss, ReportHit, SentCommand, Verdict } from './reply-loss.js';
+import {
+  mayWait,
+  type Outcome,
+  type ReplyLoss,
+  type ReportHit,
+  type SentCommand,
+  type Verdict,
+} from './reply-loss.js';
 
 export interface Tap {
   /** Set once a reply is lost. The client then gets nothing more. */
@@ -112,7 +119,7 @@ export class RespTap implements Tap {
     if (!this.#isPairing) return;
     const verdict = this.#watch(command);
     if (verdict) this.#verdictCount += 1;
-    const mayBlock = Boolean(findCommand(name)?.timeout?.(request.slice(1)));
+    const mayBlock = mayWait(command);
     if (mayBlock) this.#blockingCount += 1;
     this.#unanswered.add({ name, verdict, mayBlock, confirmationsLeft: request.length - 1 });
   }

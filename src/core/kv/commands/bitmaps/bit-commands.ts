@@ -226,7 +226,6 @@ export const bitCommands: readonly CommandSpec[] = [
     since: '2.6.0',
     summary:
       'Combines strings with AND, OR or XOR, or inverts one with NOT, into a destination key.',
-    findKeys: (args) => args.slice(1),
     access: ['OW update', 'RO access'],
     event: 'set',
     cost: {

@@ -15,7 +15,6 @@ import { refuseCommand } from '../../replies/refusal.js';
 import type { RuleSet } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { keyAndDestinations } from '../users/key-access.js';
 import { distanceReply, placeReply, readLength, readPlace, readUnit } from './arguments.js';
 import { type Place, placeOf } from './geohash.js';
 import { type Area, countNear, type Found, findIn } from './search-area.js';
@@ -290,11 +289,13 @@ const forms: readonly Form[] = [
 /** The estimated time, in microseconds, that every search needs to find the geohash cells around its center. */
 const cellsVisits = 12;
 
-function storingFacts({ stores, center }: Form): Partial<CommandSpec> {
+function storingFacts(form: Form): Partial<CommandSpec> {
+  const { stores } = form;
   if (stores === 'never') return {};
   if (stores === 'always') return { keys: twoKeys, access: ['OW update', 'RO access'] };
   return {
-    findKeys: keyAndDestinations(center === 'place' ? 5 : 4, 'store', 'storedist'),
+    findKeys: ([key = '', ...words], rules) =>
+      [key, readSearch(words, form, undefined, rules).storedIn].filter((each) => each !== null),
     hasMovableKeys: true,
     access: ['RO access', 'OW update'],
     event: 'georadiusstore',

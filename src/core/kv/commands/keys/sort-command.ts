@@ -7,7 +7,7 @@ import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKey } from '../../costs/size-estimates.js';
 import { toDouble } from '../../numbers/doubles.js';
-import { refusalIn, refuseAtLimit, refuseCommand } from '../../replies/refusal.js';
+import { refuseAtLimit, refuseCommand, unlessRefused } from '../../replies/refusal.js';
 import { bulkOrNull } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import { stepsPerVisit, WorkMeter } from '../../store/work-meter.js';
@@ -16,7 +16,6 @@ import { Hash } from '../../values/hash.js';
 import { List } from '../../values/list.js';
 import { MemberSet } from '../../values/member-set.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { keyAndDestinations } from '../users/key-access.js';
 
 interface SortOptions {
   isDescending: boolean;
@@ -79,14 +78,13 @@ function collectionAt(store: Store, key: ByteString): List | MemberSet | SortedS
  * @example countShownValues(store, ['ids', 'limit', '0', '10', 'get', '#', 'get', 'name_*']); // at most 20
  */
 function countShownValues(store: Store, args: Args): number {
-  let values = 0;
-  refusalIn(() => {
+  const values = unlessRefused(() => {
     const { offset, count, shown } = readSort(args, false);
-    if (shown.length === 0) return;
+    if (shown.length === 0) return 0;
     const rest = Math.max(0, (collectionAt(store, args[0] ?? '')?.size ?? 0) - offset);
-    values = shown.length * (count < 0 ? rest : Math.min(rest, count));
+    return shown.length * (count < 0 ? rest : Math.min(rest, count));
   });
-  return values;
+  return values ?? 0;
 }
 
 /** Returns the elements of the collection at `key`, in the collection's natural order. */
@@ -203,7 +201,8 @@ export const sortCommands: readonly CommandSpec[] = [
     since: '1.0.0',
     summary:
       'Orders a list, set or sorted set by its elements or by other keys. Counts as a write, because it can STORE the result.',
-    findKeys: keyAndDestinations(1, 'store'),
+    findKeys: (args) =>
+      [args[0] ?? '', readSort(args, false).storedIn].filter((key) => key !== null),
     access: ['RO access', 'OW update'],
     event: 'sortstore',
     cost: { ...common.cost, multiplies: true },

@@ -120,7 +120,7 @@ export function aclCheckSteps(
 ): number {
   if (!users.actor || !rules.countsSizes) return 0;
   // Non-data commands have no `spec` and no keys. Count their first argument, which for PUBLISH is the channel.
-  const names = spec ? keysOf(spec, args).map(({ key }) => key) : args.slice(0, 1);
+  const names = spec ? keysOf(spec, args, rules).map(({ key }) => key) : args.slice(0, 1);
   const { commands, patterns } = ruleCountsOf(users.actor);
   return commands + patterns * (names.length + Math.floor(bytesIn(names) / aclBytesPerStep));
 }

@@ -22,8 +22,10 @@ import { outOfMemoryReply } from '../../costs/growth.js';
 import { isLimitReply } from '../../replies/refusal.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
-import { withOldCategories } from '../users/categories.js';
+import type { User } from '../../store/user.js';
+import { hasBlockBeforeStreams } from '../keyword-search.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
+import { mayWait } from '../waiting.js';
 import { type Callee, Callees } from './callees.js';
 import { aclCheckSteps, commandSteps } from './command-steps.js';
 import { plainCommands, refuseWrite } from './plain-commands.js';
@@ -249,7 +251,10 @@ function runCommand(scope: ScriptScope, callee: Callee, spelling: ByteString, ar
   if (denied) return denied;
   const refusal = callee.isWrite && beginWrite(scope, spec, args);
   if (refusal) return refusal;
-  if (callee.readsStreams && hasBlockOption(args))
+  if (
+    callee.readsStreams &&
+    (rules.parsesKeywords ? mayWait({ spec, args }) : hasBlockBeforeStreams(args))
+  )
     return errorReply(`ERR ${spelling} command is not allowed with BLOCK option from scripts`);
   const reply = spec.check?.(args, rules) ?? spec.run(store, args, scope.nowMs);
   if (reply.type === 'error' && isLimitReply(reply) && rules.undoesEndedScripts)
@@ -272,13 +277,6 @@ function beginWrite(scope: ScriptScope, spec: CommandSpec, args: Args): Reply | 
   return null;
 }
 
-/** True if a stream read has the BLOCK option. Arguments after STREAMS are keys and IDs, so they do not count. */
-function hasBlockOption(args: Args): boolean {
-  const words = args.map((arg) => (arg.length > 'streams'.length ? '' : arg.toLowerCase()));
-  const at = words.indexOf('block');
-  return at !== -1 && at < words.indexOf('streams');
-}
-
 function runPlainCommand(scope: ScriptScope, { name, spec }: Callee, args: Args): Reply {
   if (spec?.isRefusedInScripts) return refused;
   const command = plainCommands.get(name);
@@ -288,14 +286,14 @@ function runPlainCommand(scope: ScriptScope, { name, spec }: Callee, args: Args)
   return denialFor(scope.store, command, args) ?? command.run(args, scope);
 }
 
-function denialFor(store: Store, called: JudgedCommand, args: Args): Reply | null {
+function denialFor(store: Store, command: JudgedCommand, args: Args): Reply | null {
   const { actor, readers } = store.owner.users;
   if (!actor && !readers) return null;
-  const command = store.owner.rules.hasRedisCategories ? called : withOldCategories(called);
-  const user = readers ? readers.users.find((each) => denialOf(each, command, args)) : actor;
+  const deny = (user: User) => denialOf(user, command, args, store.owner.rules);
+  const user = readers ? readers.users.find(deny) : actor;
   if (!user) return null;
   readers?.onDenied(user);
-  const denial = denialOf(user, command, args);
+  const denial = deny(user);
   return denial && deniedReplies[denial.reason];
 }
 

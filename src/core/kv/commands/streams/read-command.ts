@@ -8,16 +8,15 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import type { Args } from '../../arguments/arguments.js';
-import type { CommandSpec, TimeoutPlace } from '../../command-spec/command.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import { membersOfFirstStream } from '../../costs/size-estimates.js';
-import { refuseCommand } from '../../replies/refusal.js';
+import { refuseCommand, unlessRefused } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup } from '../../values/consumer-group.js';
 import { advance } from '../../values/group-lag.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { Stream } from '../../values/stream.js';
 import { formatId, idMax, readId } from '../../values/stream-id.js';
-import { keysAfterStreams } from '../users/key-access.js';
 import { waitReply } from '../waiting.js';
 import { readableEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
@@ -147,55 +146,36 @@ function deliverAgain(
   });
 }
 
-/** How many values follow each option. The search for BLOCK skips them, because a group may be named `block`. */
-const valueCounts: ReadonlyMap<string, number> = new Map([
-  ['group', 2],
-  ['count', 1],
-  ['noack', 0],
-]);
-
-function timeout(args: Args): TimeoutPlace | null {
-  for (let at = 0; at < args.length; ) {
-    const option = args[at]?.toLowerCase() ?? '';
-    if (option === 'block') return { at: at + 1, unitMs: 1 };
-    const valueCount = valueCounts.get(option);
-    if (valueCount === undefined) return null;
-    at += 1 + valueCount;
-  }
-  return null;
+function common(isGroup: boolean) {
+  return {
+    group: 'stream',
+    growsMemory: false,
+    since: '5.0.0',
+    categories: ['blocking'],
+    keys: null,
+    hasMovableKeys: true,
+    findKeys: (args) => readReading(args, isGroup).sources.map(({ key }) => key),
+    timeout: (args) => unlessRefused(() => readReading(args, isGroup).timeoutPlace),
+  } satisfies Partial<CommandSpec>;
 }
-
-const common = {
-  group: 'stream',
-  growsMemory: false,
-  keys: null,
-  since: '5.0.0',
-  timeout,
-} as const;
 
 export const streamReadCommands: readonly CommandSpec[] = [
   {
-    ...common,
+    ...common(false),
     name: 'xread',
     kind: 'read',
     arity: -4,
     summary: 'Reads the entries after a given ID from each stream. With BLOCK it waits for some.',
-    categories: ['blocking'],
-    findKeys: keysAfterStreams(0),
-    hasMovableKeys: true,
     cost: { elements: readableEntries(false), fields: fieldsRead(false), inScripts: ['estimated'] },
     run: runXread,
   },
   {
-    ...common,
+    ...common(true),
     name: 'xreadgroup',
     kind: 'write',
     arity: -7,
     summary:
       "Delivers a group's unread entries to one consumer, or repeats that consumer's pending ones.",
-    categories: ['blocking'],
-    findKeys: keysAfterStreams(3),
-    hasMovableKeys: true,
     access: 'RO access',
     event: null,
     cost: {

@@ -1,7 +1,8 @@
-/** Parses the arguments of XREAD and XREADGROUP, both to execute them and to estimate their running time. */
+/** Parses the arguments of XREAD and XREADGROUP, to execute them, to find their keys and to estimate their running time. */
 
 import type { ByteString } from '../../../base/index.js';
 import { type Args, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import type { TimeoutPlace } from '../../command-spec/command.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 
 export interface Reading {
@@ -10,6 +11,7 @@ export interface Reading {
   readonly isAcknowledged: boolean;
   /** The BLOCK timeout, where 0 means forever. Null if the command does not block. */
   readonly timeoutMs: number | null;
+  readonly timeoutPlace: TimeoutPlace | null;
   readonly sources: readonly { readonly key: ByteString; readonly from: ByteString }[];
 }
 
@@ -17,7 +19,7 @@ export function readReading(words: Args, isGroup: boolean): Reading {
   let group: Reading['group'] = null;
   const given = readOptions(words, {
     count: (next) => Math.max(0, numberOf(next())),
-    block: (next) => timeoutIn(next()),
+    block: (next, _, at) => ({ at, ms: timeoutIn(next()) }),
     noack: () => isGroup || refuseGroupOption('NOACK'),
     group: (next) => {
       group = { name: next(), consumer: next() };
@@ -25,10 +27,11 @@ export function readReading(words: Args, isGroup: boolean): Reading {
     },
     streams: (_, rest) => sourcesOf(rest(), isGroup && !group),
   });
-  const { noack: isAcknowledged = false, block: timeoutMs = null, streams: sources = [] } = given;
+  const { noack: isAcknowledged = false, block, streams: sources = [] } = given;
   if (sources.length === 0) refuseSyntax();
   const countMax = given.count || Number.POSITIVE_INFINITY;
-  return { countMax, group, isAcknowledged, timeoutMs, sources };
+  const timeoutPlace = block ? ({ at: block.at, unitMs: 1 } as const) : null;
+  return { countMax, group, isAcknowledged, timeoutMs: block?.ms ?? null, timeoutPlace, sources };
 }
 
 function refuseGroupOption(option: string): never {

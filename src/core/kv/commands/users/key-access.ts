@@ -3,8 +3,9 @@
 import type { ByteString } from '../../../base/index.js';
 import type { Args } from '../../arguments/arguments.js';
 import type { AccessFacts, KeyFlags, KeyPositions } from '../../command-spec/command.js';
-
-type FindKeys = (args: Args) => readonly ByteString[];
+import { unlessRefused } from '../../replies/refusal.js';
+import { latestRuleSet, type RuleSet } from '../../rule-sets.js';
+import { keySearches } from '../keyword-search.js';
 
 export interface KeyAccess {
   readonly key: ByteString;
@@ -15,6 +16,7 @@ export interface KeyAccess {
 }
 
 interface KeyedCommand extends AccessFacts {
+  readonly name: string;
   readonly kind: 'read' | 'write' | null;
   readonly keys: KeyPositions | null;
 }
@@ -24,12 +26,11 @@ export function hasMovableKeys(command: KeyedCommand): boolean {
   return command.hasMovableKeys ?? command.keys?.countAt !== undefined;
 }
 
-export function keysOf(command: KeyedCommand, args: Args): readonly KeyAccess[] {
-  const { kind, keys, findKeys, access = kind === 'write' ? 'RW update' : 'RO access' } = command;
-  const found = findKeys?.(args) ?? (keys ? keysAt(keys, args) : []);
+export function keysOf(command: KeyedCommand, args: Args, rules = latestRuleSet): KeyAccess[] {
+  const { kind, access = kind === 'write' ? 'RW update' : 'RO access' } = command;
   const chosen = typeof access === 'function' ? access(args) : access;
   const [first, others] = typeof chosen === 'string' ? [chosen, chosen] : chosen;
-  return found.map((key, at) => {
+  return keyNamesOf(command, args, rules).map((key, at) => {
     const flags = at === 0 ? first : others;
     return {
       key,
@@ -38,6 +39,13 @@ export function keysOf(command: KeyedCommand, args: Args): readonly KeyAccess[] 
       isWritten: /insert|update|delete/.test(flags),
     };
   });
+}
+
+function keyNamesOf({ name, keys, findKeys }: KeyedCommand, args: Args, rules: RuleSet): Args {
+  if (!findKeys) return keys ? keysAt(keys, args) : [];
+  const search = keySearches.get(name);
+  if (search && !rules.parsesKeywords) return search(args);
+  return unlessRefused(() => findKeys(args, rules)) ?? search?.(args) ?? [];
 }
 
 /**
@@ -75,29 +83,7 @@ function isKeyAt(positions: KeyPositions, args: Args, position: number, argCount
   return position <= end && end <= argCount;
 }
 
-export const keyAfterSubcommand: FindKeys = (args) => args.slice(1, 2);
-
-/**
- * Builds a function that lists the keys of a command such as `SORT key STORE destination`: the first argument, and the
- * argument after each keyword in `options`. Keywords are recognized only from index `from` on.
- */
-export function keyAndDestinations(from: number, ...options: string[]): FindKeys {
-  return (args) =>
-    args.filter(
-      (_, at) => at === 0 || (at > from && options.includes(args[at - 1]?.toLowerCase() ?? '')),
-    );
-}
-
-/**
- * Builds a function that lists the keys of XREAD or XREADGROUP, which follow the keyword STREAMS. The search for the
- * keyword starts at index `from`, to skip a group that is itself named `streams`.
- */
-export function keysAfterStreams(from: number): FindKeys {
-  return (args) => {
-    const first = args.findIndex((arg, at) => at >= from && arg.toLowerCase() === 'streams') + 1;
-    return first === 0 ? [] : args.slice(first, first + Math.ceil((args.length - first) / 2));
-  };
-}
+export const keyAfterSubcommand = (args: Args) => args.slice(1, 2);
 
 function keysAt(positions: KeyPositions, args: Args): ByteString[] {
   const { first, last, step, countAt } = positions;

@@ -3,9 +3,10 @@
 import type { ByteString } from '../../../base/index.js';
 import type { Args } from '../../arguments/arguments.js';
 import type { KeyPositions } from '../../command-spec/command.js';
+import { latestRuleSet } from '../../rule-sets.js';
 import { matchesGlob } from '../../store/glob.js';
 import { everyChannel, everyKey, mayDoAll, type Selector, type User } from '../../store/user.js';
-import { type Categorized, categoriesOf } from './categories.js';
+import { type Categorized, categoriesOf, withOldCategories } from './categories.js';
 import { type KeyAccess, keysOf } from './key-access.js';
 
 /** What an ACL check needs to know about a command, whether the state machine or the node runs it. */
@@ -26,12 +27,18 @@ function ruleWordOf({ name, isContainer }: JudgedCommand, [subcommand]: Args): s
   return isContainer && subcommand !== undefined ? `${name}|${subcommand.toLowerCase()}` : name;
 }
 
-export function denialOf(user: User, command: JudgedCommand, args: Args): Denial | null {
+export function denialOf(
+  user: User,
+  called: JudgedCommand,
+  args: Args,
+  rules = latestRuleSet,
+): Denial | null {
   if (mayDoAll(user)) return null;
+  const command = rules.hasRedisCategories ? called : withOldCategories(called);
   const word = ruleWordOf(command, args);
   let worst: Denial = { reason: 'command', object: word };
   if (command.internalTo) return worst;
-  const keys = keysOf(command, args);
+  const keys = keysOf(command, args, rules);
   const channels = channelsOf(command, args);
   for (const selector of [user, ...user.selectors]) {
     const denial = denialBy(selector, command, word, args, keys, channels);

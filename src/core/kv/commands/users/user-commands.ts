@@ -29,7 +29,7 @@ const noSuchUser = errorReply('NOPERM the user of this command does not exist an
 const malformed = errorReply('ERR a command of a user is its name and the words of the command');
 
 /**
- * Applies ACL SETUSER. `secret` becomes the secret by which nodes authenticate each other, unless one is already set.
+ * Applies ACL SETUSER. `secret` becomes the nodes' secret (`Users.secret`), unless one is already set.
  * `password` describes the configured password of the node that received the command, in ACL rules.
  */
 function runSet(
