@@ -122,8 +122,10 @@ export async function openPeerNetwork(options: PeerNetworkOptions): Promise<Peer
 type OnMessage = TcpHandlers['onMessage'];
 
 function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerLinks {
+  const { peers } = options.clients.access;
   const ports = new PortTransport(options.settings.id, {
     onMessage,
+    onPeerConnected: (peer, tokenHash) => peers.peerConnected(peer, tokenHash),
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
   });
   const transport = withFaults(options, ports);
@@ -133,7 +135,7 @@ function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerLinks
     knowsDigests: () => true,
     isLinkedToOlder: () => false,
     link: (message) => {
-      if (message.type === 'link') ports.link(message.peer, message.port);
+      if (message.type === 'link') ports.link(message.peer, message.port, peers.tokenHash);
     },
     updateConfiguration: () => {},
     lookForMembers: () => {},
@@ -157,7 +159,7 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
     maybeDefer: (frameBytes, decode) => maybeDefer(options, frameBytes, decode),
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
     onPeerConnected: (peer, addresses, _claim, { ruleSetMax, tokenHash = null }) => {
-      peers.peerConnected(peer, tokenHash);
+      peers.peerConnected(peer, tokenHash, ruleSetMax);
       links?.handlePeerConnected(peer, addresses);
       if (ruleSetMax > firstRuleSet.number) newerPeers.add(peer);
       else newerPeers.delete(peer);

@@ -35,28 +35,35 @@ interface Link {
   bytesToAck: number;
 }
 
-/** A batch of encoded peer messages, or an acknowledgement with the number of bytes received. */
-type PortMessage = ByteString | number;
+/** A batch of encoded peer messages, an acknowledgement with the number of bytes received, or a link's first message. */
+type PortMessage = ByteString | number | { readonly tokenHash: string };
+
+interface PortHandlers extends TransportHandlers {
+  /** Called with the hash of the token with which the peer logs in to the client port. */
+  onPeerConnected?(peer: NodeId, tokenHash: string): void;
+}
 
 export class PortTransport implements Transport {
   readonly #id: NodeId;
-  readonly #handlers: TransportHandlers;
+  readonly #handlers: PortHandlers;
   readonly #links = new Map<NodeId, Link>();
   readonly #writer = new ByteWriter();
 
-  constructor(id: NodeId, handlers: TransportHandlers) {
+  constructor(id: NodeId, handlers: PortHandlers) {
     this.#id = id;
     this.#handlers = handlers;
   }
 
   /** Connects a peer through `port`, closing any port left from before the peer restarted. */
-  link(peer: NodeId, port: MessagePort): void {
+  link(peer: NodeId, port: MessagePort, tokenHash?: string): void {
     this.#links.get(peer)?.port.close();
     const link: Link = { peer, port, unackedBytes: 0, bytesToAck: 0 };
     this.#links.set(peer, link);
+    if (tokenHash) port.postMessage({ tokenHash });
     port.on('message', (message: PortMessage) => {
-      if (typeof message === 'number') link.unackedBytes -= message;
-      else this.#receiveFrame(link, message);
+      if (typeof message === 'string') this.#receiveFrame(link, message);
+      else if (typeof message === 'number') link.unackedBytes -= message;
+      else this.#handlers.onPeerConnected?.(peer, message.tokenHash);
     });
     port.on('close', () => {
       if (this.#links.get(peer) !== link) return;

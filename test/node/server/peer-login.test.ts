@@ -1,10 +1,11 @@
-/** Tests how a follower logs in to the leader while the cluster has a password, but no ACL users. */
+/** Tests how a follower logs in to the leader. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { isMember, nodeId } from '../../../src/core/raft/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { sha256 } from '../../../src/node/server/access/default-password.js';
+import { removedLoginMsMax } from '../../../src/node/server/access/peer-login.js';
 import { until } from '../../helpers/leto.js';
 import { startElected } from './test-cluster.js';
 import type { TestNode } from './test-node.js';
@@ -15,8 +16,9 @@ function introduce(
   node: TestNode,
   peer: TestNode,
   hash: string | null = peer.service.access.peers.tokenHash,
+  ruleSetMax?: number,
 ) {
-  node.service.access.peers.peerConnected(peer.id, hash);
+  node.service.access.peers.peerConnected(peer.id, hash, ruleSetMax);
 }
 
 function reload(node: TestNode, password: string | null): void {
@@ -26,8 +28,6 @@ function reload(node: TestNode, password: string | null): void {
 async function setUp(t: TestContext) {
   const cluster = await startElected(t, { settings: { follower: 'proxy', password: 'old' } });
   const [leader, other, follower] = cluster.nodes;
-  for (const node of cluster.nodes)
-    for (const peer of cluster.nodes) if (peer !== node) introduce(node, peer);
   const logIn = async (password: string, node = follower) => {
     const client = await node.connect(t);
     await client.check([`auth ${password}`, '+OK']);
@@ -94,7 +94,8 @@ test("a follower without a password does not get its clients past the leader's, 
 });
 
 test('only the token of a member logs in as a node', async (t) => {
-  const { leader, follower } = await setUp(t);
+  const { leader, other, follower } = await setUp(t);
+  introduce(leader, other, null, 5);
   const { peers } = follower.service.access;
   const token = peers.words()?.at(-1) ?? '';
   leader.service.access.peers.peerConnected(nodeId('removed'), sha256('its token'));
@@ -118,4 +119,51 @@ test('the leader applies its rules to a follower that logs in with its token, be
   cluster.isolate(follower.id);
   await (await logIn('old', leader)).check(['acl setuser default -set', '+OK']);
   await client.check(['incr n', 2], ["eval redis.call('set','a',1) 0", /can't run this command/]);
+});
+
+async function setUpWithUser(t: TestContext) {
+  const nodes = await setUp(t);
+  const client = await nodes.logIn('old');
+  await client.check(['acl setuser ann on', '+OK']);
+  const { secret } = nodes.leader.replica.machine.keyspace.users;
+  const admits = (password: string) => nodes.leader.service.access.peers.accepts(password);
+  return { ...nodes, client, secret, admits };
+}
+
+test('the secret in the log opens the client port only while a member of an earlier release needs it', async (t) => {
+  const { leader, other, client, secret, admits } = await setUpWithUser(t);
+  const { peers } = leader.service.access;
+  const { tokenHash } = other.service.access.peers;
+  await client.check(['incr n', 1]);
+  assert.match(secret, /^[0-9a-f]{64}$/);
+  assert.equal(admits(secret), false);
+  peers.peerConnected(nodeId('stranger'), tokenHash, 6);
+  assert.equal(admits(secret), false);
+  for (const [hash, ruleSetMax, isNeeded] of [
+    [null, 5, true],
+    [tokenHash, 6, true],
+    [tokenHash, 7, false],
+  ] as const) {
+    peers.peerConnected(other.id, hash, ruleSetMax);
+    assert.equal(admits(secret), isNeeded);
+  }
+});
+
+test('with ACL users, a follower offers the secret only if a member has no tokens, and then its token too', async (t) => {
+  const { other, follower, logIn, secret } = await setUpWithUser(t);
+  const offered = () => follower.service.access.peers.words()?.at(-1);
+  assert.notEqual(offered(), secret);
+  introduce(follower, other, null);
+  assert.equal(offered(), secret);
+  await (await logIn('old')).check(['incr n', 1]);
+});
+
+test('a removed member can log in only for a short while', async (t) => {
+  const { leader, follower, logIn, admits } = await setUpWithUser(t);
+  const token = follower.service.access.peers.words()?.at(-1) ?? '';
+  await (await logIn('old', leader)).check([`leave ${follower.id}`, '+OK']);
+  assert.equal(admits(token), true);
+  const laterMs = performance.now() + removedLoginMsMax;
+  t.mock.method(performance, 'now', () => laterMs);
+  assert.equal(admits(token), false);
 });

@@ -12,8 +12,10 @@ export class TestCluster {
   constructor(nodes: TestCluster['nodes']) {
     this.nodes = nodes;
     for (const node of nodes) {
-      for (const { id, port } of nodes) {
+      for (const { id, port, service } of nodes) {
         node.service.addresses.set(id, { host: '127.0.0.1', port });
+        if (id !== node.id)
+          node.service.access.peers.peerConnected(id, service.access.peers.tokenHash);
       }
     }
   }

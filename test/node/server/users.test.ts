@@ -328,20 +328,6 @@ test('a subscriber to patterns or shard channels stays connected only while its 
   }
 });
 
-test("the nodes' own user needs their shared secret, which exists only once there are users", async (t) => {
-  const node = await startLeader(t);
-  const { access } = node.service;
-  assert.equal(access.logins.logIn(' node', ''), null);
-  await (await node.connect(t)).ask('acl setuser ann on');
-  const [, name = '', secret = ''] = access.peers.words() ?? [];
-  assert.match(secret, /^[0-9a-f]{64}$/);
-  assert.ok(access.logins.logIn(name, secret));
-  assert.deepEqual(
-    [access.logins.logIn(name, 'wrong'), access.logins.logIn('ann', secret)],
-    [null, null],
-  );
-});
-
 test('a blocked client is disconnected when its user is deleted', async (t) => {
   const node = await startLeader(t);
   const [admin, ann] = [await node.connect(t), await node.connect(t)];

@@ -176,22 +176,24 @@ test("a follower returns a pipeline's replies in order when the leader rejects s
   assert.ok(leader.service.counters.connectionsReceived <= 2, 'it reconnects for each refusal');
 });
 
-test('a leader that removes itself completes its pending client writes through the new leader', async (t) => {
-  const cluster = await startElected(t, { settings: { follower: 'proxy' } });
-  const [leader, next] = cluster.nodes;
-  const [client, operator] = [await leader.connect(t), await leader.connect(t)];
-  const { log } = leader.replica.raftState;
-  const removalIndex = log.lastIndex + 1;
-  // Hold back the followers' replies. The leader later gets only those that acknowledge its removal, although the
-  // followers also store the writes after it.
-  const held: Message[] = [];
-  cluster.shouldDrop = (message) => message.to === n1 && held.push(message) > 0;
-  operator.send('leave n1 force');
-  await next.until(() => held.length === 2 && log.lastIndex === removalIndex);
-  const acknowledgements = [...held];
-  client.send('rpush l 1', 'rpush l 2');
-  await leader.until(() => log.lastIndex === removalIndex + 2);
-  for (const message of acknowledgements) leader.driver.message(message);
-  assert.deepEqual(await client.values(2), [1, 2]);
-  assert.deepEqual(await (await next.connect(t)).ask('lrange l 0 -1'), ['1', '2']);
-});
+for (const hasUsers of [false, true])
+  test(`a leader that removes itself completes its pending client writes through the new leader${hasUsers ? ', with ACL users' : ''}`, async (t) => {
+    const cluster = await startElected(t, { settings: { follower: 'proxy' } });
+    const [leader, next] = cluster.nodes;
+    const [client, operator] = [await leader.connect(t), await leader.connect(t)];
+    if (hasUsers) await operator.check(['acl setuser ann on', '+OK']);
+    const { log } = leader.replica.raftState;
+    const removalIndex = log.lastIndex + 1;
+    // Hold back the followers' replies. The leader later gets only those that acknowledge its removal, although the
+    // followers also store the writes after it.
+    const held: Message[] = [];
+    cluster.shouldDrop = (message) => message.to === n1 && held.push(message) > 0;
+    operator.send('leave n1 force');
+    await next.until(() => held.length === 2 && log.lastIndex === removalIndex);
+    const acknowledgements = [...held];
+    client.send('rpush l 1', 'rpush l 2');
+    await leader.until(() => log.lastIndex === removalIndex + 2);
+    for (const message of acknowledgements) leader.driver.message(message);
+    assert.deepEqual(await client.values(2), [1, 2]);
+    assert.deepEqual(await (await next.connect(t)).ask('lrange l 0 -1'), ['1', '2']);
+  });

@@ -3,9 +3,10 @@
  */
 
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { encodeRequest } from '../../../src/node/resp/index.js';
 import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
 import { missingOn, WriteLoad } from '../../helpers/load.js';
 import { temporaryFolder } from '../../helpers/resources.js';
@@ -175,33 +176,42 @@ test("a user's forwarded write runs once at each step of an upgrade from release
   }
 });
 
-test('users keep their permissions for forwarded writes at each step of an upgrade from release 79c388d', async (t) => {
-  const cluster = await MixedCluster.start(t, '79c388d', '-follower', 'proxy');
-  const { nodes } = cluster;
-  await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s0', '~app:*', '+@all');
-  let count = 0;
-  const write = async (client: TestClient) => {
-    count += 1;
-    await client.check(
-      ['incr app:n', count],
-      ['incr other', /^-NOPERM/],
-      ["eval redis.call('incr','other') 0", /can't access/],
-    );
-  };
-  for (const [at, upgraded] of [3, 2, 1].entries()) {
-    await cluster.replace(upgraded, 'new');
-    // The first time, a new leader serves old followers. The second time, it is the other way round.
-    await cluster.lead(at === 0 ? 3 : 1);
-    const clients = await Promise.all(
-      numbers.map((number) => TestClient.connect(t, nodes.respPort(number))),
-    );
-    for (const client of clients) await client.check([`auth app s${at}`, '+OK']);
-    for (const client of clients) await write(client);
-    await nodes.command(1, 'acl', 'setuser', 'app', 'resetpass', `>s${at + 1}`);
-    await nodes.ready(...numbers);
-    for (const client of clients) await write(client);
-  }
-});
+for (const commit of ['79c388d', '351d965'])
+  test(`users keep their permissions for forwarded writes at each step of an upgrade from release ${commit}, which retires the nodes' secret`, async (t) => {
+    const cluster = await MixedCluster.start(t, commit, '-follower', 'proxy');
+    const { nodes } = cluster;
+    await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s0', '~app:*', '+@all');
+    const backup = join(nodes.folder, 'backup.leto');
+    const flags = ['-backup', backup, '-join', `:${nodes.respPort(1)}`];
+    assert.equal(await nodes.runProgram(cluster.oldProgram, 4, ...flags).ended(), 0);
+    const [secret = ''] = readFileSync(backup, 'latin1').match(/[0-9a-f]{64}(?![0-9a-f])/) ?? [];
+    let count = 0;
+    const write = async (client: TestClient) => {
+      count += 1;
+      await client.check(
+        ['incr app:n', count],
+        ['incr other', /^-NOPERM/],
+        ["eval redis.call('incr','other') 0", /can't access/],
+      );
+    };
+    for (const [at, upgraded] of [3, 2, 1].entries()) {
+      await cluster.replace(upgraded, 'new');
+      // The first time, a new leader serves old followers. The second time, it is the other way round.
+      await cluster.lead(at === 0 ? 3 : 1);
+      const clients = await Promise.all(
+        numbers.map((number) => TestClient.connect(t, nodes.respPort(number))),
+      );
+      for (const client of clients) await client.check([`auth app s${at}`, '+OK']);
+      for (const client of clients) await write(client);
+      await nodes.command(1, 'acl', 'setuser', 'app', 'resetpass', `>s${at + 1}`);
+      await nodes.ready(...numbers);
+      for (const client of clients) await write(client);
+      for (const client of clients) {
+        client.write(encodeRequest(['auth', ' node', secret]));
+        assert.match(await client.line(), upgraded === 1 ? /^-WRONGPASS/ : /^\+OK/);
+      }
+    }
+  });
 
 test('followers forward writes during an upgrade from release 79c388d with a password, and while it is changed afterwards', async (t) => {
   const file = join(temporaryFolder(t), 'password');

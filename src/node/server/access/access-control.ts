@@ -50,6 +50,7 @@ export class AccessControl {
   /** Call after each turn in which the replica may have applied entries. */
   turnEnded(): void {
     this.known.turnEnded();
+    this.peers.turnEnded();
     this.#connections.closeForbidden();
     if (this.known.state === 'confirmed') this.#wait.release();
   }

@@ -1,9 +1,10 @@
 /**
  * How a node logs in to the leader to forward its clients' commands, and how the leader recognizes it.
  *
- * The clients' password is only the last resort, because two nodes differ in it while it is being changed. Once ACL users
- * exist, nodes share a secret in the log. Until then, each node has a random token, whose hash it sends to its peers on the
- * Raft port. Whoever is admitted there can act as a member anyway.
+ * Each node draws a token at its start, and sends the hash to its peers along with Raft's messages. Whoever is admitted
+ * there can act as a member anyway. Earlier releases log in with a secret from the log once ACL users exist. Every backup
+ * holds that secret, so it counts only while a member runs such a release. Without ACL users, the clients' password is
+ * the last resort; two nodes differ in it while it is being changed.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -15,6 +16,11 @@ import { claimsOf } from './forwarded-client.js';
 import type { KnownUsers } from './known-users.js';
 import { isSame, type Login, nodeUserName } from './login.js';
 
+/** How long a removed member may still log in. A leader that removes itself forwards the writes that it had accepted. */
+export const removedLoginMsMax = 60_000;
+/** The latest rule set of the releases that log in with the secret. */
+const secretRuleSetMax = 6;
+
 /** An AUTH command, or null if none is needed. */
 type LoginWords = readonly ByteString[] | null;
 
@@ -22,9 +28,17 @@ type LoginWords = readonly ByteString[] | null;
 interface Offers {
   readonly secret: ByteString;
   readonly password: string | null;
-  readonly configuration: Configuration;
   readonly all: readonly LoginWords[];
   at: number;
+}
+
+interface Peer {
+  readonly id: NodeId;
+  /** Null for a release that has no tokens. */
+  readonly tokenHash: string | null;
+  readonly needsSecret: boolean;
+  /** Until then it may log in even if it is no member. */
+  trustedUntilMs: number;
 }
 
 export function newSecret(): ByteString {
@@ -34,10 +48,10 @@ export function newSecret(): ByteString {
 export class PeerLogin {
   readonly #token = newSecret();
   readonly tokenHash = sha256(this.#token);
-  /** The hash that each peer has announced. Null for a release that has no tokens. */
-  readonly #peerHashes = new Map<NodeId, string | null>();
+  readonly #peers = new Map<NodeId, Peer>();
   /** Null when they must be built again. */
   #offers: Offers | null = null;
+  #configuration: Configuration;
   readonly #known: KnownUsers;
   readonly #configured: Passwords;
   readonly #replica: Replica;
@@ -46,39 +60,46 @@ export class PeerLogin {
     this.#known = known;
     this.#configured = configured;
     this.#replica = replica;
+    this.#configuration = replica.raftState.configuration;
   }
 
-  peerConnected(peer: NodeId, tokenHash: string | null): void {
-    this.#peerHashes.set(peer, tokenHash);
+  /** Without `ruleSetMax`, the peer runs this release. */
+  peerConnected(id: NodeId, tokenHash: string | null, ruleSetMax?: number): void {
+    const needsSecret = ruleSetMax !== undefined && ruleSetMax <= secretRuleSetMax;
+    const trustedUntilMs = this.#peers.get(id)?.trustedUntilMs ?? 0;
+    this.#peers.set(id, { id, tokenHash, needsSecret, trustedUntilMs });
     this.#offers = null;
   }
 
-  /** True if `password` is the nodes' secret, or the token of a current member. */
+  turnEnded(): void {
+    const { configuration } = this.#replica.raftState;
+    if (configuration === this.#configuration) return;
+    for (const peer of this.#members) peer.trustedUntilMs = performance.now() + removedLoginMsMax;
+    this.#configuration = configuration;
+    this.#offers = null;
+  }
+
+  get #members(): Peer[] {
+    return [...this.#peers.values()].filter(({ id }) => isMember(this.#configuration, id));
+  }
+
+  /** True if `password` is the token of a member, or the secret while a member needs it. */
   accepts(password: ByteString): boolean {
     const { secret } = this.#known.users;
     const hash = sha256(password);
-    const hashes = [...this.#memberHashes, secret === '' ? null : sha256(secret)];
-    return hashes.some((each) => each !== null && isSame(each, hash));
-  }
-
-  get #memberHashes(): (string | null)[] {
-    const { configuration } = this.#replica.raftState;
-    return [...this.#peerHashes].flatMap(([id, hash]) =>
-      isMember(configuration, id) ? [hash] : [],
-    );
+    return [...this.#peers.values()].some(({ id, tokenHash, needsSecret, trustedUntilMs }) => {
+      if (!isMember(this.#configuration, id) && performance.now() >= trustedUntilMs) return false;
+      const hashes = [tokenHash, needsSecret && secret !== '' ? sha256(secret) : null];
+      return hashes.some((each) => each !== null && isSame(each, hash));
+    });
   }
 
   /** Returns the AUTH command for the leader. It stays the same array until there is a reason to log in anew. */
   words(): LoginWords {
     const { secret } = this.#known.users;
     const { password } = this.#configured;
-    const { configuration } = this.#replica.raftState;
-    const old = this.#offers;
-    const isCurrent =
-      old?.secret === secret && old.password === password && old.configuration === configuration;
-    this.#offers = isCurrent
-      ? old
-      : { secret, password, configuration, all: this.#allWords(secret), at: 0 };
+    if (this.#offers?.secret !== secret || this.#offers.password !== password)
+      this.#offers = { secret, password, all: this.#allWords(secret), at: 0 };
     return this.#offers.all[this.#offers.at] ?? null;
   }
 
@@ -90,11 +111,13 @@ export class PeerLogin {
   }
 
   #allWords(secret: ByteString): LoginWords[] {
-    if (secret !== '') return [['auth', nodeUserName, secret]];
+    const token = ['auth', nodeUserName, this.#token];
+    const members = this.#members;
+    const allKnowTokens = members.every(({ tokenHash }) => tokenHash !== null);
+    if (secret !== '') return allKnowTokens ? [token] : [['auth', nodeUserName, secret], token];
     const passwords = readingsOf(this.#configured).map((reading) => ['auth', reading]);
-    const hashes = this.#memberHashes;
-    const offersToken = passwords.length > 0 && hashes.length > 0 && !hashes.includes(null);
-    return offersToken ? [['auth', nodeUserName, this.#token], ...passwords] : passwords;
+    const offersToken = passwords.length > 0 && members.length > 0 && allKnowTokens;
+    return offersToken ? [token, ...passwords] : passwords;
   }
 
   /** Call when the leader rejects `words`. Returns true if another attempt may succeed. */
