@@ -4,6 +4,7 @@ export {
   type AdminCommand,
   type AdminOutcome,
   healthProblems,
+  majority,
   type NodeId,
   nodeId,
   type ReadMode,

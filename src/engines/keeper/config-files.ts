@@ -1,7 +1,12 @@
 /** Generates the config files of a node's Redis server and Sentinel. Written only once, because Redis rewrites them. */
 
 import { createHash } from 'node:crypto';
-import { type KeeperPlan, type NodeId, redisSocketName } from '../../core/control/index.js';
+import {
+  type KeeperPlan,
+  majority,
+  type NodeId,
+  redisSocketName,
+} from '../../core/control/index.js';
 
 export const redisHost = '127.0.0.1';
 
@@ -84,7 +89,7 @@ export function sentinelConfig(
   { masterName: name, keepConnections }: KeeperPlan,
 ): string[] {
   const all = [master, ...replicas];
-  const quorum = Math.floor(all.length / 2) + 1;
+  const quorum = majority(all.length);
   const settings = [
     `myid ${sentinelIdOf(own.id)}`,
     `announce-ip ${redisHost}`,

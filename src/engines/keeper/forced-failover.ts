@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LetoError } from '../../core/base/index.js';
-import type { NodeId, NodeReport } from '../../core/control/index.js';
+import { majority, type NodeId, type NodeReport } from '../../core/control/index.js';
 import { fieldsIn, itemsIn, stringIn } from '../../node/client/index.js';
 import type { RedisHost } from './redis-host.js';
 
@@ -29,7 +29,7 @@ export async function forceFailover(target: RedisHost, context: FailoverContext)
   const deadlineMs = performance.now() + transferMsMax;
   const until = async (holds: () => boolean | Promise<boolean>) => {
     for (;;) {
-      checkTarget(target, reached().length > hosts.length / 2);
+      checkTarget(target, reached().length >= majority(hosts.length));
       if (await Promise.race([holds(), sleep(transferMsMax, false, { ref: false })])) return;
       if (performance.now() > deadlineMs) throw lateError(target.id);
       await sleep(retryMs);

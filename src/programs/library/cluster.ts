@@ -15,6 +15,7 @@ import {
   type Intent,
   isLinkCut,
   leaderOf,
+  majority,
   matchName,
   type NodeStatus,
   type NodeView,
@@ -517,7 +518,7 @@ function hasQuorum(view: ClusterView): boolean {
   const following = view.nodes
     .filter(({ state, report }) => state === 'running' && report?.leader === leader.id)
     .filter(({ id }) => voters.includes(id) && !isLinkCut(view, leader.id, id));
-  return following.length > voters.length / 2;
+  return following.length >= majority(voters.length);
 }
 
 /** Keeps the process alive until `work` is done, and rewords its errors from CLI terms to library terms. */

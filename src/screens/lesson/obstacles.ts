@@ -3,6 +3,7 @@
  * they have deviated from the lesson's instructions.
  */
 
+import { majority } from '../../core/control/index.js';
 import { type LessonScene, leaderIn, runningIn, subjectOf } from './lesson-scene.js';
 
 /** Describes the nodes that are not running, or returns null if all are. */
@@ -18,7 +19,7 @@ export function whyNoLeader(scene: LessonScene): string {
   const { nodes, speed, links } = scene.view;
   const running = runningIn(scene).length;
   const missing = missingNodes(scene);
-  if (missing !== null && running <= nodes.length / 2) {
+  if (missing !== null && running < majority(nodes.length)) {
     return `${missing}, and ${running} of ${nodes.length} nodes ${running === 1 ? 'is' : 'are'} no majority`;
   }
   if (speed === 0) return 'there is no leader, and none is elected while time is stopped';

@@ -4,7 +4,7 @@
  * still runs into its time limit, which any such fault shortens.
  */
 
-import { type NodeId, nodeNamesOf } from '../../core/control/index.js';
+import { majority, type NodeId, nodeNamesOf } from '../../core/control/index.js';
 import { diskFaultOf } from './conditions/states.js';
 import type { Action, Step } from './lesson.js';
 import { isCutOff, type LessonScene, leaderIn } from './lesson-scene.js';
@@ -109,7 +109,7 @@ function neededNodes(scene: LessonScene, step: Step, left: Verb[], faults: Fault
   const isLost = (id: string) =>
     faults.some(({ nodes }) => String(nodes) === id) ||
     (['killed', 'cut off'] as const).some((kind) => does(left, 'cause', { kind, nodes: [id] }));
-  const lacksMajority = ids.filter(isLost).length >= ids.length / 2;
+  const lacksMajority = ids.filter((id) => !isLost(id)).length < majority(ids.length);
   if (/all (nodes|logs)/i.test(goals)) return ids;
   if (lacksMajority && /leader|commit|applied|a vote/i.test(goals)) return ids;
   const leader = leaderIn({ view: scene.before })?.id;

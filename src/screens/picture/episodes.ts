@@ -5,6 +5,7 @@ import {
   isLinkCut,
   isSupported,
   leaderOf,
+  majority,
   type NodeView,
 } from '../../core/control/index.js';
 import { type Draft, EpisodeBuilder, isAside, msBetween } from './episode-builder.js';
@@ -100,7 +101,7 @@ function presentOutcome({ cause, lines }: Draft, view: ClusterView): Sentence | 
   const share = (count: number) =>
     `${count} of ${voters.length} ${noun}s ${count === 1 ? 'is' : 'are'}`;
   const most = Math.max(0, ...alive.map((node) => reachedBy(node).length));
-  if (2 * most <= voters.length && cause.event !== 'started') {
+  if (most < majority(voters.length) && cause.event !== 'started') {
     const why = most > 0 ? `${share(most)} no majority` : `no ${noun} is running`;
     return { ...sentence('outcome', `Writes have stopped: ${why}`), isAlert: true };
   }
@@ -118,7 +119,7 @@ function presentOutcome({ cause, lines }: Draft, view: ClusterView): Sentence | 
         [from, to].every((end) => end === id || end === leader.id),
       ),
   );
-  if (healthy.length < 2 || !healthy.includes(leader) || 2 * healthy.length <= voters.length)
+  if (healthy.length < Math.max(2, majority(voters.length)) || !healthy.includes(leader))
     return null;
   return sentence('outcome', `Writes go on: ${share(healthy.length)} a majority`);
 }

@@ -1,6 +1,11 @@
 /** Follows a cluster's leadership: who was able to lead, and when. */
 
-import type { ClusterEvent, ClusterView, NodeReport } from '../../core/control/index.js';
+import {
+  type ClusterEvent,
+  type ClusterView,
+  majority,
+  type NodeReport,
+} from '../../core/control/index.js';
 import { reportedTerm } from './log-facts.js';
 import { changeLinks, inTime } from './role-history.js';
 import { Standings } from './standing.js';
@@ -42,7 +47,7 @@ export function leaderChangesIn({ events, nodes }: ClusterView): LeaderChange[] 
       const isDown = ['dead', 'paused'].includes(standings.of(peer)?.phase ?? '');
       return !isDown && !cuts.has(`${id} ${peer}`) && !cuts.has(`${peer} ${id}`);
     });
-    return standings.of(id)?.phase === 'leader' && reached.length > voters.size / 2;
+    return standings.of(id)?.phase === 'leader' && reached.length >= majority(voters.size);
   };
   for (const { t, event } of inTime(events)) {
     const id = event.node;

@@ -1,6 +1,6 @@
 /** Reconstructs, event by event, who led a cluster and which nodes could reach each other. */
 
-import type { ClusterEvent, ClusterView } from '../../core/control/index.js';
+import { type ClusterEvent, type ClusterView, majority } from '../../core/control/index.js';
 import { changeLinks } from './role-history.js';
 import { nodesNamedIn } from './standing.js';
 
@@ -35,7 +35,7 @@ export class PastCluster {
     if (id === null || this.#down.has(id)) return false;
     const isLinked = (to: string) => !this.cuts.has(`${id} ${to}`) && !this.cuts.has(`${to} ${id}`);
     const reached = this.voters.filter((to) => !this.#down.has(to) && isLinked(to));
-    return 2 * reached.length > this.voters.length;
+    return reached.length >= majority(this.voters.length);
   }
 
   take(change: ClusterEvent): void {

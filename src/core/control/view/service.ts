@@ -1,6 +1,6 @@
 /** Describes in words which node leads in which term, and whether the cluster can serve clients. */
 
-import type { HealthProblem } from '../../raft/index.js';
+import { type HealthProblem, majority } from '../../raft/index.js';
 import { isLinkCut } from './cut-links.js';
 import type { NodeStatus, Status } from './status.js';
 import { inEngineWords, isSupported, type Supporting } from './support.js';
@@ -63,7 +63,7 @@ interface Service {
 export function serviceOf(seen: Seen, view: Supporting = {}): Service {
   const { nodes, speed, leader } = seen;
   const voters = nodes.filter(({ voter }) => voter);
-  const quorum = Math.floor(voters.length / 2) + 1;
+  const quorum = majority(voters.length);
   const isSure = isSupported(view, 'guarantees');
   const waiting = (why: string): Service => ({
     isServing: false,

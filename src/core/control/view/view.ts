@@ -4,7 +4,7 @@
  */
 
 import { unreachable } from '../../base/index.js';
-import type { HealthProblem, NodeId } from '../../raft/index.js';
+import { type HealthProblem, majority, type NodeId } from '../../raft/index.js';
 import { type ClusterEvent, eventsKeptMax, repeatsKeptMax } from '../events/events.js';
 import type { HeldEvent } from '../events/held-event.js';
 import type { FaultyLink } from '../events/link-fault.js';
@@ -237,7 +237,7 @@ export function servingLeaderOf(view: ClusterView): NodeView | null {
   const { termStartIndex, lastApplied, term, voters } = leader.report;
   // A leader that was cut off may outlive its successor. On Redis, only a failover begins a later term.
   const later = view.nodes.filter(({ report }) => report?.voter && report.term > term);
-  if (later.length > (isSupported(view, 'raft') ? voters.length / 2 : 0)) return null;
+  if (later.length >= (isSupported(view, 'raft') ? majority(voters.length) : 1)) return null;
   return termStartIndex !== null && lastApplied >= termStartIndex ? leader : null;
 }
 

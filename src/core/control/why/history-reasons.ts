@@ -4,7 +4,7 @@
  */
 
 import { joinNames, unreachable } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
+import { majority, type NodeId } from '../../raft/index.js';
 
 /**
  * An entry's outcome. `committed`: permanent. `dropped`: replaced by another leader's entry, or bound to be. `lost`: no
@@ -60,7 +60,7 @@ function commitText({ term, commitTerm }: FateFacts): string {
 function reasonForDrop(facts: FateFacts): string {
   const { heldBy, voterCount, isCommitted } = facts;
   if (isCommitted) return lostCommitText;
-  if (voterCount > 0 && heldBy.length >= majorityOf(facts)) {
+  if (voterCount > 0 && heldBy.length >= majority(voterCount)) {
     return `It did not happen, although ${holdersText(facts)}. A majority alone commits nothing: a leader must count one for an entry of its own term, this one or a later one, and none did. So a node without the entry could still be elected, since its last entry had a newer term (dissertation 3.6.2).`;
   }
   return `It never happened: ${holdersText(facts)}, which is no majority, so it was never committed and no client was told OK. The others elected a leader without it, and the leader's log wins (dissertation 3.5).`;
@@ -68,10 +68,10 @@ function reasonForDrop(facts: FateFacts): string {
 
 function reasonToWait(facts: FateFacts): string {
   const { heldBy, voterCount } = facts;
-  if (voterCount > 0 && heldBy.length >= majorityOf(facts)) {
+  if (voterCount > 0 && heldBy.length >= majority(voterCount)) {
     return `A majority has it, but that alone does not commit it: ${holdersText(facts)}. ${commitRule(facts)}`;
   }
-  return `It waits for a majority: ${holdersText(facts)}, and ${majorityOf(facts)} are needed. ${commitRule(facts)}`;
+  return `It waits for a majority: ${holdersText(facts)}, and ${majority(voterCount)} are needed. ${commitRule(facts)}`;
 }
 
 function commitRule({ term }: FateFacts): string {
@@ -82,8 +82,4 @@ function holdersText({ heldBy, voterCount }: FateFacts): string {
   const only = heldBy.length === 1 ? 'only ' : '';
   const names = heldBy.length === 0 ? 'no disk' : `${only}${joinNames(heldBy)}`;
   return `${names} held it${voterCount === 0 ? '' : `, ${heldBy.length} of ${voterCount} voters`}`;
-}
-
-function majorityOf({ voterCount }: FateFacts): number {
-  return Math.floor(voterCount / 2) + 1;
 }

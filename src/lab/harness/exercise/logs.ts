@@ -1,6 +1,7 @@
 /** A table of logs, as homework and exams on Raft show it, and the comparisons of logs that Raft makes. */
 
 import { joinNames } from '../../../core/base/index.js';
+import { majority } from '../../../core/control/index.js';
 
 /** The terms of a node's entries. The entry at index i is at position i - 1. */
 export type Log = readonly number[];
@@ -56,7 +57,7 @@ export function nodesWhere(logs: readonly Log[], isWanted: (log: Log) => boolean
 }
 
 export function majorityOf(logs: readonly Log[]): number {
-  return Math.floor(logs.length / 2) + 1;
+  return majority(logs.length);
 }
 
 /** The nodes that would vote for a candidate with the log `candidate`, in a term that is new to all of them. */

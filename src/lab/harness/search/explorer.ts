@@ -4,6 +4,7 @@
  */
 
 import { assertPresent } from '../../../core/base/index.js';
+import { majority } from '../../../core/control/index.js';
 import { isPlainVoteRequest } from '../cluster/candidacies.js';
 import { nameOfMessage, prefixOf } from '../cluster/network.js';
 import type { LabCommand, LabTask, PeerBody } from '../cluster/protocol.js';
@@ -63,7 +64,7 @@ export class Explorer {
   }
 
   get majority(): number {
-    return Math.floor(this.moment.nodes.length / 2) + 1;
+    return majority(this.moment.nodes.length);
   }
 
   /** The number of the newest message in flight. */

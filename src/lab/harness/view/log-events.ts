@@ -1,7 +1,7 @@
 /** Derives the events for entries that a node truncates or commits, and lists the state that a kill would lose. */
 
 import { joinNames } from '../../../core/base/index.js';
-import { nodeId } from '../../../core/control/index.js';
+import { majority, nodeId } from '../../../core/control/index.js';
 import type { LogIndex, Term } from '../../../core/raft/index.js';
 import type { LabNodeState } from '../cluster/state.js';
 import { isSameLabEntry, sharedLength } from '../judge/entries.js';
@@ -54,11 +54,11 @@ function commitEvent(turn: SeenTurn): LabEvent | null {
     .filter(({ log }) => isSameLabEntry(log[index - 1], entry))
     .map((node) => nodeId(node.id));
   const storedBy = holders.filter((one) => one === id || traffic.hasAcknowledged(one, index));
-  const isKnown = 2 * storedBy.length > nodes.length;
+  const isKnown = storedBy.length >= majority(nodes.length);
   const named = isKnown ? storedBy : holders;
   const who = `${joinNames(named)} ${named.length === 1 ? 'has' : 'have'} it, ${named.length} of ${nodes.length}`;
   const as = entry.term === term ? '' : ` as leader of term ${term}`;
-  const link = 2 * named.length > nodes.length ? ':' : ', although only';
+  const link = named.length >= majority(nodes.length) ? ':' : ', although only';
   const text = `${id} committed entry ${index} of term ${entry.term}${as}${link} ${who}`;
   const reason = { type: 'stored', storedBy, voters: nodes.length } as const;
   return { ...seen, ...(isKnown && { reason }), text };

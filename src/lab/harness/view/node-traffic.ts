@@ -1,6 +1,6 @@
 /** Tracks the votes and acknowledgements that a node sent and received, independently of the state it reports. */
 
-import { type NodeId, nodeId } from '../../../core/control/index.js';
+import { majority, type NodeId, nodeId } from '../../../core/control/index.js';
 import type { VoteTally } from '../../../core/raft/index.js';
 import type { LabNodeState, LabTurn } from '../cluster/state.js';
 
@@ -60,7 +60,7 @@ export class NodeTraffic {
     const votes = new Map(currentTerm === this.#term ? this.#votes : []);
     if (votedFor === id) votes.set(id, true);
     const those = (vote: boolean | undefined) => this.#ids.filter((one) => votes.get(one) === vote);
-    const needed = Math.floor(this.#ids.length / 2) + 1;
+    const needed = majority(this.#ids.length);
     return { granted: those(true), refused: those(false), silent: those(undefined), needed };
   }
 }

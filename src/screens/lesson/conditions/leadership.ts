@@ -1,7 +1,7 @@
 /** Lesson conditions about leaders, terms and membership. */
 
 import { joinNames } from '../../../core/base/index.js';
-import { inEngineWords, termOf } from '../../../core/control/index.js';
+import { inEngineWords, majority, termOf } from '../../../core/control/index.js';
 import { type NodePhase, phaseName } from '../../picture/index.js';
 import type { Finding } from '../lesson.js';
 import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.js';
@@ -112,9 +112,8 @@ function readVoters(scene: LessonScene, count: string | undefined): Finding {
   const entries = scene.contents.get(leader.id)?.entries ?? [];
   const change = entries.findLast(({ command }) => command.startsWith('configuration'));
   const isSettled = change?.committed !== false && whyNotUnited(scene) === null;
-  const majority = Math.floor(voters.length / 2) + 1;
   return {
     holds: voters.length === Number(count) && isSettled,
-    text: `${leader.id} leads the voters ${joinNames(voters)}; ${majority} of them are a majority`,
+    text: `${leader.id} leads the voters ${joinNames(voters)}; ${majority(voters.length)} of them are a majority`,
   };
 }

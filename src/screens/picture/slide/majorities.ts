@@ -1,6 +1,6 @@
 /** The groups of nodes with which a lesson shows that any two majorities share a node. */
 
-import type { ClusterView, NodeId } from '../../../core/control/index.js';
+import { type ClusterView, majority, type NodeId } from '../../../core/control/index.js';
 import { reportedTerm } from '../log-facts.js';
 import type { Pointer } from './direction.js';
 
@@ -36,7 +36,7 @@ function holdersOf({ nodes }: ClusterView, index: number) {
     const holders = nodes.filter(
       (node) => voters.includes(node.id) && reportedTerm(node.report, index) === term,
     );
-    if (term !== null && 2 * holders.length > voters.length)
+    if (term !== null && holders.length >= majority(voters.length))
       return { nodes: holders.map(({ id }) => id), term };
   }
   return null;

@@ -4,6 +4,7 @@ import {
   type ClusterView,
   isCutFrom,
   leaderOf,
+  majority,
   type NodeId,
   type NodeView,
 } from '../../../core/control/index.js';
@@ -27,7 +28,7 @@ export function configurationOf(view: ClusterView, node: NodeView): ShownConfigu
   return {
     voters: voters.map((id) => ({ id, isReachable: isReachable(id) })),
     learners,
-    majority: `needs ${Math.floor(voters.length / 2) + 1} of ${voters.length}`,
+    majority: `needs ${majority(voters.length)} of ${voters.length}`,
   };
 }
 

@@ -6,6 +6,7 @@ import {
   type FaultyLink,
   isCutFrom,
   isIsolated,
+  majority,
   type NodeView,
   shownProblemOf,
   toStatus,
@@ -71,8 +72,6 @@ function faultsOf(view: ClusterView, id: NodeView['id']): Wordings[] {
 function isWithMajority(view: ClusterView, id: string): boolean {
   const side = partitionOf(view)?.find((group) => group.includes(id)) ?? [];
   const voters = view.nodes.filter(({ report }) => report?.voter !== false);
-  return (
-    voters.filter((node) => node.state === 'running' && side.includes(node.id)).length >
-    voters.length / 2
-  );
+  const near = voters.filter((node) => node.state === 'running' && side.includes(node.id));
+  return near.length >= majority(voters.length);
 }

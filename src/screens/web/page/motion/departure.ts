@@ -1,6 +1,6 @@
 /** The transition of a leader that has removed itself. It commits that and leaves between two views. */
 
-import type { ClusterView } from '../../../../core/control/index.js';
+import { type ClusterView, majority } from '../../../../core/control/index.js';
 import { durationsMs, type Transition } from './transition.js';
 
 export function departure(shown: ClusterView, actual: ClusterView): Transition | null {
@@ -17,7 +17,7 @@ export function departure(shown: ClusterView, actual: ClusterView): Transition |
     (node) => report.voters.includes(node.id) && node.report?.lastLogIndex === report.lastLogIndex,
   );
   // If the picture has not seen the entry reach a majority, a commit would be a false picture.
-  if (2 * holders.length <= report.voters.length) return null;
+  if (holders.length < majority(report.voters.length)) return null;
   const nodes = shown.nodes.map((node) =>
     node === leaving ? { ...node, report: { ...report, commitIndex: report.lastLogIndex } } : node,
   );

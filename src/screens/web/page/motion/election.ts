@@ -5,6 +5,7 @@ import {
   isCutFrom,
   leaderOf,
   type MessageNote,
+  majority,
 } from '../../../../core/control/index.js';
 import {
   changesOf,
@@ -42,7 +43,7 @@ export function campaign({ view }: Progress, actual: ClusterView): Transition | 
   const during = withReports(
     { ...actual, nodes: view.nodes },
     candidates.map(({ id, shown, actual }) => {
-      const votes = { granted: 1, needed: Math.floor(actual.voters.length / 2) + 1 };
+      const votes = { granted: 1, needed: majority(actual.voters.length) };
       return [
         id,
         {

@@ -3,11 +3,12 @@
  * vote or a commit, is told when it is drawn. Any other event is told in its turn, and its node changes with it.
  */
 
-import type {
-  ClusterEvent,
-  ClusterView,
-  NodeReport,
-  NodeView,
+import {
+  type ClusterEvent,
+  type ClusterView,
+  majority,
+  type NodeReport,
+  type NodeView,
 } from '../../../../core/control/index.js';
 import { reportedTerm, Standings } from '../../../picture/index.js';
 import { runningNodes } from './earlier-state.js';
@@ -128,7 +129,7 @@ function withStanding(
     ...{ ...report, role, term, peers: [], termStartIndex: null },
     votedFor: vote?.candidate ?? vote?.node ?? null,
     leader: isAsking ? null : (leader ?? null),
-    votes: isAsking ? { granted: 1, needed: Math.floor(report.voters.length / 2) + 1 } : null,
+    votes: isAsking ? { granted: 1, needed: majority(report.voters.length) } : null,
   };
 }
 
