@@ -140,7 +140,13 @@ export interface Finding {
   readonly text: string;
   /** The source text of the condition, from the lesson file. */
   readonly wanted?: string;
+  /** What the condition takes to come true, and the nodes that it names. A negated condition has neither. */
+  readonly needs?: readonly Need[];
+  readonly names?: readonly string[];
 }
+
+/** An `election` needs a majority, and `replication` the step's first leader. A `fault` needs nothing to work. */
+export type Need = 'allNodes' | 'majority' | 'election' | 'replication' | 'fault';
 
 export type Action = IntentAction | CommandAction;
 

@@ -103,22 +103,19 @@ function neededNodes(scene: LessonScene, step: Step, left: Verb[], faults: Fault
   const ids = scene.view.nodes.map(({ id }) => id);
   const goals = step.until
     .map((condition) => condition(scene))
-    .flatMap(({ holds, wanted = '' }) => (holds ? [] : wanted.replace(/`[^`]*`/g, '')))
-    .filter((goal) => !/\b(not|dead|killed|crashed|paused|cut off|disks?)\b/i.test(goal))
-    .join(' ');
+    .filter(({ holds, needs }) => !holds && !needs?.includes('fault'));
+  const needs = new Set(goals.flatMap(({ needs = [] }) => needs));
   const isLost = (id: string) =>
     faults.some(({ nodes }) => String(nodes) === id) ||
     (['killed', 'cut off'] as const).some((kind) => does(left, 'cause', { kind, nodes: [id] }));
   const lacksMajority = ids.filter((id) => !isLost(id)).length < majority(ids.length);
-  if (/all (nodes|logs)/i.test(goals)) return ids;
-  if (lacksMajority && /leader|commit|applied|a vote/i.test(goals)) return ids;
+  if (needs.has('allNodes')) return ids;
+  if (lacksMajority && (needs.has('majority') || needs.has('election'))) return ids;
   const leader = leaderIn({ view: scene.before })?.id;
   const asked = left.flatMap(({ type, nodes }) => (/send|timeout/.test(type) ? nodes : []));
-  const isReplication =
-    /commit|append|acknowledgement|rejection/i.test(goals) && !/leader/i.test(goals);
   return [
-    isReplication && leader,
-    ...goals.split(' ').map((word) => scene.memory[word] ?? word),
+    needs.has('replication') && !needs.has('election') && leader,
+    ...goals.flatMap(({ names = [] }) => names.map((name) => scene.memory[name] ?? name)),
     // A follower can answer a client without its links and its disk.
     ...asked.filter((id) => id === leader || !scene.contents.has(id)),
   ];

@@ -80,6 +80,7 @@ const vote = {
   type: 'RequestVoteReply',
   term: term(3),
   details: 'granted',
+  fields: { voteGranted: true },
   isLost: false,
 } as const;
 const voted = sceneOf({
@@ -336,8 +337,13 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
 for (const [sentence, good, evidence, bad, obstacle] of cases) {
   test(`the lesson condition "${sentence}" holds for a matching cluster state, fails for another, and explains both results`, () => {
     const condition = parseCondition(sentence, () => {});
-    assert.deepEqual(condition(good), { holds: true, text: evidence, wanted: sentence });
-    assert.deepEqual(condition(bad), { holds: false, text: obstacle, wanted: sentence });
+    const results = [good, bad]
+      .map(condition)
+      .map(({ holds, text, wanted }) => [holds, text, wanted]);
+    assert.deepEqual(results, [
+      [true, evidence, sentence],
+      [false, obstacle, sentence],
+    ]);
   });
 }
 
@@ -423,7 +429,10 @@ const nearMisses: readonly (readonly [string, ...LessonScene[]])[] = [
     'there are 3 voters',
     leaderless,
     among(dead('n3')),
-    writtenBut('n1', 9, 2, 'configuration', 'appended'),
+    sceneOf(clusterView(), {
+      entries: [{ ...entry(9, 2, '', 'appended'), change: '-n4' }],
+      values: {},
+    }),
   ],
   ['n1 is the leader', twoLeaders],
   ['all nodes are in term 3', twoLeaders],
@@ -509,5 +518,26 @@ test('a condition about a command that was written twice judges and cites the la
     const [appended, applied] = [condition(twice('appended')), condition(twice('applied'))];
     assert.deepEqual([appended.holds, applied.holds], [holdsOnceAppended, true], words);
     assert.match(applied.text, /at index 9 in term 2/);
+  }
+});
+
+test('a lesson condition reports what it needs and which nodes it names, whatever its backquotes hold', () => {
+  for (const [sentence, expected] of Object.entries({
+    'there is a new leader': 'election',
+    'the log of the leader is behind': 'election leader',
+    'becameLeader happened on any node': 'election',
+    '`SET leader n2` is committed': 'majority replication',
+    '`vote` is in the log of n2.': 'n2',
+    '`SET a 1` is applied on n2': 'majority n2',
+    '`SET a 1` is in the log of all nodes': 'allNodes',
+    'all logs are equal': 'allNodes',
+    'a vote is on its way': 'majority',
+    'a rejection is on its way from n3': 'replication n3',
+    'n2 is cut off': 'fault n2',
+    '1 disk is full': 'fault',
+    'n2 is not the leader': '',
+  })) {
+    const { needs = [], names = [] } = parseCondition(sentence, () => {})(healthy);
+    assert.equal([...needs, ...names].join(' '), expected, sentence);
   }
 });

@@ -5,7 +5,7 @@
 
 import type { ClusterEvent, NodeReport, NodeView } from '../../../core/control/index.js';
 import { messageKinds } from '../../picture/index.js';
-import type { Condition, Finding } from '../lesson.js';
+import type { Finding, Need } from '../lesson.js';
 import { type LessonScene, subjectOf } from '../lesson-scene.js';
 import { nodesCalled } from '../nouns.js';
 
@@ -81,17 +81,9 @@ export function wordsIn(form: string, match: RegExpExecArray): readonly string[]
   });
 }
 
-/** Builds a condition from an evaluator and its placeholder values. `wanted` is the original sentence. */
-export function conditionOf(
-  read: ReadCondition,
-  words: readonly string[],
-  isNegated: boolean,
-  wanted: string,
-): Condition {
-  return (scene) => {
-    const { holds, text } = read(scene, ...words);
-    return { holds: holds !== isNegated, text, wanted };
-  };
+/** Declares what a form needs, whatever its placeholders hold. */
+export function needing(needs: readonly Need[], read: ReadCondition): ReadCondition {
+  return (scene, ...words) => ({ ...read(scene, ...words), needs });
 }
 
 export function found(text: string): Finding {

@@ -16,12 +16,19 @@ import {
 } from '../lesson-scene.js';
 import { idsCalled, nodesCalled } from '../nouns.js';
 import { whyNoLeader, whyNotUnited } from '../obstacles.js';
-import { type ConditionForms, found, isCount, missing, readEachNode } from './condition-form.js';
+import {
+  type ConditionForms,
+  found,
+  isCount,
+  missing,
+  needing,
+  readEachNode,
+} from './condition-form.js';
 
 const holds = ['holds', 'hold'] as const;
 
 export const entryForms: ConditionForms = {
-  '`<command>` is committed': (scene, command = '') => {
+  '`<command>` is committed': needing(['majority', 'replication'], (scene, command = '') => {
     const entry = committedIn(scene, command);
     const holders = subjectOf(nodesHolding(scene, command), holds);
     if (entry) return found(`${holders} ${entryText(entry)}, which is committed`);
@@ -30,15 +37,16 @@ export const entryForms: ConditionForms = {
     }
     const why = leaderIn(scene) ? '' : `; ${whyNoLeader(scene)}`;
     return missing(`${command} is not committed${why}`);
-  },
-  '`<command>` is applied on all nodes': readAppliedByAll,
-  '`<command>` is applied on <node>': (scene, command = '', name = '') =>
+  }),
+  '`<command>` is applied on all nodes': needing(['allNodes'], readAppliedByAll),
+  '`<command>` is applied on <node>': needing(['majority'], (scene, command = '', name = '') =>
     readEachNode(scene, name, ({ id }) => {
       const entry = entryOf(scene, id, command);
       return entry?.applied
         ? found(`${id} has applied ${entryText(entry)}`)
         : missing(`${id} has not applied ${command}`);
     }),
+  ),
   '`<command>` is in the log of <count> nodes': (scene, command = '', count = '') => {
     const holders = nodesHolding(scene, command);
     const only = holders.length === 1 ? 'only ' : '';
@@ -56,14 +64,17 @@ export const entryForms: ConditionForms = {
         : missing(`${id} does not hold ${command}`);
     }),
   '`<command>` is <count> times in the log of <node>': readRepeats,
-  'another entry is committed in place of `<command>`': readRival,
-  '<number> entries were committed': (scene, count) => {
+  'another entry is committed in place of `<command>`': needing(
+    ['majority', 'replication'],
+    readRival,
+  ),
+  '<number> entries were committed': needing(['majority', 'replication'], (scene, count) => {
     const [now, then] = [leaderIn(scene), leaderIn({ view: scene.before })];
     if (!now) return missing(whyNoLeader(scene));
     const added = now.report.commitIndex - (then?.report.commitIndex ?? 0);
     const text = `${now.id} has committed ${added} entries in this step`;
     return { holds: added >= Number(count), text };
-  },
+  }),
   '<node> needs a snapshot': readSnapshotNeed,
   'the log of <node> is behind': readLogBehind,
   'the key `<key>` is `<value>` on <node>': (scene, key = '', value = '', name = '') => {

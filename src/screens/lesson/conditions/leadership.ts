@@ -7,17 +7,24 @@ import type { Finding } from '../lesson.js';
 import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.js';
 import { nodesCalled } from '../nouns.js';
 import { whyNoLeader, whyNotUnited } from '../obstacles.js';
-import { type ConditionForms, countNodes, found, missing, readEachNode } from './condition-form.js';
+import {
+  type ConditionForms,
+  countNodes,
+  found,
+  missing,
+  needing,
+  readEachNode,
+} from './condition-form.js';
 
 const forms: ConditionForms = {
-  'there is a leader': (scene) => {
+  'there is a leader': needing(['election'], (scene) => {
     const leader = leaderIn(scene);
     return leader
       ? found(`${leader.id} leads term ${leader.report.term}`)
       : missing(whyNoLeader(scene));
-  },
-  'there is a new leader': readNewLeader,
-  '<node> is the leader': (scene, name = '') => {
+  }),
+  'there is a new leader': needing(['election'], readNewLeader),
+  '<node> is the leader': needing(['election'], (scene, name = '') => {
     const [node] = nodesCalled(scene, name);
     if (!node?.report) return missing(`there is no ${name}`);
     const holds = leaderIn(scene)?.id === node.id;
@@ -25,7 +32,7 @@ const forms: ConditionForms = {
     const isUp = node.state === 'running';
     const text = isUp ? `${role} in term ${node.report.term}` : node.state;
     return { holds, text: `${node.id} is ${text}` };
-  },
+  }),
   '<node> is a <follower|candidate|learner>': readRole,
   '<node> believes that it leads': (scene, name = '') => readRole(scene, name, 'leader'),
   '<node> is in term <number>': (scene, name = '', term = '') =>
@@ -33,12 +40,12 @@ const forms: ConditionForms = {
       holds: report.term === Number(term),
       text: `${id} is in term ${report.term}`,
     })),
-  'all nodes follow the leader': (scene) => {
+  'all nodes follow the leader': needing(['allNodes'], (scene) => {
     const why = whyNotUnited(scene);
     const leader = leaderIn(scene);
     if (why !== null || !leader) return missing(why ?? whyNoLeader(scene));
     return found(`all nodes are in term ${leader.report.term} and follow ${leader.id}`);
-  },
+  }),
   'the term has risen': ({ view, before }) => {
     const [now, then] = [termOf(view), termOf(before)];
     const text = now > then ? `the term rose from ${then} to ${now}` : `the term is still ${now}`;
@@ -57,8 +64,8 @@ export const leadershipForms: ConditionForms = Object.fromEntries(
   Object.entries(forms).map(([form, read]) => [
     form,
     (scene, ...words) => {
-      const { holds, text } = read(scene, ...words);
-      return { holds, text: inEngineWords(scene.view, text) };
+      const finding = read(scene, ...words);
+      return { ...finding, text: inEngineWords(scene.view, finding.text) };
     },
   ]),
 );
@@ -110,7 +117,7 @@ function readVoters(scene: LessonScene, count: string | undefined): Finding {
   if (!leader) return missing(whyNoLeader(scene));
   const { voters } = leader.report;
   const entries = scene.contents.get(leader.id)?.entries ?? [];
-  const change = entries.findLast(({ command }) => command.startsWith('configuration'));
+  const change = entries.findLast((entry) => entry.change !== undefined);
   const isSettled = change?.committed !== false && whyNotUnited(scene) === null;
   return {
     holds: voters.length === Number(count) && isSettled,

@@ -4,23 +4,26 @@ import { joinNames } from '../../../core/base/index.js';
 import type { NodeReport } from '../../../core/control/index.js';
 import type { Finding } from '../lesson.js';
 import type { LessonScene } from '../lesson-scene.js';
-import { type ConditionForms, readEachNode } from './condition-form.js';
+import { type ConditionForms, needing, readEachNode } from './condition-form.js';
 
 /** Only the terms of this many entries at the end of a log are compared and shown. */
 const termsShownMax = 100;
 
 export const logForms: ConditionForms = {
-  'all logs are equal': readEqualLogs,
+  'all logs are equal': needing(['allNodes'], readEqualLogs),
   'the log of <node> has the terms `<terms>`': (scene, name = '', terms = '') =>
     readEachNode(scene, name, ({ id, report }) => ({
       holds: termsOf(report) === terms.trim().replace(/[\s,]+/g, ' '),
       text: `${id}'s log has the terms ${termsOf(report)}`,
     })),
-  'the commit index of <node> is <number>': (scene, name = '', index = '') =>
-    readEachNode(scene, name, ({ id, report: { commitIndex } }) => ({
-      holds: commitIndex === Number(index),
-      text: `${id}'s commit index is ${commitIndex}`,
-    })),
+  'the commit index of <node> is <number>': needing(
+    ['majority', 'replication'],
+    (scene, name = '', index = '') =>
+      readEachNode(scene, name, ({ id, report: { commitIndex } }) => ({
+        holds: commitIndex === Number(index),
+        text: `${id}'s commit index is ${commitIndex}`,
+      })),
+  ),
 };
 
 /** Checks that all logs, even on dead nodes, are equal. By Log Matching, the last index and term are enough. */

@@ -1,8 +1,8 @@
 /** Parses a sentence of a lesson file into a condition. */
 
 import { LetoError } from '../../../core/base/index.js';
-import type { Condition } from '../lesson.js';
-import { type ConditionForms, conditionOf, patternOf, wordsIn } from './condition-form.js';
+import type { Condition, Need } from '../lesson.js';
+import { type ConditionForms, patternOf, wordsIn } from './condition-form.js';
 import { entryForms } from './entries.js';
 import { leadershipForms } from './leadership.js';
 import { logForms } from './logs.js';
@@ -31,6 +31,19 @@ const nodePlaces = new Map([
   ['any node', 'any'],
 ]);
 
+/** What a condition needs if a placeholder has one of these values: a node, count, state, role, event or message. */
+const needsOfValues = new Map(
+  Object.entries({
+    allNodes: ['nodes', 'all'],
+    majority: ['vote'],
+    election: ['leader', 'leaders', 'becameLeader'],
+    replication: ['AppendEntries', 'acknowledgement', 'rejection'],
+    fault: ['dead', 'paused', 'cut off', 'killed', 'crashed'],
+  } satisfies Record<Need, string[]>).flatMap(([need, words]) =>
+    words.map((word) => [word, need as Need]),
+  ),
+);
+
 /**
  * Parses a sentence such as `n1 is not the leader`; ` not` negates any condition. `checkNode` is called with each node
  * name in the sentence, and should throw if the name is unknown.
@@ -44,17 +57,19 @@ export function parseCondition(sentence: string, checkNode: (name: string) => vo
     const match = pattern.exec(plain);
     if (!match) continue;
     const words = wordsIn(form, match).map((word) => nodePlaces.get(word) ?? word);
-    placesOf(form).forEach((place, at) => {
-      if (place === '<node>' && words[at] !== 'any') checkNode(words[at] ?? '');
-    });
-    return conditionOf(read, words, isNegated, sentence);
+    const places = form.match(/`?<[^>]+>/g) ?? [];
+    const names = words.filter((word, at) => places[at] === '<node>' && word !== 'any');
+    for (const name of names) checkNode(name);
+    const chosen = words.filter((_, at) => !places[at]?.startsWith('`'));
+    const implied = chosen.flatMap((word) => needsOfValues.get(word) ?? []);
+    return (scene) => {
+      const { holds, text, needs = [] } = read(scene, ...words);
+      if (isNegated) return { holds: !holds, text, wanted: sentence };
+      return { holds, text, wanted: sentence, needs: [...needs, ...implied], names };
+    };
   }
   const message = `there is no condition "${sentence}"; the nearest is: ${nearestForm(plain)}`;
   throw new LetoError('LETO_BAD_OPTION', message);
-}
-
-function placesOf(form: string): readonly string[] {
-  return form.match(/<[^>]+>/g) ?? [];
 }
 
 function nearestForm(sentence: string): string {

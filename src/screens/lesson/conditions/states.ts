@@ -10,6 +10,7 @@ import {
   countNodes,
   isCount,
   missing,
+  needing,
   readEachNode,
 } from './condition-form.js';
 
@@ -49,12 +50,15 @@ export const stateForms: ConditionForms = {
     const fault = first.cut ? 'is cut' : 'is slow or loses messages';
     return { holds: false, text: `the link from ${first.from} to ${first.to} ${fault}` };
   },
-  '<count> disks are <ok|slow|full|failing|lying>': (scene, count = '', fault = '') => {
-    const { nodes } = scene.view;
-    const ids = nodes.map(({ id }) => id).filter((id) => diskFaultOf(scene, id) === fault);
-    const [one, many] = [`has a disk that is ${fault}`, `have disks that are ${fault}`];
-    return countNodes(count, ids, nodes.length, [one, many]);
-  },
+  '<count> disks are <ok|slow|full|failing|lying>': needing(
+    ['fault'],
+    (scene, count = '', fault = '') => {
+      const { nodes } = scene.view;
+      const ids = nodes.map(({ id }) => id).filter((id) => diskFaultOf(scene, id) === fault);
+      const [one, many] = [`has a disk that is ${fault}`, `have disks that are ${fault}`];
+      return countNodes(count, ids, nodes.length, [one, many]);
+    },
+  ),
   '<event> happened on <node>': readEvent,
   '<event> happened on <count> nodes': (scene, type = '', count = '') => {
     const ids = scene.view.nodes.map(({ id }) => id);
