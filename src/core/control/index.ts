@@ -105,6 +105,13 @@ export type {
 } from './protocol/keeper-messages.js';
 export { redisSocketName } from './protocol/keeper-messages.js';
 export type { FromNode, NodePorts, ToNode } from './protocol/messages.js';
+export {
+  isTransient,
+  noLeaderText,
+  nothingNewText,
+  notLeaderText,
+  readonlyText,
+} from './protocol/refusal-texts.js';
 export type {
   ForcedEvent,
   HeldMessage,

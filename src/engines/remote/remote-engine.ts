@@ -10,6 +10,7 @@ import {
   leaderOf,
   type NodeId,
   newClusterView,
+  nothingNewText,
   type Order,
   type Question,
   resolveNode,
@@ -161,7 +162,7 @@ class RemoteEngine implements ClusterEngine {
         if (reading.id !== id || reading.clusterId !== this.#clusterId)
           throw failure('another node answers at its address; try again');
         const reply = await connection.ask(words);
-        if (reply.type === 'error' && !reply.text.startsWith('nothing new')) {
+        if (reply.type === 'error' && reply.text !== nothingNewText) {
           const text = printableReply(reply.text);
           throw failure(explainRefusal(text, this.#access, tools.control) ?? text);
         }

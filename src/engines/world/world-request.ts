@@ -1,7 +1,7 @@
 /** A client's command to a simulated node, and its outcome. */
 
 import { badOption, errorReply, isWithin, type Reply, unreachable } from '../../core/base/index.js';
-import { checkOptionNames, readModes } from '../../core/control/index.js';
+import { checkOptionNames, notLeaderText, readModes } from '../../core/control/index.js';
 import { type Command, type SessionSerial, sessionIdBytesMax } from '../../core/kv/index.js';
 import type { LogIndex, NodeId, ReadMode } from '../../core/raft/index.js';
 import {
@@ -120,7 +120,7 @@ function answerOf(outcome: Outcome): [RequestState, Reply] {
   switch (outcome.type) {
     case 'notLeader': {
       const { leader } = outcome;
-      return ['refused', errorReply(leader ? `not leader, leader is ${leader}` : 'not leader')];
+      return ['refused', errorReply(notLeaderText + (leader ? `, leader is ${leader}` : ''))];
     }
     case 'uncertain':
       return ['uncertain', errorReply(failureText(outcome))];

@@ -181,15 +181,11 @@ function startFault([program = '']: readonly string[], error: unknown): Fault {
 
 function exitFault(nodeId: string, code: number | null, signal: string | null): Fault {
   const how = signal ? `was ended by ${signal}` : `exited with code ${code}`;
-  if (signal === 'SIGKILL') return { fault: 'crash', text: `${nodeId} ${how}. ${killedAdvice}` };
+  if (signal === 'SIGKILL')
+    return { fault: 'crash', text: `${nodeId} ${how}. ${killedAdvice}`, wasKilled: true };
   const advice =
     code === 0
       ? 'A node must keep reading lines from stdin until stdin ends.'
       : 'If it wrote why to stderr, that is shown with the step.';
   return { fault: 'crash', text: `${nodeId} ${how}. ${advice}` };
-}
-
-/** Returns whether the node's process was killed from outside the lab, usually for lack of memory. */
-export function wasKilled(answer: LabAnswer | ProgramFault): boolean {
-  return 'fault' in answer && answer.text.endsWith(killedAdvice);
 }

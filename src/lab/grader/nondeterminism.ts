@@ -9,7 +9,6 @@ import {
   type LabTrace,
   powersOfStage,
 } from '../harness/index.js';
-import { wasKilled } from './node-process.js';
 import type { ProgramSets } from './program-sets.js';
 import { type Exchange, meaningOf, untilDifferent } from './transcript.js';
 
@@ -58,8 +57,8 @@ export async function divergentExchanges(
   const { input, answer } = assertPresent(second.at(-1), 'a difference has an exchange');
   const before = assertPresent(first[second.length - 1], 'it repeats an exchange').answer;
   // The system picks the moment and the victim when memory runs out, so a kill says nothing about determinism.
-  if (wasKilled(before)) return first.slice(0, second.length);
-  if (wasKilled(answer)) return second;
+  if ('fault' in before && before.wasKilled) return first.slice(0, second.length);
+  if ('fault' in answer && answer.wasKilled) return second;
   const third = await sets.runFresh(untilDifferent(second), {
     restartsProcesses: true,
     pauseMs: settleMs,

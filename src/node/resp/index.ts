@@ -1,4 +1,5 @@
 /** The public interface of resp: bytes to commands and replies, and back. */
+export { isPreAuthLimit } from './protocol-errors.js';
 export { ReplyDecoder } from './reply-decoder.js';
 export { encodeReply, encodeReplyPieces, longBulksOf, sizeOfReply } from './reply-encoder.js';
 export { readReply } from './reply-reader.js';

@@ -14,6 +14,10 @@ export const unbalancedQuotes = `${prefix}unbalanced quotes in request`;
 export const unauthenticatedCount = `${prefix}unauthenticated multibulk length`;
 export const unauthenticatedLength = `${prefix}unauthenticated bulk length`;
 
+export function isPreAuthLimit(error: string | null): boolean {
+  return error === unauthenticatedCount || error === unauthenticatedLength;
+}
+
 export function expectedBulk(got: number): string {
   return `${prefix}expected '$', got '${printable(String.fromCharCode(got), 1)}'`;
 }

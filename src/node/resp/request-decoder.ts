@@ -45,10 +45,7 @@ export class RequestDecoder {
    */
   set limits(limits: RequestLimits) {
     this.#scanner.limits = limits;
-    const { unauthenticatedCount, unauthenticatedLength } = errors;
-    if (this.#error === unauthenticatedCount || this.#error === unauthenticatedLength) {
-      this.#error = null;
-    }
+    if (errors.isPreAuthLimit(this.#error)) this.#error = null;
   }
 
   /** The memory that an incomplete command takes, in bytes. */

@@ -73,15 +73,14 @@ async function readBack(file: string, temporaryPath: string): Promise<void> {
     await restoreState(backup).finally(() => backup.close());
   } catch (error) {
     const { code, message } = toErrorData(error);
-    if (code !== 'LETO_DATA_DAMAGED' && code !== 'LETO_DATA_FOREIGN') {
-      const reason = message.replace(temporaryPath, 'it').replace(/; check the name$/, '');
+    const isUnreadable = code !== 'LETO_DATA_DAMAGED' && code !== 'LETO_DATA_FOREIGN';
+    // Messages have the form "reason; advice". Drop the advice, which is about restoring a backup, not taking one.
+    const [reason] = message.replace(temporaryPath, isUnreadable ? 'it' : 'the file').split('; ');
+    if (isUnreadable)
       throw new LetoError(
         code,
         `${file} was not written, because it could not be checked: ${reason}`,
       );
-    }
-    // Messages have the form "reason; advice". Drop the advice, which is about restoring a backup, not taking one.
-    const [reason] = message.replace(temporaryPath, 'the file').split('; ');
     const isNewer = code === 'LETO_DATA_FOREIGN';
     const advice = isNewer
       ? "take the backup with the node's own version of leto"

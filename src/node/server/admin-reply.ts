@@ -1,6 +1,7 @@
 /** Submits admin commands (membership changes, leadership transfer, snapshot) and turns outcomes into replies. */
 
 import { errorReply, okReply, type Reply, unreachable } from '../../core/base/index.js';
+import { nothingNewText } from '../../core/control/index.js';
 import type { AdminCommand, AdminOutcome, AdminRefusal, NodeId } from '../../core/raft/index.js';
 import type { Connection } from './client/connection.js';
 import { PendingReply } from './client/pending-command.js';
@@ -37,7 +38,7 @@ export function replyToAdmin(outcome: AdminOutcome, { addresses }: NodeContext):
     case 'done':
       return okReply;
     case 'nothingNew':
-      return errorReply('nothing new to snapshot');
+      return errorReply(nothingNewText);
     case 'notLeader': {
       const leader = leaderWithAddress(outcome.leader, addresses);
       return notLeaderReply({ follower: 'error', leader, key: null });

@@ -5,9 +5,8 @@
 
 import { randomBytes } from 'node:crypto';
 import { type ByteString, LetoError, percentile } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { type Address, isTransient } from '../../core/control/index.js';
 import { ClientConnection } from '../../node/client/index.js';
-import { isTransient } from './requests.js';
 
 /** Finds the server to load; it is called again after a pipeline has failed. */
 export type FindServer = () => Promise<Address>;

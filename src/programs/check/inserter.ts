@@ -4,9 +4,9 @@
  */
 
 import { LetoError } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { type Address, isTransient } from '../../core/control/index.js';
 import { ClientConnection, type RespReply } from '../../node/client/index.js';
-import { isTransient, parseLeaderAddress } from './requests.js';
+import { parseLeaderAddress } from './requests.js';
 import { sleep } from './sleep.js';
 import type { StressEntry } from './stress-entries.js';
 

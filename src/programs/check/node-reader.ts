@@ -5,11 +5,10 @@
 
 import { setTimeout as wait } from 'node:timers/promises';
 import { type ByteString, LetoError } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { type Address, isTransient } from '../../core/control/index.js';
 import { ClientConnection, type RespReply } from '../../node/client/index.js';
 import type { LoggedEntry, NodeLogSlice } from './compare-logs.js';
 import type { RaftStatus } from './compare-raft-statuses.js';
-import { isTransient } from './requests.js';
 
 /** The reply timeout: twice the 5 s after which a node that cannot serve a command replies with an error. */
 const replyTimeoutMs = 10_000;

@@ -1,7 +1,7 @@
 /** Translates operations to Redis commands, and replies to outcomes. */
 
 import { type ByteString, unreachable } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { type Address, notLeaderText } from '../../core/control/index.js';
 import type { Operation, OperationKind } from '../../core/linearizability/index.js';
 import type { RespReply } from '../../node/client/index.js';
 import { toSentValue, toShortValue } from './large-values.js';
@@ -34,7 +34,7 @@ export function commandOf({ op, key, value, ttlMs }: PlannedOperation): ByteStri
 }
 
 /** The only error replies that guarantee that the command was not executed, and never will be. */
-const notExecutedErrors = /^(not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|OOM)\b/;
+const notExecutedErrors = new RegExp(`^(${notLeaderText}|READONLY|MOVED|CLUSTERDOWN|BUSY|OOM)\\b`);
 /** These INCR errors mean that the command was executed, with the error as its result. */
 const executedErrors = /^ERR (value is not an integer|increment or decrement would overflow)/;
 
@@ -65,12 +65,7 @@ function outcomeOfError(text: string): OperationOutcome {
 
 /** Returns the leader's address if the refusal names it. */
 export function parseLeaderAddress(refusal: string): Address | null {
-  const [, host, port] =
-    /^(?:not leader, leader is \S+ at|MOVED \d+) (\S+):(\d+)$/.exec(refusal) ?? [];
+  const isRedirect = refusal.startsWith(notLeaderText) || refusal.startsWith('MOVED');
+  const [, host, port] = (isRedirect && / (\S+):(\d+)$/.exec(refusal)) || [];
   return host === undefined ? null : { host, port: Number(port) };
-}
-
-/** True for errors that a retry may resolve. After UNCERTAIN, the command may have been executed. */
-export function isTransient(text: string): boolean {
-  return /^(not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|UNCERTAIN)\b/.test(text);
 }

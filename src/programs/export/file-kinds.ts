@@ -6,21 +6,29 @@ import { readPart } from '../../node/platform/index.js';
 
 const headBytes = 256;
 
-/** What each kind of file starts with, by its description. */
-const kinds = Object.entries({
-  'an RDB file; start a redis-server on it, and run leto-cluster import redis://host:port':
+/** What each kind of file starts with, and its description. */
+const kinds = [
+  [
+    'rdb',
     /^(REDIS|VALKEY)\d{3}/,
-  'a backup; use leto-cluster restore': /^\{"format":"leto-backup"/,
-  'an export; use leto-cluster import': /^\*2\n[^{]*\{"format":"leto-export"/,
-  'a list of commands that leto-cluster export did not write; use redis-cli --pipe': /^\*\d+\n/,
-});
+    'an RDB file; start a redis-server on it, and run leto-cluster import redis://host:port',
+  ],
+  ['backup', /^\{"format":"leto-backup"/, 'a backup; use leto-cluster restore'],
+  ['export', /^\*2\n[^{]*\{"format":"leto-export"/, 'an export; use leto-cluster import'],
+  [
+    'commands',
+    /^\*\d+\n/,
+    'a list of commands that leto-cluster export did not write; use redis-cli --pipe',
+  ],
+] as const;
 
-/** Returns the file's kind and advice, worded to follow "<path> is". Null for an unknown or unreadable file. */
-export async function describeDataFile(path: string): Promise<string | null> {
+/** Returns the file's kind and advice, worded to follow "<path> is". Null if it is as `expected`, unknown or unreadable. */
+export async function describeDataFile(path: string, expected?: 'backup'): Promise<string | null> {
   try {
     const file = await open(path, 'r');
     const head = decodeText(await readPart(path, file, 0, headBytes).finally(() => file.close()));
-    return kinds.find(([, start]) => start.test(head))?.[0] ?? null;
+    const [kind, , description = null] = kinds.find(([, start]) => start.test(head)) ?? [];
+    return kind === expected ? null : description;
   } catch {
     return null;
   }

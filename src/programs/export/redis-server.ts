@@ -30,7 +30,10 @@ const connectMsMax = 15_000;
 const silenceMsMax = 120_000;
 const clockReadings = 5;
 const shownReasonBytesMax = 200;
-const unwantedPassword = 'it has no password, but one was given';
+
+/** The password is missing or wrong. */
+class LoginError extends Error {}
+class UnwantedPasswordError extends Error {}
 
 export class RedisServer implements Responder {
   readonly label: string;
@@ -133,12 +136,12 @@ export class RedisServer implements Responder {
     const reply = await logIn(this.#access, (words) => connection.ask(words));
     const error = errorTextOf(reply ?? (await connection.ask(['PING'])));
     if (error === null || error.startsWith('NOPERM')) return;
+    if (reply === null && error.startsWith('NOAUTH')) throw new LoginError('it needs a password');
+    if (reply !== null && /without any password|no password is set/.test(error))
+      throw new UnwantedPasswordError('it has no password, but one was given');
+    if (reply === null || /^(DENIED|LOADING)|max number/.test(error)) throw new Error(error);
     // Keep AUTH's reply out of the error: a server that does not know AUTH would echo the password in it.
-    if (reply === null) throw new Error(error.startsWith('NOAUTH') ? 'it needs a password' : error);
-    if (/without any password|no password is set/.test(error)) throw new Error(unwantedPassword);
-    throw new Error(
-      /^(DENIED|LOADING)|max number/.test(error) ? error : 'the user or the password is wrong',
-    );
+    throw new LoginError('the user or the password is wrong');
   }
 
   #adviceFor(error: unknown): string {
@@ -148,8 +151,11 @@ export class RedisServer implements Responder {
       return 'it speaks HTTP, so name the port for Redis clients';
     if (error instanceof ConnectionClosed || /certificate|SSL|TLS|ECONNRESET/i.test(message))
       return `check the port, and ${advice.tls}`;
-    if (message === unwantedPassword) return 'leave it out, or name the user that it belongs to';
-    return /password/.test(message) ? advice.login : 'check its address, and that it runs';
+    if (error instanceof UnwantedPasswordError)
+      return 'leave it out, or name the user that it belongs to';
+    return error instanceof LoginError || message.startsWith('DENIED')
+      ? advice.login
+      : 'check its address, and that it runs';
   }
 
   async #checkMode(): Promise<void> {

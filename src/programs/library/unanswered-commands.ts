@@ -6,6 +6,7 @@
 
 import type { Socket } from 'node:net';
 import type { Redis } from 'ioredis';
+import { noLeaderText, notLeaderText, readonlyText } from '../../core/control/index.js';
 import type { Outcome, ReplyLoss, ReportHit, Verdict } from '../../engines/cluster/index.js';
 import { keepAlive } from './open-clusters.js';
 
@@ -18,8 +19,8 @@ export interface QueuedCommand {
 }
 
 /** The errors with which a node that does not lead refuses a command, in each `follower` mode and on Redis. */
-const refusal = /^(not leader|MOVED \d|CLUSTERDOWN no leader|READONLY You can't write)/;
-const refusedTransaction = /^EXECABORT .*READONLY You can't write/;
+const refusal = new RegExp(`^(${notLeaderText}|MOVED \\d|${noLeaderText}|${readonlyText})`);
+const refusedTransaction = new RegExp(`^EXECABORT .*${readonlyText}`);
 const endOfWatch = /^(exec|discard|unwatch|reset)$/;
 
 export class UnansweredCommands {

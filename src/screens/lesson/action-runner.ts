@@ -4,14 +4,12 @@
  */
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
-import { expandWord } from '../../core/control/index.js';
+import { expandWord, isTransient } from '../../core/control/index.js';
 import { shellCommandOf } from './actions.js';
 import type { Action, CommandAction, IntentAction } from './lesson.js';
 import type { LessonCluster, LessonUi, SentCommands } from './lesson-environment.js';
 import { type StepPlayback, settle } from './playback.js';
 
-/** Matches the error replies that are temporary, after which the step's actions are retried. */
-const transientReply = /^\(error\) (not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|UNCERTAIN)/;
 const transientCodes: readonly string[] = [
   'LETO_NODE_STATE',
   'LETO_NO_SUCH_NODE',
@@ -166,7 +164,7 @@ export class ActionRunner {
       replies.push(reply);
       return null;
     }
-    if (transientReply.test(reply)) return reply;
+    if (isTransient(reply.replace('(error) ', ''))) return reply;
     this.#unexpectedReplies += 1;
     if (this.#unexpectedReplies <= unexpectedRepliesMax) return reply;
     throw new LetoError('LETO_LESSON_FAILED', `unexpected reply to \`${command}\`: ${reply}`);

@@ -103,7 +103,7 @@ test("a restart, a stranger at a member's address and a removal in the newest lo
   );
   assert.ok(pausesMs.includes(10_000));
   await assert.rejects(cluster.transfer('n2'), /no leader is reachable/);
-  follower.replies.snapshot = new Error('nothing new');
+  follower.replies.snapshot = new Error('nothing new to snapshot');
   assert.deepEqual(await cluster.snapshot('all'), { nodes: [n2] });
   Object.assign(leader.status, { clusterId: 'c1', voters: ['n1'], lastLogIndex: 10 });
   await told('n2 has left the cluster');

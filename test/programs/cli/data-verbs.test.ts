@@ -102,7 +102,11 @@ test('`export` and `import`, and `backup` and `restore`, bring back all keys and
 });
 
 test('a backup waits for a slow snapshot, and starts over if a newer one replaces it', async (t) => {
-  const snapshots = [new Error('UNCERTAIN'), new Error('nothing new'), new Error('ERR full')];
+  const snapshots = [
+    new Error('UNCERTAIN'),
+    new Error('nothing new to snapshot'),
+    new Error('ERR full'),
+  ];
   const chunks: Record<string, unknown> = {
     '7 0': ['old', 1, 0],
     '8 0': ['a', 2, 0],

@@ -3,7 +3,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { errorReply, type Reply } from '../../../core/base/index.js';
 import { listen } from '../../../node/platform/index.js';
-import { encodeReply, RequestDecoder } from '../../../node/resp/index.js';
+import { encodeReply, isPreAuthLimit, RequestDecoder } from '../../../node/resp/index.js';
 import { endThenDestroy, tooManyClients } from '../../../node/server/index.js';
 import type { RequestStep } from '../../harness/index.js';
 import { readLabCommand } from './lab-commands.js';
@@ -21,7 +21,7 @@ const tooLarge = `ERR Protocol error: the command is too large; a node of the la
  * says "unauthenticated". Here they apply to every client, so that error is reworded as "too large".
  */
 function protocolError(error: string): Reply {
-  return errorReply(error.includes('unauthenticated') ? tooLarge : error);
+  return errorReply(isPreAuthLimit(error) ? tooLarge : error);
 }
 
 export class LabPort {

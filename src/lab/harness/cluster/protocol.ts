@@ -204,6 +204,8 @@ export interface ProgramFault {
   /** The error message for the student, in full sentences: what the node did wrong, and how to fix it. */
   readonly text: string;
   readonly stderr: string;
+  /** True if the process was killed from outside the lab, usually for lack of memory. */
+  readonly wasKilled?: boolean;
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { errorReply, type Reply } from '../../../core/base/index.js';
-import type { Address } from '../../../core/control/index.js';
+import { type Address, notLeaderText } from '../../../core/control/index.js';
 import type { SessionSerial } from '../../../core/kv/index.js';
 import { failureText, outOfMemoryText } from '../../../core/replica/index.js';
 import { otherRulesText } from '../access/gate.js';
@@ -209,7 +209,7 @@ export class LeaderProxy {
     const failure = reply.type === 'error' ? reply.text : '';
     const isUncertain = failure.startsWith('UNCERTAIN') && !this.#isOverdue;
     if (failure === otherRulesText) this.#context.access?.catchUp();
-    if (isUncertain || failure.startsWith('not leader')) {
+    if (isUncertain || failure.startsWith(notLeaderText)) {
       this.#startOver(isUncertain ? this.#sentCount : this.#countBehindRefusal());
       return;
     }

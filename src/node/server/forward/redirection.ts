@@ -4,7 +4,13 @@
  */
 
 import { type ByteString, errorReply, type Reply, unreachable } from '../../../core/base/index.js';
-import type { Address, FollowerMode } from '../../../core/control/index.js';
+import {
+  type Address,
+  type FollowerMode,
+  noLeaderText,
+  notLeaderText,
+  readonlyText,
+} from '../../../core/control/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 
 /** The leader, and the mode in which the client wants to be redirected to it. */
@@ -14,16 +20,17 @@ export interface Redirection {
   readonly key: ByteString | null;
 }
 
-/** Redis's exact message. Clients match on READONLY and reconnect. */
-export const readonlyReply = errorReply("READONLY You can't write against a read only replica.");
-export const noLeaderReply = errorReply('CLUSTERDOWN no leader');
+export const readonlyReply = errorReply(readonlyText);
+export const noLeaderReply = errorReply(noLeaderText);
 
 /** Returns the error or redirect with which a non-leader rejects a command. The command will never take effect. */
 export function notLeaderReply({ follower, leader, key }: Redirection): Reply {
   switch (follower) {
     case 'error':
-      if (!leader) return errorReply('not leader');
-      return errorReply(`not leader, leader is ${leader.id} at ${hostAndPort(leader.address)}`);
+      if (!leader) return errorReply(notLeaderText);
+      return errorReply(
+        `${notLeaderText}, leader is ${leader.id} at ${hostAndPort(leader.address)}`,
+      );
     case 'readonly':
       return readonlyReply;
     case 'moved':

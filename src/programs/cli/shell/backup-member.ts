@@ -9,7 +9,7 @@
 
 import type { ConnectionOptions } from 'node:tls';
 import { type ByteString, LetoError } from '../../../core/base/index.js';
-import { type Address, formatAddress } from '../../../core/control/index.js';
+import { type Address, formatAddress, nothingNewText } from '../../../core/control/index.js';
 import {
   ClientConnection,
   type Credentials,
@@ -20,6 +20,7 @@ import {
   logIn,
   type RespReply,
   type Tool,
+  tools,
 } from '../../../node/client/index.js';
 import type { BackupHeader, BackupWriter } from '../../../node/runtime/index.js';
 
@@ -51,8 +52,8 @@ export async function backupMember(
 ): Promise<BackupHeader> {
   const refuse = (reason: string): never => {
     const why = explainRefusal(reason, source, tool) ?? reason;
-    const message = `no backup was taken from ${formatAddress(source)}: ${why}`;
-    throw new LetoError('LETO_NODE_STATE', message);
+    const outcome = tool === tools.export ? 'nothing was exported' : 'no backup was taken';
+    throw new LetoError('LETO_NODE_STATE', `${outcome} from ${formatAddress(source)}: ${why}`);
   };
   const fail = (error: Error) => refuse(error.message);
   const connection = await ClientConnection.open(source, replyMsMax).catch(fail);
@@ -88,7 +89,7 @@ type Send = (words: readonly ByteString[]) => Promise<RespReply>;
 async function takeSnapshot(send: Send): Promise<string | null> {
   for (let attempt = 1; ; attempt += 1) {
     const reply = await send(['snapshot']);
-    if (reply.type !== 'error' || reply.text.startsWith('nothing new')) return null;
+    if (reply.type !== 'error' || reply.text === nothingNewText) return null;
     const isInProgress = reply.text.startsWith('UNCERTAIN') && attempt < snapshotAttemptsMax;
     if (!isInProgress) return reply.text;
   }

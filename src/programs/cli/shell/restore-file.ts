@@ -9,9 +9,9 @@ export const restoreFile: typeof restoreBackup = async (file, nodesOf) => {
   try {
     return await node.restoreBackup(file, nodesOf);
   } catch (error) {
-    if (!(error instanceof LetoError) || !error.message.includes('is not a backup')) throw error;
-    const what = await (await import('../../export/index.js')).describeDataFile(file);
-    if (what === null || what.startsWith('a backup')) throw error;
+    if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_FOREIGN') throw error;
+    const what = await (await import('../../export/index.js')).describeDataFile(file, 'backup');
+    if (what === null) throw error;
     throw new LetoError(error.code, `${file} is not a backup, but ${what}`);
   }
 };

@@ -1,6 +1,6 @@
 /** Implements `export` and `import`: opens the source and the target, copies the data, and reports the result. */
 
-import { badOption, LetoError } from '../../../../core/base/index.js';
+import { badOption } from '../../../../core/base/index.js';
 import { tools } from '../../../../node/client/index.js';
 import { FrozenState } from '../../../../node/runtime/index.js';
 import {
@@ -115,12 +115,7 @@ class Move {
     this.#bar?.show({ step: 'fetching a snapshot', done: 0, total: 0 });
     const logStartMs = Number((await cluster.info()).get('raft_log_start_ms')) || null;
     const state = new FrozenState("the cluster's snapshot");
-    const fetching = backupMember(this.#access, state, version, tools.export);
-    const { takenAt } = await fetching.catch((error) => {
-      if (!(error instanceof LetoError)) throw error;
-      const message = error.message.replace('no backup was taken', 'nothing was exported');
-      throw new LetoError(error.code, message);
-    });
+    const { takenAt } = await backupMember(this.#access, state, version, tools.export);
     state.setDate(logStartMs, Date.parse(takenAt) + cluster.clockAheadMs);
     return new ServerSource(state, cluster.clockAheadMs);
   }
