@@ -18,12 +18,26 @@ export {
   isRepeatOf,
   type LifeEvent,
   type NodeEvent,
+  type Observation,
   type RawEvent,
 } from './events/events.js';
 export { type HeldEvent, heldName, heldShownMax } from './events/held-event.js';
-export { describeLink, diffLinks, type FaultyLink, type LinkFault } from './events/link-fault.js';
+export {
+  describeFault,
+  describeLink,
+  diffLinks,
+  type FaultyLink,
+  type LinkFault,
+} from './events/link-fault.js';
 export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
-export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
+export {
+  isHeartbeat,
+  isYes,
+  type LinkRate,
+  type MessageFields,
+  type MessageNote,
+  type TrafficReport,
+} from './events/message-note.js';
 export {
   endOverrideCommand,
   findPasswordOverride,
@@ -234,7 +248,7 @@ export {
   type NodeQuestion,
   type Question,
 } from './view/questions.js';
-export { describeLeader, serviceOf, shownProblemOf } from './view/service.js';
+export { describeLeader, leadershipOf, serviceOf, shownProblemOf } from './view/service.js';
 export { isAboutSituation, situationOf } from './view/situation.js';
 export {
   emptyReport,

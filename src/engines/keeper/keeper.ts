@@ -136,9 +136,9 @@ export class Keeper {
     if (!this.#reported.has(id)) return;
     const nameOf = (port: number) =>
       this.#members().find((member) => member.port === port)?.id ?? `port ${port}`;
-    const message = describeLogLine(id, line, nameOf);
-    if (message === null) return;
-    const event = { type: 'observed', reason: { type: 'observation', message } } as const;
+    const seen = describeLogLine(id, line, nameOf);
+    if (seen === null) return;
+    const event = { type: 'observed', reason: { type: 'observation', ...seen } } as const;
     this.#post({ type: 'event', id, event });
   }
 

@@ -1,6 +1,6 @@
 /** Turns Redis and Sentinel log lines about a failover into sentences, each followed by the original event name. */
 
-import type { NodeId } from '../../core/control/index.js';
+import type { NodeId, Observation } from '../../core/control/index.js';
 
 /** Explains a Sentinel log line. `own` is the node that logged it, and `nodes` are those it mentions, in order. */
 type Sentence = (own: NodeId, nodes: readonly string[]) => string;
@@ -35,13 +35,15 @@ export function describeLogLine(
   own: NodeId,
   line: string,
   nameOf: (port: number) => string,
-): string | null {
+): Observation | null {
   for (const [pattern, sentence] of sentences) {
     const [, event] = pattern.exec(line) ?? [];
     if (event === undefined) continue;
     const ports = [...line.matchAll(/127\.0\.0\.1 (\d+)/g)];
     const nodes = ports.map(([, port]) => nameOf(Number(port)));
-    return `${sentence(own, nodes)} (${event})`;
+    const kind = event as NonNullable<Observation['kind']>;
+    const master = kind === '+sdown' && nodes[0];
+    return { kind, message: `${sentence(own, nodes)} (${kind})`, ...(master && { master }) };
   }
   return null;
 }

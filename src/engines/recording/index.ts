@@ -8,6 +8,7 @@ export {
   recordingInMemoryBytesMax,
   type TextLine,
 } from './line-source.js';
+export { changeWithFacts, viewWithFacts } from './old-sentences.js';
 export { Player } from './player.js';
 export { Recorder, type RecordingSink, type RecordingSource } from './recorder.js';
 export { Recording, type TimedEvent } from './recording.js';

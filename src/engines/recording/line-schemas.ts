@@ -73,7 +73,7 @@ const faults = v.object({
 });
 const reason = v.pipe(
   v.object({
-    type: v.optional(text),
+    ...v.entriesFromList(['type', 'kind', 'master'], v.optional(text)),
     storedBy: v.optional(names),
     granted: v.optional(names),
     from: v.optional(name),
@@ -94,6 +94,7 @@ const event = v.object({
     v.check((type) => !(type in Object.prototype)),
   ),
   learners: v.optional(names),
+  unpersisted: v.optional(v.array(text)),
   text,
   reason: v.optional(reason),
   ...v.entriesFromList(['leader', 'candidate', 'follower', 'target'], v.nullish(name)),

@@ -12,6 +12,7 @@ import {
 } from './format.js';
 import { anyObject, headSchema, linesSchema } from './line-schemas.js';
 import { jsonValueOf, type LineSource } from './line-source.js';
+import { changeWithFacts, viewWithFacts } from './old-sentences.js';
 import { type OldLine, Version1Migration } from './version-1.js';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -43,9 +44,14 @@ export function lineParserFor(source: LineSource, version: number, offset: numbe
     const line = parse(text);
     if (typeof line === 'string') throw damagedRecordingError(source.name, number, line);
     const lines = migration ? migrated(migration, line) : [line];
-    if (v.is(linesSchema, lines)) return lines as unknown as readonly RecordingLine[];
+    if (v.is(linesSchema, lines)) return (lines as unknown as RecordingLine[]).map(withFacts);
     throw damagedRecordingError(source.name, number, 'this is not a line of a recording');
   };
+}
+
+function withFacts(line: RecordingLine): RecordingLine {
+  if ('telemetry' in line) return { ...line, telemetry: changeWithFacts(line.telemetry) };
+  return 'view' in line ? { ...line, view: viewWithFacts(line.view) } : line;
 }
 
 function* oldLines(source: LineSource, offset: number): Generator<OldLine | null> {

@@ -7,6 +7,7 @@ import {
   type NodeReport,
   type NodeView,
   newNodeView,
+  type Observation,
 } from '../../core/control/index.js';
 import { type Board, sharedNowMs } from '../cluster/index.js';
 import type { MemberAccess } from './member-connection.js';
@@ -62,7 +63,7 @@ export class MemberWatch {
   #updateMembers(readings: readonly MemberReading[]): void {
     const before = this.#newest;
     for (const { report } of readings) if (isNewer(report, this.#newest)) this.#newest = report;
-    for (const [id, text] of memberObservations(before, this.#newest)) this.#observe(id, text);
+    for (const [id, seen] of memberObservations(before, this.#newest)) this.#observe(id, seen);
     const members = memberIds(this.#newest);
     for (const { id } of this.#board.view.nodes.filter(({ id }) => !members.includes(id))) {
       this.#probes.get(id)?.stop();
@@ -104,8 +105,8 @@ export class MemberWatch {
     );
     if (!hasChanged) return;
     this.#board.change(id, change);
-    for (const text of nodeObservations(before, { ...before, ...change }, hasRestarted))
-      this.#observe(id, text);
+    for (const seen of nodeObservations(before, { ...before, ...change }, hasRestarted))
+      this.#observe(id, seen);
   }
 
   /** Warns once if the cluster answers at the address that the user gave, but at none that its members advertise. */
@@ -122,14 +123,14 @@ export class MemberWatch {
     )
       return;
     this.#hasExplainedAddresses = true;
-    const text =
+    const message =
       `only ${formatAddress(this.#given.address)} answers. Unless the others are down, the addresses that they advertise ` +
       'do not work from here, as behind kubectl port-forward: run attach inside their network';
-    this.#observe(null, text);
+    this.#observe(null, { message });
   }
 
-  #observe(id: NodeId | null, message: string): void {
-    this.#board.record(id, { type: 'observed', reason: { type: 'observation', message } });
+  #observe(id: NodeId | null, seen: Observation): void {
+    this.#board.record(id, { type: 'observed', reason: { type: 'observation', ...seen } });
   }
 }
 

@@ -5,11 +5,13 @@ import {
   type ClusterView,
   isSupported,
   nodeId,
+  type Observation,
 } from '../../core/control/index.js';
 import {
   causeSentence,
   type Events,
   effectSentence,
+  observedKind,
   recoverySentence,
   type Sentence,
   sentence,
@@ -44,6 +46,17 @@ const losses =
   /^(steppedDown|clientAnswered|truncated|snapshotInstalled|followerLostEntries|transferFailed)$/;
 /** The causes that can lead to an election although the leader reaches a majority. */
 const disturbances = /^((link|disk)Changed|transferStarted|resumed|became(Pre)?Candidate)$/;
+
+type Kinds = readonly Observation['kind'][];
+const observedCauses: Kinds = [
+  'unreachable',
+  'reachable',
+  'restarted',
+  'joined',
+  'left',
+  'snapshot',
+];
+const observedDetails: Kinds = ['+odown', '+elected-leader', 'leaderless'];
 
 export function msBetween(earlier: ClusterEvent, later: ClusterEvent): number {
   return Math.max(0, Date.parse(later.at) - Date.parse(earlier.at));
@@ -92,7 +105,7 @@ export class EpisodeBuilder {
       this.#clockMs += speed * msBetween(view.events[at - 1] ?? event, event);
       speed = event.speed ?? speed;
       if (this.#isCause(event)) this.#takeCause(event);
-      if (event.event === 'observed') this.#takeObservation(event);
+      if (event.reason?.type === 'observation') this.#takeObservation(event, event.reason);
       else if (event.voters) this.#takeMembers(event);
       else this.#takeEffect(event);
     }
@@ -240,20 +253,19 @@ export class EpisodeBuilder {
     } else if (promoted) this.#addCause({ ...event, node: nodeId(id) }, '');
   }
 
-  /** Redis and remote nodes are only observed, so their events are sentences without fields. */
-  #takeObservation(event: ClusterEvent): void {
-    const { text, node } = event;
-    if (/\+odown|\+elected-leader|knows no leader/.test(text)) return;
-    const topic = text.replace(/^\w+/, '');
+  /** Redis and remote nodes are only observed, so their events show no causes and no Raft rules. */
+  #takeObservation(event: ClusterEvent, { kind, master }: Observation): void {
+    if (observedDetails.includes(kind)) return;
+    // Several nodes of which the same is said share a line.
+    const topic = event.text.replace(event.node ?? '', '');
     const last = this.drafts.findLast((draft) => !isAside(draft));
-    const [, master] = /no reply from the master (\w+)/.exec(text) ?? [];
-    const isCause = node === null || /reachable|restarted|joined|left|snapshot/.test(text);
-    const topics = [...(last?.lines.keys() ?? [])].join();
-    if (/is the leader/.test(topics) && / follows /.test(text)) return;
+    const isCause = event.node === null || observedCauses.includes(kind);
+    const earlier = [...(last?.lines.values() ?? [])].map(({ events }) => observedKind(events[0]));
+    if (kind === 'follower' && earlier.includes('leader')) return;
     const isRelated =
-      master && !topics.includes(topic)
+      master && !last?.lines.has(topic)
         ? last?.nodes.has(master)
-        : !isCause && !isOtherFailover(text, topics);
+        : !isCause && !isOtherFailover(kind, earlier);
     const isRecent = last && this.#clockMs - last.clockMs <= slowGapMsMax;
     const draft = isRecent && isRelated ? last : this.#open(event);
     if (!draft.lines.has(topic)) this.#set(draft, [event], effectSentence([event]), topic);
@@ -309,7 +321,7 @@ function isSameAction(earlier: Events, event: ClusterEvent, isStart: boolean): b
 }
 
 /** True if an observed failover is the episode's second, or if Sentinel began it although the master replied. */
-function isOtherFailover(text: string, topics: string): boolean {
-  if (/promoted/.test(text)) return /promoted/.test(topics) || !/\+sdown/.test(topics);
-  return /is the leader/.test(topics) && /is the leader|candidate/.test(text);
+function isOtherFailover(kind: Observation['kind'], earlier: Kinds): boolean {
+  if (kind === '+promoted-slave') return earlier.includes(kind) || !earlier.includes('+sdown');
+  return (kind === 'leader' || kind === 'candidate') && earlier.includes('leader');
 }

@@ -1,7 +1,12 @@
 /** The sentences of episodes. They are shorter than an event's own text, which is the fallback. */
 
 import { joinNames } from '../../core/base/index.js';
-import { type ClusterEvent, describeLink, isEndOfCluster } from '../../core/control/index.js';
+import {
+  type ClusterEvent,
+  describeFault,
+  isEndOfCluster,
+  type Observation,
+} from '../../core/control/index.js';
 import { isFaultOrLoss } from './event-marks.js';
 import { groupsApart } from './partition.js';
 import type { PastCluster } from './past-cluster.js';
@@ -34,7 +39,7 @@ function namesOf(ids: readonly (string | null)[]): string {
 }
 
 /** The parts of both "You cut n1 off" and "n1 was cut off". */
-type Action = readonly [verb: string, object: string, rest?: string];
+type Action = readonly [verb: string, object: string, rest?: string | undefined];
 
 /** Describes the events of one action. `role` describes its first node, if that was the leader. */
 export function causeSentence(
@@ -54,20 +59,18 @@ export function causeSentence(
 }
 
 function actionOf(events: Events, past: PastCluster): Action | undefined {
-  const [{ event, node, target, fault = 'ok', file, reason, text }] = events;
+  const [{ event, node, target, fault = 'ok', file, reason, text, unpersisted }] = events;
   if (reason?.type === 'diskHung') return undefined;
   if (event === 'linkChanged') return linkAction(events, past);
   if (isEndOfCluster(events[0])) return ['stopped', 'the cluster'];
   const isAll = events.length > 2 && events.length === past.members.length;
   const names = isAll ? `all ${events.length} nodes` : namesOf(events.map((one) => one.node));
   if (reason?.type === 'timerForced') return ['forced', names, ' to time out'];
-  // In the lab, a kill also says what the node had not persisted.
-  const [, loss] = text.split(' was killed, and');
   const disks = events.length > 1 ? `${events.length} disks` : `${node}'s disk`;
   const harm = fault === 'lying' ? ': a kill loses its new writes' : text.replace(/^[^:]*/, '');
   const actions: Partial<Record<ClusterEvent['event'], Action>> = {
     started: past.term > 0 ? ['added', names] : [event, names.replace('all ', '')],
-    killed: loss ? [event, names, `; ${node}${loss}`] : [event, names],
+    killed: [event, names, unpersisted && `; ${node} had not persisted ${joinNames(unpersisted)}`],
     stopped: [event, names],
     paused: [event, names],
     removed: [event, names],
@@ -97,8 +100,7 @@ function linkAction(events: Events, past: PastCluster): Action {
   const verb = events.every(({ cut }) => cut) ? 'cut' : fallback;
   if (events.length > 1) return [verb, `${events.length} links`];
   const link = `the link ${first.oneWay ? `from ${first.from} to ` : `${first.from}-`}${first.to}`;
-  const fault = describeLink(first).replace(/^.*? (?=drops|adds)/, ': it ');
-  return [verb, link, verb === 'changed' ? fault : ''];
+  return [verb, link, verb === 'changed' ? `: it ${describeFault(first)}` : ''];
 }
 
 /** Describes events of one type, such as the same step on several nodes. */
@@ -112,6 +114,7 @@ export function effectSentence(events: Events): Sentence {
   const names = namesOf(events.map((one) => one.node));
   const [brief = text] = text.split(': ');
   const isOne = events.length === 1;
+  const kind = observedKind(events[0]);
   const hasWaited = reason?.type === 'electionTimeout' && reason.timeoutMs > 0;
   const why = hasWaited ? 'heard no leader, and ' : '';
   const byReasonOrType: Record<string, Parameters<typeof sentence>> = {
@@ -132,15 +135,19 @@ export function effectSentence(events: Events): Sentence {
     snapshotInstalled: ['step', `${names} installed a snapshot from the leader`],
     clientAnswered: ['alert', isOne ? brief : `${names} answered UNCERTAIN to several writes`],
     followerLostEntries: ['alert', `${brief}, whose disk lost entries`],
-    observed: [observedRank(text), text.replace(/ \(([+-]|Flushing).*\)$/, '')],
+    observed: [observedRank(kind), text.replace(` (${kind})`, '')],
   };
   const rank = ['crashed', 'warned', 'truncated'].includes(event) ? 'alert' : 'result';
   return sentence(...(byReasonOrType[reason?.type ?? ''] ?? byReasonOrType[event] ?? [rank, text]));
 }
 
-function observedRank(text: string): keyof typeof importances {
-  if (/discards|unreachable/.test(text)) return 'alert';
-  return /promoted|is the leader/.test(text) ? 'outcome' : 'step';
+export function observedKind({ reason }: ClusterEvent): Observation['kind'] {
+  return reason?.type === 'observation' ? reason.kind : undefined;
+}
+
+function observedRank(kind: Observation['kind']): keyof typeof importances {
+  if (kind === 'Flushing old data' || kind === 'unreachable') return 'alert';
+  return kind === '+promoted-slave' || kind === 'leader' ? 'outcome' : 'step';
 }
 
 export function recoverySentence(afterMs: number | null): Sentence {

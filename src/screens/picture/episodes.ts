@@ -81,11 +81,8 @@ function withCatchUp(draft: Draft, view: ClusterView): Draft {
     );
   });
   if (!hasCaughtUp) return draft;
-  const { text } = line.words;
-  const words = sentence(
-    'outcome',
-    `${text.slice(0, -1)}, and ${text.includes('follows') ? 'has' : 'have'} caught up`,
-  );
+  const has = line.events.every(({ node }) => node === line.events[0].node) ? 'has' : 'have';
+  const words = sentence('outcome', `${line.words.text.slice(0, -1)}, and ${has} caught up`);
   return { ...draft, lines: new Map(draft.lines).set('becameFollower', { ...line, words }) };
 }
 

@@ -45,7 +45,7 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
   let lastSource = '';
   for (const event of events) {
     if (!isMatch(event.text)) continue;
-    const { source, isSame } = groupOf(event, wonTerms);
+    const { source, isSame, isSplitVote } = groupOf(event, wonTerms);
     const previous = latest.get(source);
     const run = previous && runs[previous.at];
     // Group link or membership changes only if they are consecutive. Otherwise the group would obscure which of the
@@ -56,7 +56,7 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
       runs[previous.at] = { ...run, last: event, count: run.count + 1 };
     } else {
       latest.set(source, { at: runs.length, event });
-      const failures = source.startsWith('term') ? [event] : [];
+      const failures = isSplitVote ? [event] : [];
       runs.push({ first: event, last: event, count: 1, failures });
     }
     lastSource = source;
@@ -103,6 +103,7 @@ function splitVoteText(failures: readonly ClusterEvent[]): string {
 
 interface Group {
   readonly source: string;
+  readonly isSplitVote?: true;
   /** True if `event` should be collapsed into one displayed line with the earlier event `other`. */
   readonly isSame: (event: ClusterEvent, other: ClusterEvent) => boolean;
 }
@@ -111,7 +112,7 @@ function groupOf(event: ClusterEvent, wonTerms: ReadonlySet<unknown>): Group {
   const shared = sharedChanges.get(event.event);
   if (shared) return { source: shared.subject, isSame: shared.isSame };
   if (event.reason?.type === 'tooFewVotes' && !wonTerms.has(event.term)) {
-    return { source: `term ${event.term}`, isSame: () => true };
+    return { source: `term ${event.term}`, isSame: () => true, isSplitVote: true };
   }
   return { source: event.node ?? '', isSame: isRepeatOf };
 }

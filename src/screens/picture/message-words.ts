@@ -1,7 +1,7 @@
 /** Display labels for Raft messages, and their fields under the names in the Raft paper. */
 
 import { shortened } from '../../core/base/index.js';
-import type { MessageNote } from '../../core/control/index.js';
+import { isHeartbeat, isYes, type MessageNote } from '../../core/control/index.js';
 
 /** Determines the shape with which a message is drawn. */
 export type MessageKind = 'heartbeat' | 'entries' | 'vote' | 'yes' | 'no' | 'other';
@@ -15,16 +15,13 @@ interface MessageWords {
 
 const customCharsMax = 16;
 
-/** Returns a message's kind and labels. Falls back to `details` for older recordings, which lack `fields`. */
-export function messageWords({ type, details, fields, isCustom }: MessageNote): MessageWords {
+export function messageWords(note: MessageNote): MessageWords {
+  const { type, fields, isCustom } = note;
   const name = shortened(type, customCharsMax);
   if (isCustom) return { kind: 'other', label: name, short: name };
-  if (type === 'AppendEntries' && details.startsWith('heartbeat'))
-    return { kind: 'heartbeat', label: 'heartbeat', short: '' };
-  const isYes = fields?.voteGranted ?? fields?.success ?? /^(granted|match)/.test(details);
-  const answer = isYes ? 'yes' : 'no';
+  if (isHeartbeat(note)) return { kind: 'heartbeat', label: 'heartbeat', short: '' };
+  const [answer, reply] = isYes(note) ? (['yes', 'ack'] as const) : (['no', 'reject'] as const);
   const indexes = indexesText(fields);
-  const reply = isYes ? 'ack' : 'reject';
   const known = new Map<MessageNote['type'], MessageWords>([
     ['AppendEntries', { kind: 'entries', label: `${type} ${indexes}`.trim(), short: indexes }],
     ['AppendEntriesReply', { kind: answer, label: reply, short: reply }],

@@ -25,15 +25,15 @@ export function writeVerdictOf(
   isGuided = false,
 ): WriteVerdict {
   const status = toStatus(view, nowMs);
-  const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
+  const { isServing, lacksQuorum, share, text } = serviceOf({ ...status, speed: 1 }, view);
   const bad = (why: string): WriteVerdict => ({ kind: 'bad', text: `✗ ${why}`, detail: '' });
   // A lesson stops and steps time by itself, several times a second.
   if (view.speed === 0 && !isGuided) {
-    if (text.startsWith('no quorum')) return bad('no quorum, and time is stopped');
+    if (lacksQuorum) return bad('no quorum, and time is stopped');
     return { kind: 'stopped', text: `‖ ${serviceOf(status, view).text}`, detail: '' };
   }
   const hasLearners = view.nodes.some(({ report }) => report?.voter === false);
-  const reach = text.replace('serving, ', '').replace(/nodes$/, hasLearners ? 'voters' : 'nodes');
+  const reach = share ? `${share} ${hasLearners ? 'voters' : 'nodes'}` : text;
   const good = (verdict: string): WriteVerdict => ({
     kind: 'good',
     text: `✓ ${verdict}`,
@@ -43,6 +43,6 @@ export function writeVerdictOf(
   if (writes && !leaderOf(view)) return bad('writes fail');
   if (writes) return writes.isFailing ? bad('writes wait or fail') : good('writes succeed');
   // Without Raft's guarantees, or a view of the links, only a write can show whether writes succeed.
-  if (text.startsWith('serving')) return good('accepts writes');
+  if (share) return good('accepts writes');
   return { kind: 'unknown', text: reach, detail: '' };
 }

@@ -82,7 +82,11 @@ test('a follower that is behind counts as unhealthy only while it lacks committe
   const behind = (id: string, last: number) =>
     nodeView(id, { report: report({ unhealthy: 'behind', lastLogIndex: last as LogIndex }) });
   const one = toStatus(clusterView(behind('n2', 8), behind('n3', 9)), 0);
-  assert.deepEqual(serviceOf(one), { isServing: true, text: 'serving, 2 of 3 nodes' });
+  assert.deepEqual(serviceOf(one), {
+    isServing: true,
+    share: '2 of 3',
+    text: 'serving, 2 of 3 nodes',
+  });
   assert.deepEqual(serviceOf(one, { supports: ['raft'] }), {
     isServing: true,
     text: '3 of 3 nodes reachable, 2 healthy',

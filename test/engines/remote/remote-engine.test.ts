@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import type { NodeView } from '../../../src/core/control/index.js';
+import type { NodeView, Observation } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { describeFailure } from '../../../src/engines/remote/member-connection.js';
 import { memberObservations, nodeObservations } from '../../../src/engines/remote/observations.js';
@@ -186,25 +186,35 @@ test('a failed connection is explained by its likely cause', () => {
 
 test('only what has changed between two polls is put into words', () => {
   const [usual, away] = [nodeView('n2'), nodeView('n2', { state: 'unreachable', error: 'silent' })];
-  const follows = 'n2 follows n1 in term 2';
+  const said = ({ kind, message }: Observation) => `${kind}: ${message}`;
+  const follows = 'follower: n2 follows n1 in term 2';
   const changes: readonly (readonly [NodeView, NodeView, ...string[]])[] = [
     [usual, reporting('n2', { role: 'preCandidate' })],
     [away, away],
-    [away, usual, 'n2 is reachable again', follows],
-    [{ ...away, report: null }, usual, 'n2 is reachable', follows],
-    [usual, reporting('n2', { leader: null }), 'n2 knows no leader in term 2'],
-    [usual, reporting('n2', { role: 'candidate', term: 3 }), 'n2 is a candidate in term 3'],
-    [usual, reporting('n2', { role: 'leader', term: 3 }), 'n2 is the leader of term 3'],
-    [usual, reporting('n2', { snapshotIndex: 1 }), 'n2 has a snapshot up to index 1'],
+    [usual, away, 'unreachable: n2 is unreachable: silent'],
+    [away, usual, 'reachable: n2 is reachable again', follows],
+    [{ ...away, report: null }, usual, 'reachable: n2 is reachable', follows],
+    [usual, reporting('n2', { leader: null }), 'leaderless: n2 knows no leader in term 2'],
+    [
+      usual,
+      reporting('n2', { role: 'candidate', term: 3 }),
+      'candidate: n2 is a candidate in term 3',
+    ],
+    [usual, reporting('n2', { role: 'leader', term: 3 }), 'leader: n2 is the leader of term 3'],
+    [usual, reporting('n2', { snapshotIndex: 1 }), 'snapshot: n2 has a snapshot up to index 1'],
   ];
   for (const [before, after, ...texts] of changes)
-    assert.deepEqual(nodeObservations(before, after, false), texts);
-  assert.deepEqual(nodeObservations(away, usual, true), ['n2 has restarted', follows]);
+    assert.deepEqual(nodeObservations(before, after, false).map(said), texts);
+  assert.deepEqual(nodeObservations(away, usual, true).map(said), [
+    'restarted: n2 has restarted',
+    follows,
+  ]);
   assert.deepEqual(
-    memberObservations({ voters: [n1], learners: [n2] }, { voters: [n1, n2], learners: [n3] }),
+    memberObservations({ voters: [n1], learners: [n2] }, { voters: [n2], learners: [n3] }),
     [
-      [n2, 'n2 is now a voter'],
-      [n3, 'n3 has joined as a learner'],
+      [n1, { kind: 'left', message: 'n1 has left the cluster' }],
+      [n2, { kind: 'membershipChanged', message: 'n2 is now a voter' }],
+      [n3, { kind: 'joined', message: 'n3 has joined as a learner' }],
     ],
   );
 });

@@ -104,7 +104,11 @@ test("the lines of a failover in Sentinel's log are explained with the names of 
     ['+switch-master', `${master} 127.0.0.1 2`, 'now sends clients to n2'],
     ['+convert-to-slave', replica, 'makes the old master n2 a replica of n1'],
   ])
-    assert.equal(explain(`${event} ${subject}`), `n3's Sentinel ${sentence} (${event})`);
+    assert.deepEqual(explain(`${event} ${subject}`), {
+      kind: event,
+      message: `n3's Sentinel ${sentence} (${event})`,
+      ...(event === '+sdown' && { master: 'n1' }),
+    });
   assert.equal(explain(`+sdown ${replica}`), null);
 });
 

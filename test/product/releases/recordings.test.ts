@@ -12,6 +12,7 @@ import {
   toStatus,
 } from '../../../src/core/control/index.js';
 import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
+import { episodesOf, messageWords } from '../../../src/screens/picture/index.js';
 import { reportPage, summarize } from '../../../src/screens/report/index.js';
 import { fixtureText, newerError } from './format-fixtures.js';
 
@@ -71,6 +72,74 @@ for (const [at, text] of [version1, version2].entries()) {
 
 test('the events of a version 2 recording are read unchanged', () => {
   assert.deepEqual(eventsOf(open(version2)), writtenEvents(version2));
+});
+
+test('observations that 0.6.0 recorded only as sentences give the episodes that 0.6.0 showed', () => {
+  const story = [
+    'n1 is unreachable: silent',
+    'n2 knows no leader in term 2',
+    'n2 is a candidate in term 3',
+    'n2 is the leader of term 3',
+    'n3 follows n2 in term 3',
+    'n3 is the leader of term 4',
+    'n1 has restarted',
+    'n1 follows n3 in term 4',
+    'n4 has joined as a learner',
+    'n4 is now a voter',
+    'n1 has a snapshot up to index 9',
+    'n1 is reachable again',
+    'n4 has left the cluster',
+    "n2's Sentinel gets no reply from the master n1 (+sdown)",
+    "n2's Sentinel has a quorum that n1 is down (+odown)",
+    "n2's Sentinel leads the failover (+elected-leader)",
+    "n2's Sentinel has promoted n3 to master (+promoted-slave)",
+    "n2's Sentinel now sends clients to n3 (+switch-master)",
+    "n3's Sentinel now sends clients to n3 (+switch-master)",
+    "n1 discards its data, and loads its master's (Flushing old data)",
+    "n2's Sentinel has promoted n1 to master (+promoted-slave)",
+  ];
+  const events = story.map((text, order) => {
+    const reason = { type: 'observation', message: text };
+    return oldEvent('observed', { node: text.slice(0, 2), reason, order, text });
+  });
+  const [head, { t, view }] = linesOf(version2);
+  const lines = [
+    head,
+    { t, view: { ...view, supports: [], events: events.slice(0, 4) } },
+    ...events.slice(4).map((event) => ({ t, telemetry: { type: 'event', event } })),
+  ];
+  const recording = open(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  const episodes = episodesOf(recording.viewAt(t), false).map(({ lines }) =>
+    lines.map(({ text, isAlert }) => (isAlert ? `! ${text}` : text)).join(' '),
+  );
+  assert.deepEqual(episodes, [
+    '! n1 is unreachable: silent. n2 is a candidate in term 3. n2 is the leader of term 3.',
+    'n3 is the leader of term 4.',
+    'n1 has restarted. n1 follows n3 in term 4.',
+    'n4 has joined as a learner. n4 is now a voter.',
+    'n1 has a snapshot up to index 9.',
+    'n1 is reachable again.',
+    'n4 has left the cluster.',
+    "n2's Sentinel gets no reply from the master n1. n2's Sentinel has promoted n3 to master. " +
+      "n2's Sentinel now sends clients to n3. ! n1 discards its data, and loads its master's.",
+    "n2's Sentinel has promoted n1 to master.",
+  ]);
+});
+
+test('messages that 0.1.0 recorded without fields are still told apart', () => {
+  for (const text of [version1, version2]) {
+    const notes = [...open(text).moments()].flatMap(({ view }) => view.notes);
+    const kindsOf = (start: string) =>
+      new Set(
+        notes
+          .filter(({ details }) => details.startsWith(start))
+          .map((note) => messageWords(note).kind),
+      );
+    assert.deepEqual(
+      ['heartbeat', 'prev', 'match', 'granted'].map((start) => [...kindsOf(start)].join()),
+      ['heartbeat', 'entries', 'yes', 'yes'],
+    );
+  }
 });
 
 test('the events of a version 1 recording keep their fields when converted to the current format', () => {

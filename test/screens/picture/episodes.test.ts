@@ -133,7 +133,8 @@ test('when several Redis Sentinels report that the master is down, the event sum
   const seen = ['n2', 'n3'].map((id, order) => {
     const message = `${id}'s Sentinel gets no reply from the master n1 (+sdown)`;
     const place = { at: kills[0]?.at ?? '', node: nodeId(id), order };
-    return toClusterEvent(place, { type: 'observed', reason: { type: 'observation', message } });
+    const reason = { type: 'observation', kind: '+sdown', master: 'n1', message } as const;
+    return toClusterEvent(place, { type: 'observed', reason });
   });
   assert.deepEqual(texts({ ...view, events: [...kills, ...seen], supports: [] }), [
     "You killed n1. n2's Sentinel gets no reply from the master n1.",
@@ -284,32 +285,23 @@ test("events belong to one action within a quarter of a second, and to a cause w
 });
 
 test('what is observed after a kill belongs to that kill, but a second failover or another fault does not', () => {
-  for (const [messages, story] of [
+  for (const [observations, story] of [
     [
-      [
-        'n2 gets no reply from the master n1 (+sdown)',
-        'n2 agrees (+odown)',
-        'n2 is promoted',
-        'n3 is promoted',
-      ],
-      '+1 ms n2 gets no reply from the master n1. +3 ms n2 is promoted. / n3 is promoted.',
+      ['n2 +sdown n1', 'n2 +odown', 'n2 +promoted-slave', 'n3 +promoted-slave'],
+      '+1 ms A. +3 ms C. / D.',
     ],
-    [
-      ['n2 is the leader', 'n3 follows n2', 'n3 is a candidate'],
-      '+1 ms n2 is the leader. / n3 is a candidate.',
-    ],
-    [['n2 gets no reply from the master n3 (+sdown)'], '/ n2 gets no reply from the master n3.'],
-    [['n2 is promoted'], '/ n2 is promoted.'],
-    [['n3 is unreachable'], '/ n3 is unreachable.'],
+    [['n2 leader', 'n3 follower', 'n3 candidate'], '+1 ms A. / C.'],
+    [['n2 leader', 'n3 follower', 'n3 leader', 'n2 follower'], '+1 ms A. / C.'],
+    [['n2 +sdown n3'], '/ A.'],
+    [['n2 +promoted-slave'], '/ A.'],
+    [['n3 unreachable'], '/ A.'],
   ] as const) {
-    const seen = messages.map(
-      (message, at): Happening => [
-        5001 + at,
-        message.slice(0, 2),
-        'observed',
-        { reason: { type: 'observation', message } },
-      ],
-    );
+    // The sentences are mere letters, because their words must not matter.
+    const seen = observations.map((observation, at): Happening => {
+      const [node = '', kind, master] = observation.split(' ');
+      const reason = { type: 'observation', kind, master, message: 'ABCD'[at] };
+      return [5001 + at, node, 'observed', { reason }];
+    });
     assert.equal(
       storyOf([[5000, 'n1', 'killed'], ...seen]),
       `You killed n1, the leader of term 2. ${story}`,
@@ -508,12 +500,9 @@ test('a summary neither merges different causes, nor blames the user for what a 
 });
 
 test('the summary of a kill in the lab says what the node had not persisted', () => {
-  const events = eventsOf([[1, 'n2', 'killed']]).map((event) => ({
-    ...event,
-    text: 'n2 was killed, and lost its vote',
-  }));
+  const events = eventsOf([[1, 'n2', 'killed', { unpersisted: ['term 3', 'its vote'] }]]);
   assert.deepEqual(texts({ ...healthy(), events, supports: [] }), [
-    'You killed n2; n2 lost its vote.',
+    'You killed n2; n2 had not persisted term 3 and its vote.',
   ]);
 });
 

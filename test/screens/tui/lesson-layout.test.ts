@@ -64,7 +64,14 @@ test("a lesson screen shows heartbeats in flight on the same line as the client'
   const [leader, ...others] = fiveNodes().nodes.map(({ id }) => id);
   assert.ok(leader);
   const held = others.slice(0, 2).map((to, number): HeldEvent => {
-    const note = { from: leader, to, term: 2 as Term, details: 'heartbeat', isLost: false };
+    const note = {
+      from: leader,
+      to,
+      term: 2 as Term,
+      details: 'heartbeat',
+      fields: { entryCount: 0 },
+      isLost: false,
+    };
     return { type: 'message', node: to, number, message: { type: 'AppendEntries', ...note } };
   });
   shown.cluster.become({ ...fiveNodes(), speed: 0, held });

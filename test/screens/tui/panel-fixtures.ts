@@ -12,6 +12,7 @@ import {
   type PeerReport,
 } from '../../../src/core/control/index.js';
 import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
+import { noteWithFacts } from '../../../src/engines/recording/old-sentences.js';
 import type { Panel } from '../../../src/screens/tui/panels/panel.js';
 import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
 import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
@@ -168,6 +169,7 @@ export function linkOf(from: string, to: string, fault: Partial<FaultyLink>): Fa
   return { from: nodeId(from), to: nodeId(to), ...none, ...fault };
 }
 
+/** Returns a message without `fields`, as it is read from an old recording. */
 export function noteOf(
   from: string,
   to: string,
@@ -175,7 +177,14 @@ export function noteOf(
   details: string,
   isLost = false,
 ): MessageNote {
-  return { from: nodeId(from), to: nodeId(to), type, term: 4 as Term, details, isLost };
+  return noteWithFacts({
+    from: nodeId(from),
+    to: nodeId(to),
+    type,
+    term: 4 as Term,
+    details,
+    isLost,
+  });
 }
 
 export function timerOf(node: string, inMs: number): HeldEvent {

@@ -42,6 +42,23 @@ export type NodeEvent =
       readonly reason: { readonly type: 'warning'; readonly message: string };
     };
 
+/** What was seen of a node that does not report its own decisions. */
+export interface Observation {
+  readonly message: string;
+  /**
+   * The change that a poll of a remote node found, or Redis's own name for an event in its log. Absent for a remark about
+   * the whole cluster, and in the events of a cluster that runs 0.6.0 or earlier.
+   */
+  readonly kind?:
+    | ('unreachable' | 'reachable' | 'restarted' | 'snapshot')
+    | ('leader' | 'candidate' | 'follower' | 'leaderless')
+    | ('joined' | 'left' | 'membershipChanged')
+    | ('+sdown' | '-sdown' | '+odown' | '+tilt' | '+elected-leader' | `-failover-abort-${string}`)
+    | ('+promoted-slave' | '+switch-master' | '+convert-to-slave' | 'Flushing old data');
+  /** With `+sdown`: the master that does not reply. */
+  readonly master?: string;
+}
+
 /** An event that happens to a node from outside, or to the cluster as a whole. */
 export type LifeEvent =
   | { readonly type: 'started' }
@@ -71,10 +88,7 @@ export type LifeEvent =
   | { readonly type: 'recordingStarted'; readonly file: string }
   | { readonly type: 'recordingStopped'; readonly file: string }
   /** An outside observation about a node that does not report its own decisions, such as a Redis server. */
-  | {
-      readonly type: 'observed';
-      readonly reason: { readonly type: 'observation'; readonly message: string };
-    }
+  | { readonly type: 'observed'; readonly reason: { readonly type: 'observation' } & Observation }
   | { readonly type: 'stopped' };
 
 /** Any event, before its node, timestamp and sequence number are attached. */
@@ -131,6 +145,8 @@ export interface ClusterEvent extends Partial<LinkFault>, EventPlace {
   readonly reason?: EventReason;
   readonly speed?: number;
   readonly file?: string;
+  /** For a lab node that was killed or stopped: what it had not persisted, such as `term 3`. Absent if nothing. */
+  readonly unpersisted?: readonly string[];
   /** What happened and why, as a sentence. */
   readonly text: string;
 }

@@ -41,15 +41,15 @@ export function describeLink(
     Omit<LinkChange, 'from' | 'to'>
   >,
 ): string {
-  const { from, to, oneWay, cut = false, drop = 0, delayMs = 0, jitterMs = 0 } = link;
+  const { from, to, oneWay } = link;
   const ends = oneWay ? `from ${from} to ${to}` : `between ${from} and ${to}`;
-  return `the link ${ends} ${describeFault({ cut, drop, delayMs, jitterMs })}`;
+  return `the link ${ends} ${describeFault(link)}`;
 }
 
-function describeFault(fault: LinkFault): string {
-  const { cut, drop, delayMs, jitterMs } = fault;
+export function describeFault(fault: Partial<LinkFault>): string {
+  const { cut = false, drop = 0, delayMs = 0, jitterMs = 0 } = fault;
   if (cut) return 'is cut';
-  if (isSameFault(fault, noFault)) return 'is healthy again';
+  if (isSameFault({ cut, drop, delayMs, jitterMs }, noFault)) return 'is healthy again';
   const losses = drop > 0 ? [`drops ${Math.round(drop * 1000) / 10}% of messages`] : [];
   const range = jitterMs > 0 ? `${delayMs} to ${delayMs + jitterMs}` : `${delayMs}`;
   const delays = delayMs + jitterMs > 0 ? [`adds ${range} ms of delay`] : [];

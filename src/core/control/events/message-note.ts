@@ -15,6 +15,8 @@ export interface MessageNote {
   readonly details: string;
   /** The Raft message's fields, such as `prevLogIndex`. Absent in sessions recorded by older versions. */
   readonly fields?: MessageFields;
+  /** @internal If `fields` is absent: what the reader of old recordings has inferred from `details`. It is never shown. */
+  readonly inferred?: MessageFields;
   /** @internal Marks a lab node's own message, whose `type` is any text and whose `term` is only a colour. */
   readonly isCustom?: boolean;
   /** True if an injected link fault dropped the message. */
@@ -38,6 +40,16 @@ export interface MessageFields {
   readonly lastIncludedIndex?: number;
   readonly lastIncludedTerm?: number;
   readonly done?: boolean;
+}
+
+export function isHeartbeat({ fields, inferred }: MessageNote): boolean {
+  return (fields ?? inferred)?.entryCount === 0;
+}
+
+/** True for a reply that grants a vote or accepts entries. */
+export function isYes({ fields, inferred }: MessageNote): boolean {
+  const { voteGranted, success } = fields ?? inferred ?? {};
+  return voteGranted ?? success ?? false;
 }
 
 /** The messages that a node sent since its last traffic report. */

@@ -11,19 +11,22 @@ type Seen = Pick<Status, 'nodes' | 'links' | 'leader' | 'speed'>;
  * Returns who leads in which term, and which other nodes are in another term: "leader n3 in term 1; n1
  * is a candidate in term 3".
  */
-export function describeLeader({ nodes, leader }: Seen, view: Supporting = {}): string {
+export function describeLeader(seen: Seen, view: Supporting = {}): string {
+  const { head, rivals } = leadershipOf(seen, view);
+  return [head, ...rivals.map(({ text }) => text)].join('; ');
+}
+
+/** Returns the parts of `describeLeader`, for screens that show them separately. */
+export function leadershipOf({ nodes, leader }: Seen, view: Supporting) {
   const current = nodes.find(({ id }) => id === leader);
   const term = current?.term ?? Math.max(0, ...nodes.map((node) => node.term));
-  const others = nodes.flatMap((node) => {
-    const claim = node === current ? null : claimOf(node, term);
-    if (claim === null) return [];
-    const words = isSupported(view, 'raft')
-      ? claim
-      : claim.replace(/(\w+) leads/, 'is $1 a master');
-    return [`${node.id} ${words} in term ${node.term}`];
+  const rivals = nodes.flatMap((node) => {
+    const claim = node === current ? null : claimOf(node, term, view);
+    const text = inEngineWords(view, `${node.id} ${claim} in term ${node.term}`);
+    return claim === null ? [] : { role: node.role, text };
   });
-  const head = current ? `leader ${leader}` : describeAbsence(nodes, term);
-  return inEngineWords(view, [`${head} in term ${term}`, ...others].join('; '));
+  const who = current ? `leader ${leader}` : describeAbsence(nodes, term);
+  return { head: inEngineWords(view, `${who} in term ${term}`), rivals };
 }
 
 /** Describes a cluster with no visible leader. A node that we cannot reach may still be leading. */
@@ -37,12 +40,13 @@ function describeAbsence(nodes: Seen['nodes'], term: number): string {
 }
 
 /** Returns a phrase such as "still leads" for a rival leader, or a candidate in another term. Otherwise null. */
-function claimOf({ state, role, term }: NodeStatus, currentTerm: number): string | null {
-  if (state !== 'running') return null;
+function claimOf(node: NodeStatus, currentTerm: number, view: Supporting): string | null {
+  if (node.state !== 'running') return null;
   // Two leaders in the same term are possible only with a faulty implementation.
-  if (term === currentTerm) return role === 'leader' ? 'also leads' : null;
-  if (role === 'leader') return 'still leads';
-  return role === 'candidate' ? 'is a candidate' : null;
+  const how = node.term === currentTerm ? 'also' : 'still';
+  if (node.role === 'leader')
+    return isSupported(view, 'raft') ? `${how} leads` : `is ${how} a master`;
+  return node.role === 'candidate' && node.term !== currentTerm ? 'is a candidate' : null;
 }
 
 interface Service {
@@ -53,6 +57,10 @@ interface Service {
    * leader.
    */
   readonly text: string;
+  /** True if a Raft cluster has too few voters that run, or that the leader reaches. */
+  readonly lacksQuorum?: boolean;
+  /** Only if Raft guarantees that writes are answered: how many of the voters serve, as in "2 of 3". */
+  readonly share?: string;
 }
 
 /**
@@ -75,18 +83,21 @@ export function serviceOf(seen: Seen, view: Supporting = {}): Service {
   const running = voters.filter(({ state }) => state === 'running');
   if (leader === null) {
     const outcome = isSure ? 'writes fail' : `${running.length} of ${voters.length} nodes running`;
-    return {
-      isServing: false,
-      text: `${hasRaft && running.length < quorum ? 'no quorum: ' : ''}${outcome}`,
-    };
+    const lacksQuorum = hasRaft && running.length < quorum;
+    return { isServing: false, lacksQuorum, text: `${lacksQuorum ? 'no quorum: ' : ''}${outcome}` };
   }
   const reached = running.filter(({ id }) => !isLinkCut(seen, leader, id));
-  const shareOf = ({ length }: readonly NodeStatus[]) => `${length} of ${voters.length} nodes`;
+  const shareOf = ({ length }: readonly NodeStatus[]) => `${length} of ${voters.length}`;
   if (reached.length < quorum)
-    return waiting(hasRaft ? 'no quorum' : `reaches ${shareOf(reached)}`);
+    return {
+      ...waiting(hasRaft ? 'no quorum' : `reaches ${shareOf(reached)} nodes`),
+      lacksQuorum: hasRaft,
+    };
   const healthy = reached.filter((node) => !shownProblemOf(seen, node));
-  if (healthy.length < quorum) return waiting(`${shareOf(healthy)} healthy`);
-  return { isServing: true, text: `${isSure ? 'serving,' : 'reaches'} ${shareOf(healthy)}` };
+  const share = shareOf(healthy);
+  if (healthy.length < quorum) return waiting(`${share} nodes healthy`);
+  if (!isSure) return { isServing: true, text: `reaches ${share} nodes` };
+  return { isServing: true, share, text: `serving, ${share} nodes` };
 }
 
 function remoteServiceOf(seen: Seen): Service {

@@ -2,6 +2,7 @@
 
 import { Listeners } from '../../../core/base/index.js';
 import { type ClusterView, foldTelemetry, type Telemetry } from '../../../core/control/index.js';
+import { changeWithFacts, viewWithFacts } from '../../recording/index.js';
 import type { DatedView } from './control-protocol.js';
 
 export class RemoteView {
@@ -11,7 +12,8 @@ export class RemoteView {
   readonly #listeners = new Listeners<[changes: readonly Telemetry[]]>();
 
   constructor({ view, nowMs }: DatedView) {
-    this.#view = view;
+    // The cluster may run an earlier release.
+    this.#view = viewWithFacts(view);
     this.#aheadMs = nowMs - performance.now();
   }
 
@@ -31,7 +33,8 @@ export class RemoteView {
   /** Calls the listener with new changes. Returns a function that unsubscribes. */
   readonly subscribe = this.#listeners.subscribe;
 
-  apply(changes: readonly Telemetry[]): void {
+  apply(received: readonly Telemetry[]): void {
+    const changes = received.map(changeWithFacts);
     this.#view = changes.reduce(foldTelemetry, this.#view);
     this.#listeners.emit(changes);
   }

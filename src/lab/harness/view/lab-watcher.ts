@@ -146,11 +146,16 @@ export class LabWatcher {
 
   #kill(node: WatchedNode, event: 'killed' | 'stopped', atMs: number): void {
     if (!node.state.isRunning) return;
-    const unsaved = unsavedParts(node.state);
-    const loss = unsaved.length === 0 ? '' : `, and had not persisted ${joinNames(unsaved)}`;
+    const unpersisted = unsavedParts(node.state);
+    const loss =
+      unpersisted.length === 0 ? '' : `, and had not persisted ${joinNames(unpersisted)}`;
     const text = `${node.id} ${event === 'killed' ? 'was killed' : event}${loss}`;
     this.#die(node, null);
-    this.#emit(node, { event, reason: { type: 'requested' }, text }, atMs);
+    this.#emit(
+      node,
+      { event, reason: { type: 'requested' }, text, ...(loss && { unpersisted }) },
+      atMs,
+    );
   }
 
   #fail(node: WatchedNode, fault: ProgramFault, atMs: number): void {

@@ -1,7 +1,12 @@
 /** Classifies Raft messages into the kinds that lessons can name. */
 
 import { unreachable } from '../../../core/base/index.js';
-import type { ClusterView, MessageNote } from '../../../core/control/index.js';
+import {
+  type ClusterView,
+  isHeartbeat,
+  isYes,
+  type MessageNote,
+} from '../../../core/control/index.js';
 
 export const messageKinds = [
   'heartbeat',
@@ -18,14 +23,15 @@ export const messageKinds = [
 ] as const;
 
 /** Returns a message's kind, or null if lessons have no name for it. A heartbeat is an empty AppendEntries. */
-export function lessonKindOf({ type, details }: MessageNote): (typeof messageKinds)[number] | null {
+export function lessonKindOf(note: MessageNote): (typeof messageKinds)[number] | null {
+  const { type } = note;
   switch (type) {
     case 'AppendEntries':
-      return details.startsWith('heartbeat') ? 'heartbeat' : type;
+      return isHeartbeat(note) ? 'heartbeat' : type;
     case 'AppendEntriesReply':
-      return details.startsWith('rejected') ? 'rejection' : 'acknowledgement';
+      return isYes(note) ? 'acknowledgement' : 'rejection';
     case 'RequestVoteReply':
-      return details.startsWith('granted') ? 'vote' : 'refusal';
+      return isYes(note) ? 'vote' : 'refusal';
     case 'RequestVote':
     case 'PreVote':
     case 'PreVoteReply':

@@ -3,7 +3,7 @@
 import {
   armedFaultTexts,
   type ClusterView,
-  describeLeader,
+  leadershipOf,
   speedText,
   toStatus,
 } from '../../../core/control/index.js';
@@ -65,8 +65,8 @@ function joined(parts: readonly Line[]): Line {
 }
 
 function leaderLine({ view, nowMs }: Scene): Line {
-  const [text = ''] = describeLeader(toStatus(view, nowMs), view).split('; ');
-  return tintTerms(text).map((span) => ({ ...span, tone: 'strong' }));
+  const { head } = leadershipOf(toStatus(view, nowMs), view);
+  return tintTerms(head).map((span) => ({ ...span, tone: 'strong' }));
 }
 
 const verdictTones = { good: 'good', bad: 'alert', stopped: 'strong', unknown: 'quiet' } as const;

@@ -4,6 +4,7 @@ import {
   type ClusterView,
   type HeldEvent,
   heldName,
+  isHeartbeat,
   type MessageNote,
 } from '../../../core/control/index.js';
 import { cut, leaderTimerName, wrap } from '../../picture/index.js';
@@ -66,7 +67,7 @@ function headText(perSecond: number, notes: number, isCounted: boolean): string 
 
 /** Renders a message with its repeat count. Repeated messages and heartbeats are cut to one line. */
 function runLines({ note, count }: NoteRun, columns: number, linesMax: number): Line[] {
-  const isUsual = count > 1 || note.details.startsWith('heartbeat');
+  const isUsual = count > 1 || isHeartbeat(note);
   const countText = (count > 1 ? `×${count}` : '').padEnd(countColumns);
   return noteLines(note, countText, columns, isUsual ? 1 : linesMax);
 }

@@ -5,9 +5,10 @@ import {
   armedFaultTexts,
   type ClusterView,
   defaultClusterName,
-  describeLeader,
+  inEngineWords,
   isSupported,
   leaderOf,
+  leadershipOf,
   toStatus,
 } from '../../../../core/control/index.js';
 import {
@@ -33,7 +34,7 @@ export function Header(props: HeaderProps): ReactNode {
   const { chosen, side } = controls;
   const { isRecording, lessons } = cluster.state();
   const nowMs = cluster.nowMs();
-  const [leader = '', ...others] = describeLeader(toStatus(view, nowMs), view).split('; ');
+  const { head, rivals } = leadershipOf(toStatus(view, nowMs), view);
   const writes = chosen.isWriting && mayAct ? props.writes : null;
   const verdict = isHandingOver(view)
     ? handover
@@ -46,17 +47,17 @@ export function Header(props: HeaderProps): ReactNode {
       <div className="state" role="status">
         <h1>
           {view.cluster !== defaultClusterName && <small>{view.cluster} </small>}
-          <WithTerms text={headline(leader)} />
+          <WithTerms text={headline(view) ?? head} />
         </h1>
         <p className="service" data-kind={verdict.kind}>
           <b>{verdict.text}</b>
           {verdict.detail}
         </p>
-        {others
-          .filter((other) => side.isDetailed || /leads|master/.test(other))
-          .map((other) => (
-            <p key={other} className="claim">
-              {other}
+        {rivals
+          .filter(({ role }) => side.isDetailed || role === 'leader')
+          .map(({ text }) => (
+            <p key={text} className="claim">
+              {text}
             </p>
           ))}
       </div>
@@ -103,11 +104,13 @@ function isHandingOver(view: ClusterView): boolean {
   return campaign?.reason?.type === 'askedByLeader' && heir?.report?.role === 'candidate';
 }
 
-/** Turns `leader n3 in term 2` into `n3 leads term 2`, and `no leader in term 2` into `No leader`. */
-function headline(text: string): string {
-  return text
-    .replace(/^leader (\S+) in (term \d+)$/, '$1 leads $2')
-    .replace(/^no (leader|master) in \w+ \d+$/, 'No $1');
+/** Returns `n3 leads term 2` or `No leader`. Null for a master of Redis, and if an unreachable node may lead. */
+function headline(view: ClusterView): string | null {
+  const leader = leaderOf(view);
+  if (leader)
+    return isSupported(view, 'raft') ? `${leader.id} leads term ${leader.report?.term}` : null;
+  const isCertain = view.nodes.every(({ state }) => state !== 'unreachable');
+  return isCertain ? inEngineWords(view, 'No leader') : null;
 }
 
 /** The picture has a wall for a partition, so its cut links are not counted here. */
