@@ -4,8 +4,8 @@
  * run-fuzz.ts checks the CPU time, because tests do not assert on speed.
  */
 
-import { allRuleSets, findCommand, StateMachine } from '../../../src/core/kv/index.js';
-import { findRuleSet } from '../../../src/core/kv/rule-sets.js';
+import { allRuleSets, findCommand } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { dated, run } from '../kv/transcript.js';
 import { describeWords, type FuzzTarget, type Words } from './fuzz-target.js';
 
@@ -47,8 +47,7 @@ export function runCase(
     const steps = Math.min(rules.scriptLimits.steps, scriptStepsMax);
     return { ...rules, scriptLimits: { ...rules.scriptLimits, steps } };
   });
-  const machine = new StateMachine(undefined, undefined, undefined, ruleSets);
-  machine.keyspace.rules = findRuleSet(ruleSets, ruleSet);
+  const machine = newMachine({ ruleSets, ruleSet });
   return commands.map((words, at) => {
     const metadata = { logTimeMs: at, session: null, dateMs: dated.dateMs + at };
     const before = process.cpuUsage();

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { Prng } from '../../../src/core/base/index.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { run } from '../kv/transcript.js';
 import type { FuzzTarget, Words } from './fuzz-target.js';
 import {
@@ -31,7 +31,7 @@ function findFunctionNames(): string[] {
       end
     end
     return table.concat(names, ' ')`;
-  const reply = run(new StateMachine(), ['eval', script, '0']);
+  const reply = run(newMachine(), ['eval', script, '0']);
   assert.ok(reply.type === 'bulk');
   return [...reply.bytes.split(' '), 'redis.register_function'].sort();
 }

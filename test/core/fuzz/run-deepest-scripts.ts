@@ -3,7 +3,7 @@
  * this file with a small stack.
  */
 
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { run, show } from '../kv/transcript.js';
 import { brackets, callbacks, deepCalls, nest, recursion } from './lua-programs.js';
 
@@ -38,6 +38,6 @@ const scripts = [
     return f(10)`,
 ];
 
-const machine = new StateMachine();
+const machine = newMachine();
 for (const script of scripts)
   process.stdout.write(`${show(run(machine, ['eval', script, '0']))}\n`);

@@ -11,11 +11,11 @@ import {
   allRuleSets,
   type CommandMetadata,
   findCommand,
-  StateMachine,
+  type StateMachine,
   StateMachineRestorer,
 } from '../../../src/core/kv/index.js';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
 import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { formsByName } from '../fuzz/command-forms.js';
 import { CommandGenerator, firstCommands, inTransaction } from '../fuzz/command-generator.js';
 import { describeWords, type Words } from '../fuzz/fuzz-target.js';
@@ -39,11 +39,10 @@ interface Call {
   readonly database: number;
 }
 
-function* callsOf(seed: number, ruleSet: number): Generator<Call, never> {
+function* callsOf(seed: number): Generator<Call, never> {
   const prng = new Prng(seed);
   const generator = new CommandGenerator(prng);
-  for (const words of firstCommands(prng))
-    yield { words, metadata: { ...dated, ruleSet }, database: 0 };
+  for (const words of firstCommands(prng)) yield { words, metadata: dated, database: 0 };
   for (let [serial, logTimeMs] = [1, 0]; ; serial += 1) {
     logTimeMs += prng.below(5);
     const id = prng.pick(['a', ' ', '\0\u00ff']) + prng.below(20);
@@ -92,9 +91,9 @@ function comparable(machine: StateMachine) {
 
 /** Checks one random sequence of commands, and adds the names of the commands that succeeded to `accepted`. */
 function runCase(seed: number, ruleSet: number, keysInOneMapMax: number, accepted: Set<string>) {
-  const calls = callsOf(seed, ruleSet);
+  const calls = callsOf(seed);
   const take = () => Array.from({ length: commandsPerPhase }, () => calls.next().value);
-  const original = new StateMachine(new Keyspace(keysInOneMapMax));
+  const original = newMachine({ ruleSet, keysInOneMapMax });
   // Run only writes before the snapshot. Reads with random results, such as SRANDMEMBER, depend on how many reads the
   // machine has served, and snapshots do not include that count.
   for (const call of take())

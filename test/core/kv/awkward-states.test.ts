@@ -7,8 +7,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { valueBytesMax } from '../../../src/core/base/index.js';
 import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import type { StateMachine } from '../../../src/core/kv/index.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { inTransaction } from '../fuzz/command-generator.js';
 import { forgedCounters } from '../fuzz/command-words.js';
 import type { Words } from '../fuzz/fuzz-target.js';
@@ -35,7 +36,7 @@ function snapshotOf(...fields: readonly (string | number)[]): string[] {
 
 test('PFCOUNT returns a 64-bit integer for a forged HyperLogLog, and a retry after a snapshot restore gets the same reply', () => {
   const replies = forgedCounters.map((counter) => {
-    const machine = new StateMachine();
+    const machine = newMachine();
     run(machine, ['set', 'h', counter]);
     return cachedReply(machine, inTransaction([['pfcount', 'h']]));
   });
@@ -44,7 +45,7 @@ test('PFCOUNT returns a 64-bit integer for a forged HyperLogLog, and a retry aft
 });
 
 test("a stream's entries-added counter wraps around at 64 bits in replies, and survives a snapshot", () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (const line of [
     'xadd x 1 a b',
     'xsetid x 1 entriesadded 9223372036854775807',
@@ -56,7 +57,7 @@ test("a stream's entries-added counter wraps around at 64 bits in replies, and s
 });
 
 test('a client session caches only the start of a huge error reply, so snapshots stay small', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const words = ['xclaim', 'x', 'g'.repeat(valueBytesMax), 'c', '0', '1'];
   assert.match(cachedReply(machine, words), /^-NOGROUP/);
   assert.ok(slicesOf(machine.beginSnapshot(), 65_536).join('').length < 10_000);
@@ -70,20 +71,20 @@ test('a snapshot can be restored even if a client session in it holds an oversiz
 
 test('a retried command gets a "too long to keep" error if its first reply, an array of errors, was too large to cache', () => {
   const failing = ['xclaim', 'x', 'g'.repeat(60_000_000), 'c', '0', '1'];
-  const { sessions } = new StateMachine();
-  const error = run(new StateMachine(), failing);
+  const { sessions } = newMachine();
+  const error = run(newMachine(), failing);
   const reply = { type: 'array', items: Array.from({ length: 10 }, () => error) } as const;
   sessions.runOnce(inSession.session, 0, () => reply);
   assert.match(show(sessions.runOnce(inSession.session, 0, () => reply)), /too long to keep/);
 });
 
 test("SCRIPT CONSTRUCTOR is rejected as an unknown subcommand, not mistaken for JavaScript's Object.prototype.constructor", () => {
-  const reply = cachedReply(new StateMachine(), inTransaction([['script', 'constructor']]));
+  const reply = cachedReply(newMachine(), inTransaction([['script', 'constructor']]));
   assert.match(reply, /unknown subcommand 'constructor'/);
 });
 
 test('GEORADIUS STOREDIST stores a finite distance for a point on the opposite side of the earth', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   run(machine, 'geoadd g 155 56 a'.split(' '));
   const search = 'georadius g -24.999998649025994 -55.99999895316447 30000 km storedist d';
   cachedReply(machine, search.split(' '));

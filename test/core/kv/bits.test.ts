@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { restore, slicesOf } from './machine-state.js';
 import { play, run, show } from './transcript.js';
 
@@ -87,7 +87,7 @@ test('BITOP combines strings, and BITFIELD reads and writes integers inside a st
 });
 
 test('SETBIT on a large bitmap does not affect a snapshot in progress', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const bits = [8 * 1_000_000, 3, 8 * 5000 + 1];
   for (const bit of bits) run(machine, ['setbit', 'b', String(bit), '1']);
   const snapshot = machine.beginSnapshot();

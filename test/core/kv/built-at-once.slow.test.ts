@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type CommandSpec, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { type CommandSpec, findCommand } from '../../../src/core/kv/index.js';
 import type { Collection } from '../../../src/core/kv/values/collection.js';
 import { Dictionary } from '../../../src/core/kv/values/dictionary.js';
 import { List } from '../../../src/core/kv/values/list.js';
@@ -11,6 +11,7 @@ import { joinParts } from '../../../src/core/kv/values/sequence.js';
 import { SortedSet } from '../../../src/core/kv/values/sorted-set.js';
 import { sortByNumber } from '../../../src/core/kv/values/sorting.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { contentOf } from './content.js';
 
 /**
@@ -71,7 +72,7 @@ function builtInBulk(pairs: readonly Pair[]): SortedSet {
 
 /** Runs a command such as SUNIONSTORE on the given collections, and returns the stored result. */
 function stored<C extends Collection>(name: string, sources: readonly C[], type: new () => C): C {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (const [at, source] of sources.entries()) machine.store.put(`${at}`, source.fork());
   const keys = sources.map((_, at) => `${at}`);
   const args = name.startsWith('z') ? ['out', `${keys.length}`, ...keys] : ['out', ...keys];

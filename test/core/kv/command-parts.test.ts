@@ -13,9 +13,9 @@ import {
   encodePart,
   encodeTime,
   findCommand,
-  StateMachine,
 } from '../../../src/core/kv/index.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { restore, slicesOf, stateOf } from './machine-state.js';
 
 const spec = assertPresent(findCommand('set'), 'there is no SET');
@@ -41,7 +41,7 @@ test('a command split across log entries has its full effect once all parts are 
       fc.string({ unit: 'binary-ascii', maxLength: 200 }),
       fc.integer({ min: 1, max: 60 }),
       (value, partBytesMax) => {
-        const machine = new StateMachine();
+        const machine = newMachine();
         for (const entry of entriesOf('k', value, partBytesMax)) machine.apply(entry);
         assert.equal(machine.store.get('k'), value);
         assert.deepEqual(machine.parts.unfinished, []);
@@ -75,7 +75,7 @@ test('a log entry that holds part of a large command round-trips, and is not mis
 });
 
 test('a command that is split across log entries takes effect only when the last entry is applied', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const entries = entriesOf('k', 'v'.repeat(100), 40);
   assert.ok(entries.length > 2);
   for (const [at, entry] of entries.slice(0, -1).entries()) {
@@ -88,7 +88,7 @@ test('a command that is split across log entries takes effect only when the last
 });
 
 test('a command split across log entries still takes effect when other commands are applied between its parts', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (const entry of entriesOf('k', 'v'.repeat(100), 40)) {
     machine.apply(entry);
     machine.apply(encodedSet('other', entry.slice(0, 3)));
@@ -97,14 +97,14 @@ test('a command split across log entries still takes effect when other commands 
 });
 
 test('a command split across log entries is discarded if another such command begins before its last part', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (const entry of entriesOf('k', 'a'.repeat(100), 40).slice(0, -1)) machine.apply(entry);
   for (const entry of entriesOf('k', 'b'.repeat(100), 40)) machine.apply(entry);
   assert.equal(machine.store.get('k'), 'b'.repeat(100));
 });
 
 test('a command split across log entries is discarded if a new term begins before its last part', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   machine.apply(entriesOf('k', 'a'.repeat(100), 40)[0] as string);
   assert.equal(machine.parts.unfinished.length, 1);
   machine.termBegins();
@@ -113,7 +113,7 @@ test('a command split across log entries is discarded if a new term begins befor
 
 test('the state machine throws if a command split across log entries skips a part', () => {
   const entries = entriesOf('k', 'a'.repeat(100), 40);
-  const machine = new StateMachine();
+  const machine = newMachine();
   assert.throws(() => machine.apply(entries[1] as string), { code: 'LETO_ASSERTION' });
   machine.apply(entries[0] as string);
   assert.throws(() => machine.apply(entries[2] as string), { code: 'LETO_ASSERTION' });
@@ -123,7 +123,7 @@ test('a command split across log entries still completes after restoring a snaps
   const entries = entriesOf('k', 'a'.repeat(100), 40);
   for (let at = 1; at < entries.length; at += 1) {
     for (const sliceBytes of [1, 7, 4096]) {
-      const machine = new StateMachine();
+      const machine = newMachine();
       machine.apply(encodedSet('old', 'value'));
       for (const entry of entries.slice(0, at)) machine.apply(entry);
       const restored = restore(slicesOf(machine.beginSnapshot(), sliceBytes));

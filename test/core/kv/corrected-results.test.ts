@@ -94,7 +94,7 @@ test('a stream restored from a snapshot is trimmed exactly like the original', (
   );
   fc.assert(
     fc.property(fc.array(command, { minLength: 60, maxLength: 80 }), (commands) => {
-      const { machine } = new MachineClient(allRuleSets);
+      const { machine } = new MachineClient();
       for (const words of commands) {
         if (words[0] !== 'xtrim') {
           run(machine, words);

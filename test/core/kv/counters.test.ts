@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
 import { isInt64, parseInt64 } from '../../../src/core/kv/numbers/integers.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { play, run, show } from './transcript.js';
 
 const int64Max = 2n ** 63n - 1n;
@@ -114,7 +114,7 @@ const refusal = '(error) ERR value is not an integer or out of range';
 
 test('INCR and DECR reject a stored value that is not a strict 64-bit integer, and leave it unchanged', () => {
   for (const value of noIntegers) {
-    const machine = new StateMachine();
+    const machine = newMachine();
     machine.store.set('k', value);
     for (const words of [
       ['incr', 'k'],
@@ -130,7 +130,7 @@ test('INCR and DECR reject a stored value that is not a strict 64-bit integer, a
 
 test('INCRBY and DECRBY reject an amount that is not a strict 64-bit integer, and create no key', () => {
   for (const amount of noIntegers) {
-    const machine = new StateMachine();
+    const machine = newMachine();
     for (const name of ['incrby', 'decrby']) {
       assert.equal(show(run(machine, [name, 'k', amount])), refusal, JSON.stringify(amount));
     }
@@ -153,7 +153,7 @@ test('INCRBY is exact over the whole 64-bit range', () => {
   const int64 = fc.bigInt({ min: int64Min, max: int64Max });
   fc.assert(
     fc.property(int64, int64, (start, delta) => {
-      const machine = new StateMachine();
+      const machine = newMachine();
       machine.store.set('k', start.toString());
       const expected = isInt64(start + delta)
         ? `(integer) ${start + delta}`

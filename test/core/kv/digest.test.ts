@@ -5,12 +5,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import type { StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { restore, slicesOf } from './machine-state.js';
 import { run } from './transcript.js';
 
 function machineAfter(commands: string): StateMachine {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (const command of commands.split(';')) {
     const reply = run(machine, command.trim().split(' '));
     assert.notEqual(reply.type, 'error', command);
@@ -71,7 +72,7 @@ test('the digest of a database depends on its contents, not on the commands that
 });
 
 test('the digest of a store with 80,000 keys changes when its values are overwritten, and is unchanged by a snapshot and restore', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const setAll = (value: string) => {
     for (let number = 0; number < 80_000; number += 1) machine.store.set(`k${number}`, value);
   };

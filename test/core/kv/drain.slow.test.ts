@@ -6,8 +6,8 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
-import { plain, run, show } from './transcript.js';
+import { newMachine } from '../../helpers/machines.js';
+import { run, show } from './transcript.js';
 
 const { drain } = createRequire(import.meta.url)('bullmq/dist/cjs/scripts/index.js');
 
@@ -19,8 +19,8 @@ const keys = ['wait', 'paused', 'delayed', 'prioritized', 'repeat'].map((name) =
 
 for (const state of ['wait', 'delayed', 'prioritized'])
   test(`BullMQ's drain script can remove ${promisedJobCount} "${state}" jobs within the Lua execution limit (extrapolated from fewer jobs)`, () => {
-    const machine = new StateMachine();
-    const ask = (...words: string[]) => show(run(machine, words, { ...plain, ruleSet: 2 }));
+    const machine = newMachine();
+    const ask = (...words: string[]) => show(run(machine, words));
     for (let id = promisedJobCount; id > promisedJobCount - jobCount; id -= 1) {
       ask('hset', prefix + id, 'name', 'welcome', 'data', '{}');
       if (state === 'wait') ask('lpush', prefix + state, `${id}`);

@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { restore, slicesOf, stateOf } from './machine-state.js';
 import { dated, passTime, play, run, show } from './transcript.js';
 
@@ -245,7 +245,7 @@ test('an absolute expiry time in the past deletes the key', () => {
 });
 
 test('a script can read TIME and use it to set an absolute expiry time', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const script = `
     local seconds = redis.call('time')[1]
     redis.call('set', 'k', 'v', 'exat', seconds + 5)
@@ -279,7 +279,7 @@ test('an invalid expiry argument is rejected and leaves the key unchanged', () =
     'pexpire k 9007199254740993': invalid('pexpire'),
     'expire k': "(error) ERR wrong number of arguments for 'expire' command",
   };
-  const machine = new StateMachine();
+  const machine = newMachine();
   machine.store.set('k', 'before');
   for (const [line, reply] of Object.entries(replies)) {
     assert.equal(show(run(machine, line.split(' '))), reply, line);
@@ -288,7 +288,7 @@ test('an invalid expiry argument is rejected and leaves the key unchanged', () =
 });
 
 test('when 1,000 keys expire together, they disappear immediately but their memory is freed gradually', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const keys = Array.from({ length: 1000 }, (_, at) => `key ${at}`);
   for (const key of keys) run(machine, ['set', key, 'v', 'px', '10']);
   const usedBytes = machine.store.usedBytes;
@@ -309,7 +309,7 @@ test('when 1,000 keys expire together, they disappear immediately but their memo
 });
 
 test('FLUSHALL also removes the TTLs of the flushed keys', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   run(machine, ['set', 'k', 'v', 'px', '10']);
   run(machine, ['flushall']);
   run(machine, ['set', 'k', 'w']);
@@ -343,7 +343,7 @@ const action = fc.oneof(
 test('after random PEXPIRE calls and time steps, exactly the unexpired keys exist', () => {
   fc.assert(
     fc.property(fc.array(action, { size: 'max', maxLength: 400 }), (actions) => {
-      const machine = new StateMachine();
+      const machine = newMachine();
       const model = new Model();
       for (const given of actions) {
         if ('passedMs' in given) {

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { arcsine, cosine, sine } from '../../../src/core/kv/commands/geo/trigonometry.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { play, run } from './transcript.js';
 
 test('GEOADD stores places that GEOPOS, GEODIST and GEOHASH report as Redis does', () => {
@@ -81,7 +81,7 @@ test("the geo commands' own sine, cosine and arcsine match JavaScript's Math to 
 });
 
 test('geo commands return no error for members whose ZADD score is not a valid geohash', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const scores = ['inf', '-inf', '-1', '1.5', '1e300', '1e18', '18446744073709551616'];
   for (const score of scores) run(machine, ['zadd', 'z', score, `m${score}`]);
   run(machine, ['geoadd', 'z', '180', '85', 'corner']);

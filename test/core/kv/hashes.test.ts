@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { play, run } from './transcript.js';
 
 test('HSET adds fields, and HGETALL returns them in insertion order', () => {
@@ -175,7 +175,7 @@ test('mixing hash and string commands on one key returns WRONGTYPE and leaves th
 });
 
 test('HSCAN returns every field that exists throughout the scan, while others are added and removed', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (let at = 0; at < 2000; at += 1) run(machine, ['hset', 'h', `stays${at}`, 'x']);
   const seen = new Set<string>();
   let cursor = '0';

@@ -7,7 +7,8 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import type { Reply } from '../../../src/core/base/index.js';
-import { allCommands, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { allCommands, findCommand } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { dated, run } from './transcript.js';
 
 /** For each command, the SHA-1 of its HELP text in release 0.3.0. */
@@ -29,9 +30,9 @@ const sha1 = (text: string) => createHash('sha1').update(text).digest('hex');
 /**
  * Runs HELP in a writing transaction, which goes through the log, and returns the text of the HELP.
  */
-function loggedHelp(name: string, ruleSet: number): string {
+function loggedHelp(name: string, ruleSet?: number): string {
   const words = `transaction 0 2 ${name} help 3 set k v`.split(' ');
-  return textOf(run(new StateMachine(), words, { ...dated, ruleSet })).replace(/\nOK$/, '');
+  return textOf(run(newMachine({ ruleSet }), words, dated)).replace(/\nOK$/, '');
 }
 
 test('HELP commands in log entries of versions 1 to 3 still return the text that release 0.3.0 returned', () => {
@@ -43,9 +44,9 @@ test('HELP commands in log entries of versions 1 to 3 still return the text that
     );
 });
 
-test('a HELP command in a log entry of the current version (4) returns the current help text', () => {
+test('a HELP command in a log entry of the latest version returns the current help text', () => {
   for (const name of Object.keys(released))
-    assert.equal(loggedHelp(name, 4), findCommand(name)?.help?.join('\n'));
+    assert.equal(loggedHelp(name), findCommand(name)?.help?.join('\n'));
 });
 
 // Once version 4 of the command rules is released, its help text must not change. To edit the text after that, keep the
@@ -56,11 +57,11 @@ test('the HELP texts for log entries of version 4 have not changed, so that exis
 });
 
 test("a script replayed from an older release's log gets that release's HELP text", () => {
-  const machine = new StateMachine();
+  const machine = newMachine({ ruleSet: 3 });
   const script = `local lines = redis.call('object', 'help')
     for at, line in ipairs(lines) do lines[at] = line.ok end
     redis.call('set', 'k', table.concat(lines, '\\n'))`;
-  run(machine, ['eval', script, '0'], { ...dated, ruleSet: 3 });
+  run(machine, ['eval', script, '0'], dated);
   assert.equal(sha1(machine.store.get('k') ?? ''), released.object);
   const spec = findCommand('object') ?? assert.fail();
   assert.equal(textOf(machine.read({ spec, args: ['help'] })), spec.help?.join('\n'));

@@ -5,9 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import type { StateMachine } from '../../../src/core/kv/index.js';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
 import { ConsumerGroup } from '../../../src/core/kv/values/consumer-group.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { usedHeapBytes } from './heap.js';
 import { restore, slicesOf, stateOf } from './machine-state.js';
 import { dated, run, show } from './transcript.js';
@@ -16,10 +18,9 @@ type Words = readonly string[];
 
 const mebibyte = 2 ** 20;
 
-function machineWith(commands: readonly Words[], ruleSet = 2): StateMachine {
-  const machine = new StateMachine();
-  for (const words of commands)
-    assert.notEqual(run(machine, words, { ...dated, ruleSet }).type, 'error');
+function machineWith(commands: readonly Words[], ruleSet?: number): StateMachine {
+  const machine = newMachine({ ruleSet });
+  for (const words of commands) assert.notEqual(run(machine, words, dated).type, 'error');
   return machine;
 }
 
@@ -50,7 +51,7 @@ for (const [what, body] of Object.entries(keeping)) {
 }
 
 test('a transaction whose reply is too large returns an error but still runs all its commands', () => {
-  for (const ruleSet of [1, 2]) {
+  for (const ruleSet of [1, 2, latestRuleSet.number]) {
     const machine = machineWith([script("redis.call('set', 'k', ('x'):rep(2^25))")], ruleSet);
     const round = [
       ['append', 'k', 'x'],
@@ -70,7 +71,7 @@ test('a snapshot omits the zeros of a sparse bitmap, unless the cluster still ru
     ['setbit', 'sparse', `${8 * mebibyte + 9}`, '1'],
     ['setbit', 'zeros', `${8 * 65_536 - 1}`, '0'],
   ];
-  for (const ruleSet of [1, 2]) {
+  for (const ruleSet of [1, 2, latestRuleSet.number]) {
     const machine = machineWith(commands, ruleSet);
     const slices = slicesOf(machine.beginSnapshot(), 65_536);
     assert.equal(slices.join('').length > mebibyte, ruleSet === 1);
@@ -102,7 +103,10 @@ test('new stream group and consumer names are limited to 1,024 bytes, but longer
 
   const upgraded = machineWith([...stream, ...naming(long)], 1);
   for (const words of naming(long).slice(1))
-    assert.notEqual(run(upgraded, words, { ...dated, ruleSet: 2 }).type, 'error');
+    assert.notEqual(
+      run(upgraded, words, { ...dated, ruleSet: latestRuleSet.number }).type,
+      'error',
+    );
 });
 
 test('XREADGROUP works when memory use is slightly over the limit, but returns OOM when it is 256 MiB over', () => {

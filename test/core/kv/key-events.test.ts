@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allCommands, allRuleSets, KeyEvents } from '../../../src/core/kv/index.js';
+import { allCommands, KeyEvents } from '../../../src/core/kv/index.js';
 import { eventCases } from './event-cases.js';
 import { eventsOf } from './keyspace-events.js';
 import { MachineClient, passTime } from './transcript.js';
 
 test('each write command emits the same keyspace events as Redis, in the same order', () => {
-  const client = new MachineClient(allRuleSets);
+  const client = new MachineClient();
   assert.deepEqual(
     eventCases.map(({ words }) => ({ words, events: eventsOf(client, [words]) })),
     eventCases,
@@ -28,7 +28,7 @@ test('every Redis command that writes keys has a keyspace event test case', () =
 });
 
 test('overwriting an expired key that has not been removed yet still emits `expired`', () => {
-  const client = new MachineClient(allRuleSets);
+  const client = new MachineClient();
   // Each log entry removes at most 100 expired keys, oldest first.
   for (let at = 0; at < 300; at += 1) client.run(['set', `k${at}`, '', 'px', '1']);
   client.run(['set', 'late', '', 'px', '2']);

@@ -4,8 +4,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { matchesGlob, StateMachine } from '../../../src/core/kv/index.js';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import { matchesGlob } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { play, run } from './transcript.js';
 
 test('RENAME keeps the TTL, and RENAMENX does not overwrite an existing key', () => {
@@ -94,7 +94,7 @@ test('KEYS and SCAN filter keys by pattern, and TYPE, TOUCH and UNLINK tell exis
 });
 
 test('SCAN returns every key that exists throughout the scan, while others are added and removed', () => {
-  const machine = new StateMachine(new Keyspace(50));
+  const machine = newMachine({ keysInOneMapMax: 50 });
   for (let at = 0; at < 40; at += 1) run(machine, ['set', `stays${at}`, 'x']);
   const seen = new Set<string>();
   let cursor = '0';
@@ -114,7 +114,7 @@ test('SCAN returns every key that exists throughout the scan, while others are a
 
 test('pickKey picks the same random key for a given seed, whatever the order in which the keys were inserted', () => {
   const names = Array.from({ length: 100 }, (_, at) => `key${at}`);
-  const [one, other] = [new Keyspace().database(0), new Keyspace().database(0)];
+  const [one, other] = [newMachine().store, newMachine().store];
   for (const name of names) one.set(name, '');
   for (const name of names.toReversed()) other.set(name, '');
   const picked = names.map((_, seed) => one.pickKey(seed));

@@ -241,6 +241,6 @@ test('past its limit, a transaction runs no script, and small writes only up to 
 test('a script is ended if it calls a command with more than 128 MiB of arguments', () => {
   const body =
     "local all = {} for i = 1, 128 do all[i] = ARGV[1] end redis.call('ping', unpack(all))";
-  const reply = new MachineClient(allRuleSets).run(script(body, text(2 ** 20)));
+  const reply = new MachineClient().run(script(body, text(2 ** 20)));
   assert.match(show(reply), /a command with more than 134217728 bytes/);
 });

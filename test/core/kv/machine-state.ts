@@ -134,8 +134,11 @@ export function slicesOf(snapshot: StateMachineSnapshot, bytesMax: number): stri
   }
 }
 
-export function restore(slices: readonly string[]): StateMachine {
-  const restorer = new StateMachineRestorer();
+export function restore(
+  slices: readonly string[],
+  ruleSets?: StateMachine['ruleSets'],
+): StateMachine {
+  const restorer = new StateMachineRestorer(undefined, ruleSets);
   for (const slice of slices) restorer.take(slice);
   return restorer.finish();
 }

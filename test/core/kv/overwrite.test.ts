@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import { newMachine } from '../../helpers/machines.js';
 
 test("a store's digest and size do not depend on values that have been overwritten", () => {
   const written = (...patterns: string[]) => {
     // This store keeps the first key of each shard as a string, and packs the others.
-    const store = new Keyspace(256).database(0);
+    const store = newMachine({ keysInOneMapMax: 256 }).store;
     for (const pattern of patterns)
       for (let at = 0; at < 3000; at += 1) store.set(`k${at}`, ''.padEnd(at % 130, pattern));
     return [store.digest, store.usedBytes, store.get('k2999')];

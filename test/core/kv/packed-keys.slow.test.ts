@@ -8,9 +8,9 @@ import { test } from 'node:test';
 import { valueBytesMax } from '../../../src/core/base/index.js';
 import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
 import { shardCount } from '../../../src/core/kv/hashing/shards.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import type { StateMachine } from '../../../src/core/kv/index.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { usedHeapBytes } from './heap.js';
 import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
 import { run } from './transcript.js';
@@ -19,7 +19,7 @@ const steps = fc.array(step, { maxLength: 30 });
 
 /** Returns a machine whose store is sharded over many maps, after applying the given writes. */
 function largeMachine(writes: readonly Parameters<typeof apply>[1][]): StateMachine {
-  const machine = new StateMachine(new Keyspace(0));
+  const machine = newMachine({ keysInOneMapMax: 0 });
   machine.store.set('first', 'of many');
   for (const write of writes) apply(machine, write);
   return machine;
@@ -70,7 +70,7 @@ test('a snapshot of a large store is unaffected by writes made while it is being
 test('the key-value store gives the same replies whether its keys are in one hash table or in many', () => {
   fc.assert(
     fc.property(steps, (writes) => {
-      const [large, small] = [largeMachine([]), new StateMachine()];
+      const [large, small] = [largeMachine([]), newMachine()];
       small.store.set('first', 'of many');
       for (const write of writes) assert.deepEqual(apply(large, write), apply(small, write));
       assert.deepEqual(stateOf(large), stateOf(small));
@@ -81,7 +81,7 @@ test('the key-value store gives the same replies whether its keys are in one has
 test('400,000 short keys use under 40 bytes of heap each, and all survive a restore', () => {
   const count = 400_000;
   const beforeBytes = usedHeapBytes();
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (let at = 0; at < count; at += 1) machine.store.set(`key:${at}`, `${at}`.padEnd(64));
   run(machine, ['set', 'late', 'value', 'px', '1000']);
   const { store } = restored(machine);
@@ -94,7 +94,7 @@ test('400,000 short keys use under 40 bytes of heap each, and all survive a rest
 });
 
 test('after 5,000 keys are added and deleted, a database and its restored snapshot return the same SCAN cursor', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const store = machine.keyspace.database(1);
   const keys = Array.from({ length: 5000 }, (_, at) => `key:${at}`);
   for (const key of keys) store.set(key, 'value');

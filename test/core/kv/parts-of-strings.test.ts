@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { play, run, show } from './transcript.js';
 
 test('GETSET and GETDEL return the old value, and SETNX sets only a missing key', () => {
@@ -144,7 +144,7 @@ test('SETRANGE overwrites, and pads with zeros', () => {
     > setrange a 2000000 x
     (error) ERR offset is out of range
   `);
-  const machine = new StateMachine();
+  const machine = newMachine();
   assert.equal(show(run(machine, ['setrange', 'k', '2', 'x'])), '(integer) 3');
   assert.equal(machine.store.get('k'), '\0\0x');
 });

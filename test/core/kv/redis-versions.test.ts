@@ -5,7 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeCommand, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { encodeCommand, findCommand } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { dated, play, run, show } from './transcript.js';
 
 test('ZRANK and ZREVRANK with WITHSCORE also return the score', () => {
@@ -52,7 +53,7 @@ function script(text: string): readonly string[] {
 }
 
 test("a log entry's version number determines whether its command replies like Redis 7.0 or Redis 7.2", () => {
-  const machine = new StateMachine();
+  const machine = newMachine({ ruleSet: 1 });
   const library =
     "#!lua name=l\nlocal v = redis.REDIS_VERSION redis.register_function('version', function() return v end)";
   for (const words of [
@@ -75,7 +76,7 @@ test('log replay rejects ZRANK WITHSCORE in a transaction as malformed if the en
   const args = '0 2 incr n 4 zrank z a withscore'.split(' ');
   const replyUnder = (ruleSet: number) =>
     show(
-      new StateMachine().apply(
+      newMachine({ ruleSet: 1 }).apply(
         encodeCommand({ spec, args }, { ...dated, ruleSet, usedBytesMax: 0 }),
       ),
     );

@@ -5,18 +5,21 @@ import { test } from 'node:test';
 import { LetoError } from '../../../src/core/base/errors.js';
 import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
 import { shardCount } from '../../../src/core/kv/hashing/shards.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { allRuleSets, type StateMachine } from '../../../src/core/kv/index.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { usedHeapBytes } from './heap.js';
 import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
 import { run, show } from './transcript.js';
 
-/** Generates the snapshot of a random state, as one string. */
-const whole = fc.array(step, { maxLength: 30 }).map((steps) => {
-  const machine = new StateMachine();
-  for (const write of steps) apply(machine, write);
-  return slicesOf(machine.beginSnapshot(), 1_000_000).join('');
-});
+/** Generates the snapshot of a random state, as one string. The rule set determines its format. */
+const whole = fc
+  .tuple(fc.array(step, { maxLength: 30 }), fc.constantFrom(...allRuleSets))
+  .map(([steps, { number }]) => {
+    const machine = newMachine({ ruleSet: number });
+    for (const write of steps) apply(machine, write);
+    return slicesOf(machine.beginSnapshot(), 1_000_000).join('');
+  });
 
 const damaged = { code: 'LETO_DATA_DAMAGED' };
 
@@ -172,7 +175,7 @@ test('the single and the grouped keys of a large database are restored from the 
 });
 
 test('status, integer, error, bulk and nil replies that are cached for retries survive a snapshot', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   machine.store.set('word', 'w\u0000\u00ff');
   const commands = ['set a 1', 'incr a', 'del a', 'incr word', 'set word x get', 'set b 1 xx'];
   const send = (to: StateMachine) =>
@@ -189,7 +192,7 @@ test('status, integer, error, bulk and nil replies that are cached for retries s
 
 test('a restored state machine does not keep the chunks of the snapshot in memory', () => {
   const beforeBytes = usedHeapBytes();
-  const source = new StateMachine();
+  const source = newMachine();
   const large = 'x'.repeat(1_000_000);
   for (let at = 0; at < 40; at += 1) {
     run(source, ['mset', `key ${at}`, `a value of its own ${at}`, `large ${at}`, large]);

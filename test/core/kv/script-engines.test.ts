@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
 import { Engine } from '../../../src/core/lua/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { run } from './transcript.js';
 
 const library = "#!lua name=one\nredis.register_function('one', function() return 1 end)";
 
 test('each state machine has its own Lua engines and compiles a script or function only once', (t) => {
   const compile = t.mock.method(Engine.prototype, 'compile');
-  for (const machine of [new StateMachine(), new StateMachine()]) {
+  for (const machine of [newMachine(), newMachine()]) {
     run(machine, ['function', 'load', library]);
     for (let round = 0; round < 2; round += 1) {
       run(machine, ['eval', 'return 1', '0']);

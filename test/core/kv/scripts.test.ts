@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand, joinCommands, StateMachine } from '../../../src/core/kv/index.js';
+import { findCommand, joinCommands, type StateMachine } from '../../../src/core/kv/index.js';
 import { scriptsMax } from '../../../src/core/kv/store/script-cache.js';
 import { sha1 } from '../../../src/core/lua/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { restore, slicesOf, stateOf } from './machine-state.js';
 import { run, show } from './transcript.js';
 
@@ -10,7 +11,7 @@ const ask = (machine: StateMachine, ...words: string[]) => show(run(machine, wor
 const noScript = '(error) NOSCRIPT No matching script. Please use EVAL.';
 
 test('EVALSHA runs scripts cached by EVAL or SCRIPT LOAD, and ignores the letter case of the hash', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const [one, two] = ['return 1', 'return 2'].map(sha1) as [string, string];
   assert.equal(ask(machine, 'evalsha', one, '0'), noScript);
   assert.equal(ask(machine, 'eval', 'return 1', '0'), '(integer) 1');
@@ -26,7 +27,7 @@ test('EVALSHA runs scripts cached by EVAL or SCRIPT LOAD, and ignores the letter
 });
 
 test('SCRIPT returns errors for bad arguments and unknown subcommands', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   assert.match(ask(machine, 'script', 'load'), /wrong number of arguments for 'script\|load'/);
   assert.match(ask(machine, 'script', 'load', 'return ='), /Error compiling script/);
   assert.match(ask(machine, 'script', 'flush', 'now'), /only support SYNC\|ASYNC/);
@@ -35,14 +36,14 @@ test('SCRIPT returns errors for bad arguments and unknown subcommands', () => {
 });
 
 test('EVAL rejects an invalid number of keys', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   assert.match(ask(machine, 'eval', 'return 1', '1'), /can't be greater/);
   assert.match(ask(machine, 'eval', 'return 1', '-1'), /can't be negative/);
   assert.match(ask(machine, 'eval_ro', 'return 1', 'x'), /not an integer/);
 });
 
 test('the script cache evicts the least recently used script first', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (let count = 0; count < scriptsMax; count += 1) {
     run(machine, ['script', 'load', `return ${count}`]);
   }
@@ -53,7 +54,7 @@ test('the script cache evicts the least recently used script first', () => {
 });
 
 test('a read-only script (EVAL_RO or the no-writes flag) cannot write', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const write = "return redis.call('set', 'a', 1)";
   assert.match(ask(machine, 'eval_ro', write, '0'), /Write commands are not allowed/);
   assert.match(ask(machine, 'eval', `#!lua flags=no-writes\n${write}`, '0'), /not allowed/);
@@ -61,22 +62,24 @@ test('a read-only script (EVAL_RO or the no-writes flag) cannot write', () => {
   assert.deepEqual(stateOf(machine).scripts.length, 1, 'a read changes no state');
 });
 
-test("a script's earlier writes persist when it raises an error or exceeds the step limit", () => {
-  const machine = new StateMachine();
-  const write = "redis.call('incr', 'n') ";
-  assert.match(ask(machine, 'eval', `${write} error('no')`, '0'), /no script: [0-9a-f]{40}, on/);
-  assert.match(ask(machine, 'eval', `${write} while true do end`, '0'), /ended after/);
-  assert.equal(ask(machine, 'get', 'n'), '"2"');
+test("a script's earlier writes persist when it raises an error, but at the step limit only under rule set 1", () => {
+  const counts = [newMachine(), newMachine({ ruleSet: 1 })].map((machine) => {
+    const write = "redis.call('incr', 'n') ";
+    assert.match(ask(machine, 'eval', `${write} error('no')`, '0'), /no script: [0-9a-f]{40}, on/);
+    assert.match(ask(machine, 'eval', `${write} while true do end`, '0'), /ended after/);
+    return ask(machine, 'get', 'n');
+  });
+  assert.deepEqual(counts, ['"1"', '"2"']);
 });
 
 test('a script fails when it stores more than 128 MiB', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const script = "local v = ('x'):rep(1e6) for i = 1, 1e4 do redis.call('set', i, v) end";
   assert.match(ask(machine, 'eval', script, '0'), /stored more than 134217728 bytes/);
 });
 
 test('cached Lua scripts return the same results after the state machine is restored from a snapshot', () => {
-  const original = new StateMachine();
+  const original = newMachine();
   const scripts = [
     "return redis.call('set', 'r', math.random())",
     "redis.call('sadd', 's', unpack({1, 2, 'x'})) return redis.call('spop', 's')",
@@ -94,7 +97,7 @@ test('cached Lua scripts return the same results after the state machine is rest
 });
 
 test('EVAL works in a transaction, and runs only once when a client retries it', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const spec = findCommand('eval');
   assert.ok(spec);
   const script = { spec, args: ["return redis.call('incr', KEYS[1])", '1', 'n'] };
@@ -109,19 +112,20 @@ test('EVAL works in a transaction, and runs only once when a client retries it',
 });
 
 test('a shebang with a million flags is rejected with the normal unknown-flag error', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const header = `#!lua flags=no-writes${',x'.repeat(1_000_000)}`;
   const reply = show(run(machine, ['eval', `${header}\nreturn 1`, '0']));
   assert.equal(reply, '(error) ERR Unexpected flag in script shebang: x');
 });
 
 test('a Lua script is aborted as too expensive if it repeatedly reads or builds large collections', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const { rules } = machine.keyspace;
-  const scriptLimits = { ...rules.scriptLimits, steps: rules.scriptLimits.steps / 20 };
+  const scriptLimits = { ...rules.scriptLimits, steps: 500_000 };
   machine.keyspace.rules = { ...rules, scriptLimits };
   const members = Array.from({ length: 500 }, (_, at) => `${at}`);
   ask(machine, 'sadd', 's', ...members);
+  ask(machine, 'zunionstore', 'd', '1', 's');
   ask(machine, 'hset', 'h', ...members.flatMap((member) => [member, 'v']));
   for (const call of [
     "'zunionstore', 'd', 1, 's'",
@@ -140,7 +144,7 @@ test('redis.call ignores the letter case of the command name', () => {
   const body = `local count = 0
     for _, name in ipairs(ARGV) do count = count + #redis.call(name, 'z', 0, 2) end
     return count`;
-  const machine = new StateMachine();
+  const machine = newMachine();
   ask(machine, 'zadd', 'z', '1', 'a');
   assert.equal(ask(machine, 'eval', body, '0', ...spellings), '(integer) 2048');
 });

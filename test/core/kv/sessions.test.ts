@@ -3,13 +3,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { arrayReply, bulkReply, valueBytesMax } from '../../../src/core/base/index.js';
-import { allRuleSets, StateMachine } from '../../../src/core/kv/index.js';
+import type { StateMachine } from '../../../src/core/kv/index.js';
 import {
   keptReplyBytesMax,
   Sessions,
   sessionsMax,
   sessionTtlMs,
 } from '../../../src/core/kv/machine/sessions.js';
+import { newMachine } from '../../helpers/machines.js';
 import { run, show } from './transcript.js';
 
 /** Runs a command line in a session and returns the printed reply. */
@@ -24,7 +25,7 @@ function send(
 }
 
 test('retrying a command in a client session returns the cached reply without running the command again', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   assert.equal(send(machine, 'incr n', 1), '(integer) 1');
   assert.equal(send(machine, 'incr n', 1), '(integer) 1');
   assert.equal(send(machine, 'append n 0', 2), '(integer) 2');
@@ -35,7 +36,7 @@ test('retrying a command in a client session returns the cached reply without ru
 });
 
 test('retrying a failed command in a client session returns the cached error without running the command again', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   machine.store.set('n', 'word');
   const answer = send(machine, 'incr n', 1);
   machine.store.set('n', '1');
@@ -44,7 +45,7 @@ test('retrying a failed command in a client session returns the cached error wit
 });
 
 test('a client session rejects a command with an outdated serial number, but allows numbers to be skipped', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   assert.equal(send(machine, 'incr n', 7), '(integer) 1');
   assert.equal(send(machine, 'incr n', 9), '(integer) 2');
   assert.equal(send(machine, 'incr n', 8), '(error) ERR stale session serial');
@@ -53,7 +54,7 @@ test('a client session rejects a command with an outdated serial number, but all
 });
 
 test('each session has its own serial numbers, and a command without a session runs each time', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   assert.equal(send(machine, 'incr n', 1, 'me'), '(integer) 1');
   assert.equal(send(machine, 'incr n', 1, 'you'), '(integer) 2');
   assert.equal(show(run(machine, ['incr', 'n'])), '(integer) 3');
@@ -62,7 +63,7 @@ test('each session has its own serial numbers, and a command without a session r
 });
 
 test('a client session expires sessionTtlMs after its last use, measured by the timestamps of log entries', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   send(machine, 'incr n', 1, 'me', 1000);
   const retriedMs = 1000 + sessionTtlMs - 1;
   assert.equal(send(machine, 'incr n', 1, 'me', retriedMs), '(integer) 1');
@@ -75,7 +76,7 @@ test('a client session expires sessionTtlMs after its last use, measured by the 
 });
 
 test('a command with an old timestamp marks its client session as used at the newest timestamp in the log', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   run(machine, ['set', 'k', 'v'], { logTimeMs: 5000, session: null });
   send(machine, 'incr n', 1, 'me', 10);
   assert.equal(machine.logTimeMs, 5000);
@@ -98,7 +99,7 @@ test('the least recently used client session is evicted when the session limit i
 });
 
 test('a retried command returns an error instead of running again if its first reply was too long to cache', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (const [length, isKept] of [
     [keptReplyBytesMax, true],
     [keptReplyBytesMax + 1, false],
@@ -135,8 +136,7 @@ for (const [ruleSet, reply] of [
   [6, '(integer) 2'],
 ] as const) {
   test(`under rule set ${ruleSet}, a user's session "me" is ${ruleSet === 5 ? 'an alias of' : 'separate from'} "me\\x003"`, () => {
-    const machine = new StateMachine();
-    machine.keyspace.rules = allRuleSets[ruleSet - 1] ?? assert.fail();
+    const machine = newMachine({ ruleSet });
     const incr = (id: string) =>
       show(run(machine, ['incr', 'n'], { logTimeMs: 0, session: { id, serial: 1, owner: 3 } }));
     assert.equal(incr('me\x003'), '(integer) 1');

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Reply } from '../../../src/core/base/index.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { play, run } from './transcript.js';
 
 test('a set holds each member once, and returns integer members in numeric order', () => {
@@ -166,7 +166,7 @@ function membersIn(reply: Reply): string[] {
 }
 
 test('SRANDMEMBER varies between calls, and SPOP picks the same random members on all nodes', () => {
-  const machines = [new StateMachine(), new StateMachine()] as const;
+  const machines = [newMachine(), newMachine()] as const;
   const members = Array.from({ length: 1000 }, (_, at) => `m${at}`);
   for (const machine of machines) run(machine, ['sadd', 's', ...members]);
   assert.notDeepEqual(

@@ -7,7 +7,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertPresent } from '../../../src/core/base/index.js';
 import { sizeVisits } from '../../../src/core/kv/costs/estimated-visits.js';
-import { allRuleSets, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { allRuleSets, findCommand, type StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { inScript, inTransaction } from '../fuzz/command-generator.js';
 import type { Words } from '../fuzz/fuzz-target.js';
 import { usedHeapBytes } from './heap.js';
@@ -17,10 +18,9 @@ import { dated, run, show } from './transcript.js';
 const megabyte = 'x'.repeat(2 ** 20);
 const tooMany = /^\(error\) ERR the (command looks at more|transaction is too long)/;
 
-function machineWith(commands: readonly Words[], ruleSet = allRuleSets.length): StateMachine {
-  const machine = new StateMachine();
-  for (const words of [['del', ''], ...commands])
-    assert.notEqual(run(machine, words, { ...dated, ruleSet }).type, 'error');
+function machineWith(commands: readonly Words[], ruleSet?: number): StateMachine {
+  const machine = newMachine({ ruleSet });
+  for (const words of commands) assert.notEqual(run(machine, words, dated).type, 'error');
   machine.takeSteps();
   return machine;
 }
@@ -213,7 +213,7 @@ test('sparse bitmaps use little memory, even after STRLEN, GETRANGE and BITCOUNT
 
 // A parser that needs quadratic time would take hours on these arguments.
 test('a malformed score or stream ID with two million digits is rejected', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const digits = '1'.repeat(2_000_000);
   assert.match(show(run(machine, ['zadd', 'z', `${digits}x`, 'a'])), /not a valid float/);
   assert.match(show(run(machine, ['xadd', 'x', digits, 'a', 'b'])), /Invalid stream ID/);

@@ -3,13 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { valueBytesMax } from '../../../src/core/base/limits.js';
-import { StateMachine, StateMachineRestorer } from '../../../src/core/kv/index.js';
-import { Sessions } from '../../../src/core/kv/machine/sessions.js';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import { StateMachineRestorer } from '../../../src/core/kv/index.js';
 import { keysAt, valueAt } from '../../../src/core/kv/store/packed-records.js';
 import type { Store } from '../../../src/core/kv/store/store.js';
 import type { ShardContent } from '../../../src/core/kv/store/store-snapshot.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { usedHeapBytes } from './heap.js';
 import { apply, restore, sameHashKeys, slicesOf, stateOf, step } from './machine-state.js';
 import { run } from './transcript.js';
@@ -25,8 +24,8 @@ const meanwhile = fc.array(fc.oneof(step, sliceBytes), { maxLength: 60 });
 test('a snapshot is unaffected by writes applied while it is being taken', () => {
   fc.assert(
     fc.property(steps, meanwhile, sliceBytes, (before, actions, restBytes) => {
-      const machine = new StateMachine();
-      const twin = new StateMachine();
+      const machine = newMachine();
+      const twin = newMachine();
       for (const write of before) assert.deepEqual(apply(machine, write), apply(twin, write));
       const expected = stateOf(machine);
       const snapshot = machine.beginSnapshot();
@@ -53,7 +52,7 @@ test('a snapshot is unaffected by writes applied while it is being taken', () =>
 test('a state machine restored from a snapshot behaves like the original', () => {
   fc.assert(
     fc.property(steps, steps, (before, after) => {
-      const machine = new StateMachine();
+      const machine = newMachine();
       for (const write of before) apply(machine, write);
       const restored = restore(slicesOf(machine.beginSnapshot(), 100));
       for (const write of after) assert.deepEqual(apply(restored, write), apply(machine, write));
@@ -65,7 +64,7 @@ test('a state machine restored from a snapshot behaves like the original', () =>
 test('a snapshot holds the state from the moment it began, even if an earlier snapshot was cancelled midway', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(steps, fc.nat(20)), { maxLength: 5 }), (rounds) => {
-      const machine = new StateMachine();
+      const machine = newMachine();
       for (const [writes, bytesTaken] of rounds) {
         for (const write of writes) apply(machine, write);
         const cancelled = machine.beginSnapshot();
@@ -83,13 +82,13 @@ test('a snapshot holds the state from the moment it began, even if an earlier sn
 });
 
 test('an empty state machine can be restored from its snapshot', () => {
-  const slices = slicesOf(new StateMachine().beginSnapshot(), 1000);
+  const slices = slicesOf(newMachine().beginSnapshot(), 1000);
   assert.equal(slices.length, 1);
-  assert.deepEqual(stateOf(restore(slices)), stateOf(new StateMachine()));
+  assert.deepEqual(stateOf(restore(slices)), stateOf(newMachine()));
 });
 
 test('starting a snapshot while another is in progress throws, as does reading from a finished or cancelled snapshot', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const snapshot = machine.beginSnapshot();
   assert.throws(() => machine.beginSnapshot(), { code: 'LETO_ASSERTION' });
   slicesOf(snapshot, 1000);
@@ -100,7 +99,7 @@ test('starting a snapshot while another is in progress throws, as does reading f
 });
 
 test('FLUSHALL in the middle of a snapshot empties the state machine but not the snapshot', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (let at = 0; at < 1000; at += 1) run(machine, ['set', `key ${at}`, `value ${at}`]);
   const expected = stateOf(machine);
   const snapshot = machine.beginSnapshot();
@@ -113,7 +112,7 @@ test('FLUSHALL in the middle of a snapshot empties the state machine but not the
 });
 
 test('a value of the maximum size survives a snapshot that is taken in chunks of 128 KiB', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const largest = 'abcdefgh'.repeat(valueBytesMax / 8);
   run(machine, ['set', 'small', 'value']);
   run(machine, ['set', 'large', largest]);
@@ -128,7 +127,7 @@ test('a value of the maximum size survives a snapshot that is taken in chunks of
 });
 
 test('overwriting keys repeatedly during a snapshot keeps only one old value per key in memory', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const keys = Array.from({ length: 100 }, (_, at) => `key ${at}`);
   const writeAll = (round: number) => {
     for (const key of keys) run(machine, ['set', key, `${round}`.padEnd(100_000)]);
@@ -148,7 +147,7 @@ test('overwriting keys repeatedly during a snapshot keeps only one old value per
 
 /** Changes 100 keys during a snapshot, and returns the sorted keys that the snapshot contains. */
 function keysInSnapshot(oneMapMax: number, change: (store: Store, at: number) => void): number[] {
-  const store = new Keyspace(oneMapMax).database(0);
+  const store = newMachine({ keysInOneMapMax: oneMapMax }).store;
   for (let at = 0; at < 100; at += 1) store.set(`${at}`, 'before');
   const snapshot = store.beginSnapshot();
   for (let at = 0; at < 100; at += 1) change(store, at);
@@ -197,7 +196,7 @@ test('a snapshot keeps scripts and libraries that have never run, and a full tab
     "#!lua name=a\nredis.register_function('f', function() end)",
   ];
   for (const commands of [[script], [library], [script, library]]) {
-    const machine = new StateMachine(undefined, new Sessions(1));
+    const machine = newMachine({ sessionsMax: 1 });
     for (const [serial, words] of commands.entries())
       assert.equal(
         run(machine, words, { logTimeMs: 0, session: { id: 'me', serial } }).type,
@@ -210,7 +209,7 @@ test('a snapshot keeps scripts and libraries that have never run, and a full tab
 });
 
 test('a snapshot keeps all keys of a shard that takes several batches, and the sharding of an emptied database', () => {
-  const machine = new StateMachine(new Keyspace(10));
+  const machine = newMachine({ keysInOneMapMax: 10 });
   for (const [at, key] of sameHashKeys(40).entries())
     machine.store.set(key, `${at}`.padEnd(at % 2 === 0 ? 3000 : 10));
   machine.keyspace.database(1).spread();
@@ -221,7 +220,7 @@ test('a snapshot keeps all keys of a shard that takes several batches, and the s
 });
 
 test('the size and the digest of a collection after each kind of change are those of its restored copy', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const lines = `rpush l a bb ccc dddd, lset l 1 longer, linsert l before a ee, lrem l 1 ccc, ltrim l 1 9, rpop l,
     hset h a 1 bb 22, hset h a longer, hdel h bb, sadd s 1 22 abc, srem s 22, zadd z 1 a 2 bb, zincrby z 5 a, zrem z bb,
     xadd x 1 f v, xadd x 2 f longer, xgroup create x g 0, xreadgroup group g ann streams x >, xclaim x g other 0 1,

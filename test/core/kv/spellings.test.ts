@@ -11,7 +11,7 @@ import { dataAnswer, dataTable, spellingCases, spellingsRecorder } from './spell
 import { MachineClient, show } from './transcript.js';
 
 test('commands read each spelling of a number as Redis does', () => {
-  const client = new MachineClient(allRuleSets);
+  const client = new MachineClient();
   const ask = (words: readonly string[]) => encodeReply(client.run(words), 2);
   let isChanged = true;
   const answers = spellingCases(dataTable).map((each) => {

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeCommand, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { encodeCommand, findCommand } from '../../../src/core/kv/index.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { entriesOf } from './content.js';
 import { plain } from './transcript.js';
 
@@ -35,7 +36,7 @@ const entries = fc.array(write, { maxLength: 60 }).map((writes) =>
 test('state machines that apply the same entries have equal states and replies', () => {
   fc.assert(
     fc.property(entries, (log) => {
-      const machines = [new StateMachine(), new StateMachine()];
+      const machines = [newMachine(), newMachine()];
       const replies = machines.map((machine) => log.map((data) => machine.apply(data)));
       assert.deepEqual(replies[0], replies[1]);
       const [one, other] = machines.map(({ store }) => [store.usedBytes, ...entriesOf(store)]);
@@ -47,7 +48,7 @@ test('state machines that apply the same entries have equal states and replies',
 test('a read command leaves the store unchanged', () => {
   fc.assert(
     fc.property(entries, fc.constantFrom('get', 'mget', 'exists', 'strlen'), (log, name) => {
-      const machine = new StateMachine();
+      const machine = newMachine();
       for (const data of log) machine.apply(data);
       const before = [machine.store.usedBytes, ...entriesOf(machine.store)];
       const spec = findCommand(name);
@@ -59,7 +60,7 @@ test('a read command leaves the store unchanged', () => {
 });
 
 test('applying a read as a log entry, or running a write as a read, throws an assertion error', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const get = findCommand('get');
   const set = findCommand('set');
   assert.ok(get && set);

@@ -2,9 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { entriesOf } from './content.js';
 import { usedHeapBytes } from './heap.js';
 import { run } from './transcript.js';
@@ -20,7 +19,7 @@ const operation = fc.oneof(
 test("a store's usedBytes equals the size of its keys and values plus a fixed overhead per key, after any sets, deletes and clears", () => {
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(5), (operations, oneMapMax) => {
-      const store = new Keyspace(oneMapMax).database(0);
+      const store = newMachine({ keysInOneMapMax: oneMapMax }).store;
       const model = new Map<string, string>();
       for (const change of operations) {
         if ('clear' in change) {
@@ -45,7 +44,7 @@ test("a store's usedBytes equals the size of its keys and values plus a fixed ov
 });
 
 test("a small value stored by MSET does not prevent garbage collection of the command's other, large arguments", () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const large = 1_000_000;
   const beforeBytes = usedHeapBytes();
   for (let at = 0; at < 25; at += 1) {
@@ -58,8 +57,7 @@ test("a small value stored by MSET does not prevent garbage collection of the co
 });
 
 test('when 5,000 keys expire together, the key count drops by only 1,000 until they are actually deleted', () => {
-  const keyspace = new Keyspace();
-  const store = keyspace.database(0);
+  const { keyspace, store } = newMachine();
   for (let at = 0; at < 5000; at += 1) store.set(`key ${at}`, '', 1);
   keyspace.logTimeMs = 1;
   assert.equal(store.get('key 0'), undefined);
@@ -70,7 +68,7 @@ test('when 5,000 keys expire together, the key count drops by only 1,000 until t
 });
 
 test('a key of 16 bytes with a value of 64 takes at most 190 bytes of memory', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const count = 100_000;
   const beforeBytes = usedHeapBytes();
   for (let at = 0; at < count; at += 1) {
@@ -82,7 +80,7 @@ test('a key of 16 bytes with a value of 64 takes at most 190 bytes of memory', (
 });
 
 test('a scan of a sharded store stops as soon as it has enough keys', () => {
-  const store = new Keyspace(1).database(0);
+  const store = newMachine({ keysInOneMapMax: 1 }).store;
   for (const key of 'abc') store.set(key, '');
   for (const count of [1, 2]) assert.equal(store.scan(0, count).keys.length, count);
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allRuleSets, findCommand } from '../../../src/core/kv/index.js';
+import { findCommand } from '../../../src/core/kv/index.js';
 import { restore, slicesOf } from './machine-state.js';
 import { dated, MachineClient, passTime, play, run, show } from './transcript.js';
 
@@ -147,7 +147,7 @@ test('XPENDING reports how long each unacknowledged stream entry has been idle',
     > xclaim s g bob 1000 1
     []
     > xinfo consumers s g
-    [{"name": "alice", "pending": (integer) 1, "idle": (integer) 500, "inactive": (integer) 500}]
+    [{"name": "alice", "pending": (integer) 1, "idle": (integer) 500, "inactive": (integer) 500}, {"name": "bob", "pending": (integer) 0, "idle": (integer) 0, "inactive": (integer) 0}]
     > xadd s * a 2
     "1700000000500-0"
   `);
@@ -212,7 +212,7 @@ test('an entry can be claimed from the millisecond in which it has been idle for
 
 /** Returns a client whose consumer `c` has read all entries of the stream `s` 40 ms ago. */
 function clientWithPending(count: number): MachineClient {
-  const client = new MachineClient(allRuleSets);
+  const client = new MachineClient();
   for (let id = 1; id <= count; id += 1) client.run(['xadd', 's', `${id}`, 'f', 'v']);
   client.run('xgroup create s g 0'.split(' '));
   passTime(client.machine, 5);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { valueBytesMax } from '../../../src/core/base/limits.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { play, run, show } from './transcript.js';
 
 test('MSET keeps the last value of a repeated key, and MGET returns one reply per key', () => {
@@ -50,7 +50,7 @@ test('APPEND creates a key or extends it, and returns its length', () => {
 });
 
 test('APPEND beyond the maximum value size is rejected and keeps the old value', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   machine.store.set('k', 'x'.repeat(valueBytesMax - 1));
   assert.equal(show(run(machine, ['append', 'k', 'x'])), `(integer) ${valueBytesMax}`);
   assert.equal(

@@ -10,8 +10,8 @@ import {
   findCommand,
   hasRightArity,
   keysOf,
-  StateMachine,
 } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { readTable } from './call-tables.js';
 import { assertRecorded } from './recordings.js';
 import { run, show } from './transcript.js';
@@ -74,13 +74,12 @@ test('the command table records which Redis version introduced each command, exc
 test('a user-defined command runs even if its definition omits the estimate of its execution cost', () => {
   const { cost: _, ...published } = findCommand('strlen') ?? assert.fail();
   const command = { spec: published as CommandSpec, args: ['k'] };
-  assert.deepEqual(new StateMachine().run(command), { type: 'integer', value: 0 });
+  assert.deepEqual(newMachine().run(command), { type: 'integer', value: 0 });
 });
 
 test("scripts can call GETRANGE in version 2 of the cluster's command set, but not in version 1", () => {
-  const [first, second] = allRuleSets.map((rules) => {
-    const machine = new StateMachine();
-    machine.keyspace.rules = rules;
+  const [first, second] = allRuleSets.map(({ number }) => {
+    const machine = newMachine({ ruleSet: number });
     run(machine, ['set', 'k', 'hello']);
     return show(run(machine, ['eval', "return redis.call('getrange', 'k', 1, 3)", '0']));
   });

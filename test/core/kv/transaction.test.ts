@@ -7,13 +7,13 @@ import {
   findCommand,
   joinCommands,
   mayGrowMemory,
-  StateMachine,
   transactionWordsMax,
 } from '../../../src/core/kv/index.js';
 import {
   decodeSessionReply,
   encodeSessionReply,
 } from '../../../src/core/kv/replies/reply-codec.js';
+import { newMachine } from '../../helpers/machines.js';
 import { plain, play, run, show } from './transcript.js';
 
 function command(line: string) {
@@ -63,14 +63,14 @@ const malformed = [
 
 for (const line of malformed) {
   test(`the malformed transaction "${line}" is rejected and changes nothing`, () => {
-    const machine = new StateMachine();
+    const machine = newMachine();
     assert.match(show(run(machine, line.split(' '))), /^\(error\) ERR a transaction is the number/);
     assert.equal(machine.store.size, 0);
   });
 }
 
 test('a transaction is aborted if a watched key has changed', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const ask = (line: string) => show(run(machine, line.split(' ')));
   const watched = (key: string) => JSON.parse(ask(`fingerprint ${key}`))[0];
   const attempt = (key: string, fingerprint: string) =>
@@ -88,7 +88,7 @@ test('a transaction is aborted if a watched key has changed', () => {
 });
 
 test('watching a key whose value exceeds watchedBytesMax is rejected', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   run(machine, ['set', 'k', 'x'.repeat(watchedBytesMax + 1)]);
   assert.match(show(run(machine, ['fingerprint', 'k'])), /too large to watch/);
   const fingerprint = '1-1-1-';
@@ -100,8 +100,8 @@ test('watching a key whose value exceeds watchedBytesMax is rejected', () => {
 
 test('a transaction with too many arguments is rejected', () => {
   const words = Array.from({ length: transactionWordsMax / 2 + 1 }, () => ['1', 'dbsize']).flat();
-  assert.match(show(run(new StateMachine(), ['transaction', '0', ...words])), /too long/);
-  assert.match(show(run(new StateMachine(), ['transaction_ro', '0', ...words])), /too long/);
+  assert.match(show(run(newMachine(), ['transaction', '0', ...words])), /too long/);
+  assert.match(show(run(newMachine(), ['transaction_ro', '0', ...words])), /too long/);
 });
 
 test('a transaction that only reads is turned into the internal read-only command transaction_ro', () => {
@@ -121,7 +121,7 @@ test('a transaction is encoded as a single log entry', () => {
 });
 
 test('a retried transaction gets the same reply as its first attempt, including nested replies', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const words = 'transaction 0 3 set a 7 2 get a 2 get b 2 mget a 3 set c never!'.split(' ');
   const session = { logTimeMs: 0, session: { id: 'one', serial: 1 } };
   const reply = run(machine, words, session);

@@ -11,9 +11,10 @@ import {
   findCommand,
   findDatabase,
   hasRightArity,
-  StateMachine,
+  type StateMachine,
 } from '../../../src/core/kv/index.js';
 import { assertGolden } from '../../helpers/golden.js';
+import { newMachine } from '../../helpers/machines.js';
 
 /** The default metadata of a command's log entry: timestamp 0, and no client session. */
 export const plain: CommandMetadata = { logTimeMs: 0, session: null };
@@ -32,6 +33,11 @@ export function run(
 ): Reply {
   const spec = findCommand(name);
   assert.ok(spec, `${name} is no command`);
+  // The machine would ignore the older number, and the test would not run the rules that it names.
+  if (envelope.ruleSet !== undefined && envelope.ruleSet < machine.keyspace.rules.number)
+    assert.fail(
+      `an entry cannot lower the rule set: use newMachine({ ruleSet: ${envelope.ruleSet} })`,
+    );
   if (!hasRightArity(spec.arity, args.length)) {
     return errorReply(`ERR wrong number of arguments for '${spec.name}' command`);
   }
@@ -47,13 +53,9 @@ export class MachineClient {
   readonly machine: StateMachine;
   #database = 0;
 
-  /**
-   * `ruleSets` lists the versions of the command rules that the machine supports, and it starts with the last of them.
-   * Without the list, it starts with version 1, like a new log.
-   */
+  /** `ruleSets` lists the rule sets that the machine supports, by default all. It runs the last of them. */
   constructor(ruleSets?: StateMachine['ruleSets']) {
-    this.machine = new StateMachine(undefined, undefined, undefined, ruleSets);
-    this.machine.keyspace.rules = ruleSets?.at(-1) ?? this.machine.keyspace.rules;
+    this.machine = newMachine({ ruleSets });
   }
 
   run(words: readonly string[]): Reply {
@@ -87,9 +89,9 @@ export function show(reply: Reply): string {
 }
 
 /**
- * Runs the commands after `> ` on a new machine, and compares each reply with the line below it. Words are separated by
- * one space; `""` is an empty word. A line `+ 5` advances the machine's clock by 5 ms, with a log entry that changes
- * nothing else.
+ * Runs the commands after `> ` on a new machine with the latest rule set, and compares each reply with the line below
+ * it. Words are separated by one space; `""` is an empty word. A line `+ 5` advances the machine's clock by 5 ms, with
+ * a log entry that changes nothing else.
  */
 export function play(transcript: string): void {
   const client = new MachineClient();

@@ -13,14 +13,13 @@ import {
   encodeCommand,
   encodePart,
   findCommand,
-  firstRuleSet,
   type KeyEvent,
   KeyEvents,
-  StateMachine,
+  type StateMachine,
 } from '../../../src/core/kv/index.js';
-import type { RuleSet } from '../../../src/core/kv/rule-sets.js';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import { latestRuleSet, type RuleSet } from '../../../src/core/kv/rule-sets.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { bitmapCalls } from '../../product/redis/bitmap-calls.js';
 import * as collections from '../../product/redis/collection-calls.js';
 import { geoCalls, hyperLogLogCalls } from '../../product/redis/estimate-calls.js';
@@ -31,11 +30,10 @@ import { run, show } from './transcript.js';
 
 type Words = readonly string[];
 
-/** Version 2 of the command rules. `undoing` is a copy of it with much lower limits, so that tests reach them quickly. */
-const second = allRuleSets[1] as RuleSet;
+/** The latest rule set with much lower limits, so that tests reach them quickly. */
 const undoing: RuleSet = {
-  ...second,
-  scriptLimits: { ...second.scriptLimits, steps: 300_000, bytes: 2 ** 20 },
+  ...latestRuleSet,
+  scriptLimits: { ...latestRuleSet.scriptLimits, steps: 300_000, bytes: 2 ** 20 },
   grownBytesMax: 2 ** 20,
   publishedBytesMax: 10_000,
 };
@@ -53,8 +51,9 @@ class Node {
    * stores.
    */
   constructor(keysInOneMapMax?: number, rules = undoing) {
-    const keyspace = new Keyspace(keysInOneMapMax);
-    this.machine = new StateMachine(keyspace, undefined, undefined, [firstRuleSet, rules]);
+    const ruleSets = [...allRuleSets.slice(0, rules.number - 1), rules];
+    this.machine = newMachine({ ruleSets, keysInOneMapMax });
+    const { keyspace } = this.machine;
     keyspace.events = new KeyEvents((event) => this.#events.push(event));
     keyspace.scripts.published.isHeard = true;
     for (const key of ['l', 'z', 'x', 'list1', 'list2', 'zset1', 'stream1'])
@@ -63,7 +62,7 @@ class Node {
 
   metadata(passedMs = 0, session: CommandMetadata['session'] = null): CommandMetadata {
     const logTimeMs = this.machine.logTimeMs + passedMs;
-    return { logTimeMs, dateMs: 1_700_000_000_000 + logTimeMs, session, ruleSet: 2 };
+    return { logTimeMs, dateMs: 1_700_000_000_000 + logTimeMs, session };
   }
 
   run(words: Words, metadata = this.metadata(), database = 0): string {
@@ -239,7 +238,7 @@ test('the setting that rolls back scripts at a resource limit does not affect sc
     fc.property(scenario, form, fc.constantFrom('return', 'error'), (drawn, wordsOf, ending) => {
       const { keysInOneMapMax, before, calls, after } = drawn;
       const [kept, plain] = [true, false].map((undoesEndedScripts) => {
-        const node = prepared(keysInOneMapMax, before, { ...second, undoesEndedScripts });
+        const node = prepared(keysInOneMapMax, before, { ...latestRuleSet, undoesEndedScripts });
         const reply = node.run(wordsOf([ending, ...counted(calls)]));
         return [reply, node.observe(), node.play(after), node.observe()];
       });
@@ -295,16 +294,15 @@ test('a Lua script that is interrupted and then retried has the same result as a
 test('an aborted Lua script is rolled back, unless its log entry uses an older version of the command semantics', () => {
   const payment =
     "redis.call('decrby', 'a', 70) while true do redis.call('get', 'a') end redis.call('incrby', 'b', 70)";
-  for (const [ruleSet, balances] of [
-    [1, '["30", "0"]'],
-    [2, '["100", "0"]'],
-  ] as const) {
-    const node = new Node();
-    const metadata = { logTimeMs: 0, session: null, ...(ruleSet > 1 && { ruleSet }) };
-    node.run(['mset', 'a', '100', 'b', '0'], metadata);
-    const reply = node.run(['eval', payment, '0'], metadata);
-    assert.equal(reply.includes('nothing was changed'), ruleSet === 2, reply);
-    assert.equal(node.run(['mget', 'a', 'b']), balances);
+  for (const rules of allRuleSets) {
+    const node = new Node(undefined, {
+      ...rules,
+      scriptLimits: { ...rules.scriptLimits, steps: 300_000 },
+    });
+    node.run(['mset', 'a', '100', 'b', '0']);
+    const reply = node.run(['eval', payment, '0']);
+    assert.equal(reply.includes('nothing was changed'), rules.number > 1, reply);
+    assert.equal(node.run(['mget', 'a', 'b']), rules.number > 1 ? '["100", "0"]' : '["30", "0"]');
   }
 });
 
@@ -364,7 +362,7 @@ test('a Lua script is aborted despite pcall when it exceeds a resource limit tha
     'local function deeper() return 1 + deeper() end pcall(deeper)',
   ];
   for (const text of [...ours, ...alsoInRedis]) {
-    const node = new Node(undefined, second);
+    const node = new Node(undefined, latestRuleSet);
     const reply = node.run(['eval', `redis.call('set', 'written', 1) ${text}`, '0']);
     const isOurs = ours.includes(text);
     assert.match(reply, isOurs ? /nothing was changed/ : /^\(nil\)$/, text);

@@ -7,16 +7,17 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { assertPresent, type Reply } from '../../../src/core/base/index.js';
 import { findCommand, joinCommands } from '../../../src/core/kv/index.js';
-import { firstRuleSet } from '../../../src/core/kv/rule-sets.js';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
+import { newMachine } from '../../helpers/machines.js';
 import { dated, MachineClient, run, show } from './transcript.js';
 
 const size = 10_000;
-const { visitsMax } = firstRuleSet;
+const { visitsMax } = latestRuleSet;
 const repeated = Math.ceil(visitsMax / size) + 1;
 const client = new MachineClient();
+const members = Array.from({ length: size }, (_, at) => `m${at}`);
 
 before(() => {
-  const members = Array.from({ length: size }, (_, at) => `m${at}`);
   client.run(['sadd', 's', ...members]);
   client.run(['zadd', 'z', ...members.flatMap((member, at) => [`${at}`, member])]);
   for (const member of members) client.run(['xadd', 'x', '*', 'f', member]);
@@ -41,10 +42,16 @@ for (const words of [
 
 test('a Lua script is aborted for doing too much work when it calls SORT with too many GET patterns', () => {
   const script = "return #redis.call('sort', 's', 'by', 'nosort', unpack(ARGV))";
-  const sortWith = (patterns: number) =>
-    show(client.run(['eval', script, '0', ...times(patterns, ['get', '#'])]));
-  assert.equal(sortWith(1), `(integer) ${size}`);
-  assert.match(sortWith(repeated), /^\(error\) .*steps/);
+  for (const [machine, limit] of [
+    [newMachine(), /^\(error\) .*bytes of memory/],
+    [newMachine({ ruleSet: 1 }), /^\(error\) .*steps/],
+  ] as const) {
+    run(machine, ['sadd', 's', ...members]);
+    const sortWith = (patterns: number) =>
+      show(run(machine, ['eval', script, '0', ...times(patterns, ['get', '#'])]));
+    assert.equal(sortWith(1), `(integer) ${size}`);
+    assert.match(sortWith(repeated), limit);
+  }
 });
 
 /** Runs commands as EXEC does. */

@@ -6,8 +6,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { warmBytesMax } from '../../../src/core/kv/commands/scripts/compiled-texts.js';
-import { allRuleSets, StateMachine } from '../../../src/core/kv/index.js';
+import type { StateMachine } from '../../../src/core/kv/index.js';
 import { Engine, LuaError, ScriptLimitError } from '../../../src/core/lua/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { dated, run, show } from '../kv/transcript.js';
 
 const engine = new Engine();
@@ -116,12 +117,6 @@ test('the memory limit also counts memory held in iterators, coroutines, stack f
   assert.match(abortMessageOf(nan), /data string too short/);
 });
 
-function latestMachine(): StateMachine {
-  const machine = new StateMachine();
-  run(machine, ['del', 'k'], { ...dated, ruleSet: allRuleSets.length });
-  return machine;
-}
-
 function stepsOfCommand(machine: StateMachine, ...words: string[]): number {
   machine.takeSteps();
   assert.doesNotMatch(show(run(machine, words, dated)), /error/);
@@ -129,7 +124,7 @@ function stepsOfCommand(machine: StateMachine, ...words: string[]): number {
 }
 
 test("EVAL adds compilation to a script's measured execution cost, unless the script ran recently", () => {
-  const machine = latestMachine();
+  const machine = newMachine();
   const script = (at: number) => `return ${at} --${'x'.repeat(warmBytesMax / 4)}`;
   const isCharged = (at: number) =>
     stepsOfCommand(machine, 'eval', script(at), '0') > 10 * warmBytesMax;
@@ -146,7 +141,7 @@ test("EVAL adds compilation to a script's measured execution cost, unless the sc
 });
 
 test('FUNCTION LOAD and FCALL add the work of loading a library to their measured execution cost', () => {
-  const machine = latestMachine();
+  const machine = newMachine();
   const load = (name: string, code: string) =>
     stepsOfCommand(
       machine,

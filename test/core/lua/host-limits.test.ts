@@ -6,13 +6,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { shebangBytesMax } from '../../../src/core/kv/commands/scripts/script-header.js';
-import { allRuleSets, StateMachine } from '../../../src/core/kv/index.js';
+import { allRuleSets } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { dated, run, show } from '../kv/transcript.js';
 
 function ask(ruleSet: number, ...words: string[]): string {
-  const machine = new StateMachine();
-  run(machine, ['del', 'k'], { ...dated, ruleSet });
-  return show(run(machine, words, dated));
+  return show(run(newMachine({ ruleSet }), words, dated));
 }
 
 /** 600 references to one megabyte add up to more than the longest JavaScript string. */

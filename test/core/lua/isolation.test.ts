@@ -6,8 +6,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Prng } from '../../../src/core/base/index.js';
-import { allRuleSets, StateMachine } from '../../../src/core/kv/index.js';
+import { allRuleSets, type StateMachine } from '../../../src/core/kv/index.js';
 import type { RuleSet } from '../../../src/core/kv/rule-sets.js';
+import { newMachine } from '../../helpers/machines.js';
 import type { Words } from '../fuzz/fuzz-target.js';
 import { drawCase } from '../fuzz/lua-target.js';
 import { restore, slicesOf, stateOf } from '../kv/machine-state.js';
@@ -30,13 +31,14 @@ function outcomeOf(machine: StateMachine, words: Words) {
  * Runs each command on a machine and on a restored copy with fresh Lua engines, and compares them.
  */
 function compareWithNewEngines(rules: RuleSet, commands: readonly Words[]): void {
-  // Read-only commands use the latest version of the command rules that a machine supports, so let it support only the
-  // version under test.
-  const withRules = ({ keyspace, sessions, parts }: StateMachine) =>
-    new StateMachine(Object.assign(keyspace, { rules }), sessions, parts, [rules]);
-  const machine = withRules(new StateMachine());
+  // Read-only commands use the latest version of the command rules that a machine supports, so let it support none after
+  // the version under test.
+  const ruleSets = [...allRuleSets.slice(0, rules.number - 1), rules];
+  const machine = newMachine({ ruleSets });
   for (const words of commands) {
-    const copy = withRules(restore(slicesOf(machine.beginSnapshot(), 1 << 20)));
+    const copy = restore(slicesOf(machine.beginSnapshot(), 1 << 20), ruleSets);
+    // A snapshot under rule set 1 names no rule set, so the copy would get the usual limits.
+    copy.keyspace.rules = rules;
     assert.deepEqual(outcomeOf(machine, words), outcomeOf(copy, words));
   }
 }
@@ -85,7 +87,7 @@ for (const rules of allRuleSets.map(withLowLimits)) {
 }
 
 test('_G.KEYS holds the keys of the current script, not of an earlier one', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (const key of ['first', 'second'])
     assert.equal(show(run(machine, ['eval', 'return _G.KEYS[1]', '1', key])), `"${key}"`);
 });
@@ -93,7 +95,7 @@ test('_G.KEYS holds the keys of the current script, not of an earlier one', () =
 test('struct.pack and cmsgpack.pack encode every NaN as the same bytes, whatever its sign or payload', () => {
   for (const nan of ['0/0', '-(0/0)', "struct.unpack('>d', '\\127\\249abcdef')"]) {
     const script = `local n = ${nan} return struct.pack('>d', n) .. cmsgpack.pack(n)`;
-    assert.deepEqual(run(new StateMachine(), ['eval', script, '0']), {
+    assert.deepEqual(run(newMachine(), ['eval', script, '0']), {
       type: 'bulk',
       bytes: '\xff\xf8\0\0\0\0\0\0\xca\xff\xc0\0\0',
     });

@@ -10,7 +10,7 @@ const start = `local seen, x = '', 0
   local m = setmetatable({}, {__index = function(_, name) seen, x = seen .. name, x + 1 return 1 end})`;
 
 test('every operator evaluates its left operand first', () => {
-  const client = new MachineClient(allRuleSets);
+  const client = new MachineClient();
   for (const operator of '+ - * / % ^ .. < <= > >= == ~= and'.split(' ')) {
     const script = `${start} local _ = m.a ${operator} m.b return seen`;
     assert.equal(show(client.run(['eval', script, '0'])), '"ab"', operator);
@@ -60,7 +60,7 @@ const corrections = [
 
 test('scripts and functions that are already compiled change to the order of Redis with rule set 6', () => {
   for (const [statements, before, after] of corrections) {
-    const client = new MachineClient(allRuleSets);
+    const client = new MachineClient();
     const body = `${start} ${statements}`;
     const library = `#!lua name=one\nredis.register_function('one', function() ${body} end)`;
     const repliesUnder = (rules: typeof latestRuleSet) => {

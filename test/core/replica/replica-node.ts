@@ -8,7 +8,7 @@ import {
   allRuleSets,
   findCommand,
   type SessionSerial,
-  StateMachine,
+  type StateMachine,
   StateMachineRestorer,
 } from '../../../src/core/kv/index.js';
 import {
@@ -37,6 +37,7 @@ import {
   type RequestClient,
   type UncertainWrites,
 } from '../../../src/core/replica/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import type { MemoryStore } from '../../node/storage/memory-store.js';
 import { Cluster, type Member } from '../raft/cluster.js';
 import { chunkIn, type NodeSetup, n1, n2, n3, storeOf } from '../raft/node.js';
@@ -44,6 +45,8 @@ import { chunkIn, type NodeSetup, n1, n2, n3, storeOf } from '../raft/node.js';
 interface ReplicaSetup extends NodeSetup {
   readonly options?: Partial<ReplicaOptions>;
   readonly ruleSets?: StateMachine['ruleSets'];
+  /** The rule set under which the log begins, by default the latest. */
+  readonly ruleSet?: number | undefined;
 }
 
 /** Options of a small cluster that takes no snapshots unless a test asks for them. */
@@ -67,6 +70,7 @@ export class ReplicaNode implements Member {
   readonly id: NodeId;
   readonly options: ReplicaOptions;
   readonly store: MemoryStore;
+  readonly ruleSet: number | undefined;
   readonly answers: Answer[] = [];
   readonly adminAnswers: AdminAnswer[] = [];
   readonly events: RaftEvent[] = [];
@@ -97,6 +101,7 @@ export class ReplicaNode implements Member {
       ...setup.options,
     };
     this.store = storeOf(setup);
+    this.ruleSet = setup.ruleSet;
     this.ruleSets = setup.ruleSets ?? allRuleSets;
     this.replica = new Replica(this.options, this.store.state, 0, restore(this));
   }
@@ -193,17 +198,22 @@ export class ReplicaNode implements Member {
 }
 
 /** Restores the state machine from the node's current snapshot. */
-function restore({ store: { chunks }, ruleSets }: ReplicaNode): StateMachine {
-  if (chunks.length === 0) return new StateMachine(undefined, undefined, undefined, ruleSets);
+function restore({ store: { chunks }, ruleSets, ruleSet }: ReplicaNode): StateMachine {
+  if (chunks.length === 0) return newMachine({ ruleSets, ruleSet });
   const restorer = new StateMachineRestorer(undefined, ruleSets);
   for (const { data } of chunks) restorer.take(data);
   return restorer.finish();
 }
 
 /** Returns a cluster of three whose leader is n1 and whose first no-op is committed everywhere. */
-export function threeReplicas(options: Partial<ReplicaOptions> = {}): Cluster<ReplicaNode> {
+export function threeReplicas(
+  options: Partial<ReplicaOptions> = {},
+  ruleSet?: number,
+): Cluster<ReplicaNode> {
   const voters = [n1, n2, n3];
-  const cluster = new Cluster(voters.map((id) => new ReplicaNode({ id, voters, options })));
+  const cluster = new Cluster(
+    voters.map((id) => new ReplicaNode({ id, voters, options, ruleSet })),
+  );
   cluster.elect(n1);
   cluster.advance(100);
   return cluster;

@@ -10,7 +10,7 @@ import type { NodeId } from '../../../src/core/raft/index.js';
 import type { ReplicaOptions } from '../../../src/core/replica/index.js';
 import { Cluster } from '../raft/cluster.js';
 import { n1, n2, n3, n4 } from '../raft/node.js';
-import { connection, join, ReplicaNode } from './replica-node.js';
+import { connection, ReplicaNode } from './replica-node.js';
 
 const scriptLimits = { ...firstRuleSet.scriptLimits, steps: 1000 };
 const ruleSets = [firstRuleSet, { ...firstRuleSet, number: 2, scriptLimits }];
@@ -23,7 +23,7 @@ type Replicas = Cluster<ReplicaNode>;
 function threeUpgraded(options: Partial<ReplicaOptions> = {}): Replicas {
   const voters = [n1, n2, n3];
   const cluster = new Cluster(
-    voters.map((id) => new ReplicaNode({ id, voters, options, ruleSets })),
+    voters.map((id) => new ReplicaNode({ id, voters, options, ruleSets, ruleSet: 1 })),
   );
   cluster.elect(n1);
   cluster.advance(100);
@@ -74,7 +74,7 @@ test("a cluster postpones a state machine upgrade while a voter is disconnected 
   announce(cluster, null, n3);
   write(cluster);
   assert.equal(ruleSetOf(cluster.leader), 1);
-  join(cluster, n4);
+  cluster.join(new ReplicaNode({ id: n4, voters: [], ruleSet: 1 }));
   cluster.leader.sendAdmin({ type: 'addLearner', id: n4 });
   cluster.advance(200);
   announce(cluster, 2, n3);
@@ -131,7 +131,7 @@ test('a cluster stays on its upgraded state machine version across snapshots, re
   snapshot(cluster, cluster.member(n2));
   cluster.member(n2).restart();
   assert.equal(ruleSetOf(cluster.member(n2)), 2);
-  cluster.join(new ReplicaNode({ id: n4, voters: [], ruleSets }));
+  cluster.join(new ReplicaNode({ id: n4, voters: [], ruleSets, ruleSet: 1 }));
   cluster.leader.sendAdmin({ type: 'addLearner', id: n4 });
   cluster.advance(1000);
   assert.ok(cluster.member(n4).state.snapshot.index > 0, 'n4 was sent the snapshot');

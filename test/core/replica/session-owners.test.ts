@@ -15,7 +15,9 @@ const large = `set k ${'v'.repeat(1000)}`;
 function setUp() {
   const voters = [n1, n2, n3];
   const options = { commandBytesPerEntryMax: 40 };
-  const cluster = new Cluster(voters.map((id) => new ReplicaNode({ id, voters, options })));
+  const cluster = new Cluster(
+    voters.map((id) => new ReplicaNode({ id, voters, options, ruleSet: 1 })),
+  );
   cluster.elect(n1);
   cluster.advance(100);
   const { leader } = cluster;

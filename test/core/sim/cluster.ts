@@ -20,7 +20,7 @@ import { exponential, Network } from './network.js';
 import { SimNode } from './node.js';
 import { type NodeClock, PrivateClock } from './node-clock.js';
 import type { Operation } from './operation.js';
-import { type DiskSettings, newMachine, type Settings, timerLateMsMax } from './settings.js';
+import { type DiskSettings, firstMachine, type Settings, timerLateMsMax } from './settings.js';
 import { SharedTime } from './shared-time.js';
 import { sharesTime } from './time-faults.js';
 import type { Trace } from './trace.js';
@@ -238,6 +238,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
       id: node.id,
       prngSeed: this.prng.below(Number.MAX_SAFE_INTEGER),
       ...limits,
+      peersRunSameVersion: true,
       preVote: limits.preVote !== (mixesPreVote && node.index % 2 === 1),
     };
     this.trace?.add(this.nowMs, node.id, `starts with ${node.disk.lastIndex} entries`);
@@ -246,7 +247,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
       options,
       node.disk.load(),
       nowMs,
-      machineOn(node.disk, newMachine(this.settings)),
+      machineOn(node.disk, firstMachine(this.settings)),
     );
     node.replica = replica;
     this.checkers.afterStart(node, replica);

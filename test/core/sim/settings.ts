@@ -1,11 +1,11 @@
 /** Derives from a seed all the random settings that are fixed before a simulation starts. */
 
 import type { Prng } from '../../../src/core/base/prng.js';
-import { StateMachine } from '../../../src/core/kv/index.js';
-import { Sessions, sessionsMax, sessionTtlMs } from '../../../src/core/kv/machine/sessions.js';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
+import type { StateMachine } from '../../../src/core/kv/index.js';
+import { sessionsMax, sessionTtlMs } from '../../../src/core/kv/machine/sessions.js';
 import type { RaftOptions } from '../../../src/core/raft/index.js';
 import type { ReplicaOptions } from '../../../src/core/replica/index.js';
+import { newMachine } from '../../helpers/machines.js';
 
 /** The settings of a simulation. Times are in virtual milliseconds. */
 export interface Settings {
@@ -398,10 +398,10 @@ function drawFaultKinds(prng: Prng, severity: Severity, changesMembers: boolean)
   return [...kinds, 'heal'];
 }
 
-/** Returns the state machine of a new node. */
-export function newMachine({ workload }: Settings): StateMachine {
-  const keyspace = new Keyspace(workload.packsKeys ? 0 : undefined);
-  return new StateMachine(keyspace, new Sessions(workload.sessionsKeptMax));
+/** Returns the state machine of a new node. As in a real cluster, the first write switches it to the latest rule set. */
+export function firstMachine({ workload }: Settings): StateMachine {
+  const keysInOneMapMax = workload.packsKeys ? 0 : undefined;
+  return newMachine({ ruleSet: 1, keysInOneMapMax, sessionsMax: workload.sessionsKeptMax });
 }
 
 /**

@@ -6,6 +6,7 @@ import { Ledger, type MarkKind } from '../../../src/core/control/index.js';
 import { defaultRaftOptions, type LogIndex } from '../../../src/core/raft/index.js';
 import { Replica } from '../../../src/core/replica/index.js';
 import { LedgerWriter } from '../../../src/core/telemetry/ledger-writer.js';
+import { newMachine } from '../../helpers/machines.js';
 import { request } from '../../node/runtime/requests.js';
 import { appendEntries } from '../raft/messages.js';
 import { entriesOf, type NodeSetup, n1, n2, storeOf } from '../raft/node.js';
@@ -23,7 +24,12 @@ class Turns {
     const { state } = storeOf(setup);
     // These entries hold no valid commands, so turn them into no-ops.
     const entries = state.entries.map((entry) => ({ ...entry, kind: 'noop' as const }));
-    this.replica = new Replica({ ...defaultRaftOptions, ...own }, { ...state, entries }, 0);
+    this.replica = new Replica(
+      { ...defaultRaftOptions, ...own },
+      { ...state, entries },
+      0,
+      newMachine(),
+    );
     this.#writer = new LedgerWriter(this.ledger, this.replica.raftState, () => this.#nowMs, String);
   }
 

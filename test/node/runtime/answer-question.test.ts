@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Answers, entriesAskedMax } from '../../../src/core/control/index.js';
-import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { answerQuestion, searchKeys } from '../../../src/node/runtime/answer-question.js';
 import { n1 } from '../../core/raft/node.js';
+import { newMachine } from '../../helpers/machines.js';
 import { startElected } from '../server/test-cluster.js';
 import { startLeader, type TestNode } from '../server/test-node.js';
 
@@ -117,7 +117,7 @@ test("listing a node's keys by prefix returns the first matches in sorted order 
 });
 
 test('a prefix search through 300,000 keys yields to the event loop', async () => {
-  const store = new Keyspace().database(0);
+  const store = newMachine().store;
   for (let number = 300_000; number > 0; number -= 1) store.set(`key:${number}`, '');
   let turns = 0;
   let isOver = false;

@@ -15,7 +15,6 @@ import {
   encodePart,
   entryFailure,
   findCommand,
-  StateMachine,
 } from '../../../src/core/kv/index.js';
 import { encodeConfiguration } from '../../../src/core/raft/configuration.js';
 import { nodeId } from '../../../src/core/raft/index.js';
@@ -31,6 +30,7 @@ import {
 import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
 import { checkBeforeIndex, planBackup } from '../../../src/programs/cli/leto/plan.js';
 import { plain } from '../../core/kv/transcript.js';
+import { newMachine } from '../../helpers/machines.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import {
   dataOptions,
@@ -43,7 +43,7 @@ import {
 } from '../storage/fixtures.js';
 
 const source = { takenAt: '2026-01-02T03:04:05.000Z', writtenBy: '9.0.0' };
-const emptySnapshot = new StateMachine().beginSnapshot().take(1024).data;
+const emptySnapshot = newMachine().beginSnapshot().take(1024).data;
 
 const specOf = (name: string) => findCommand(name) as CommandSpec;
 const entryOf = (name: string, ...args: string[]) =>

@@ -7,6 +7,7 @@ import { HeldMessages } from '../../../src/node/runtime/held-messages.js';
 import { preVoteReply, requestVoteReply } from '../../core/raft/messages.js';
 import { n1, n2, storeOf } from '../../core/raft/node.js';
 import { replicaDefaults } from '../../core/replica/replica-node.js';
+import { newMachine } from '../../helpers/machines.js';
 import { countUp } from './count-up.js';
 import { FakeHandlers } from './fake-handlers.js';
 import { ManualClock } from './manual-clock.js';
@@ -24,7 +25,7 @@ export function drive(
   const handlers = new FakeHandlers();
   const own = { ...replicaDefaults, id: n1, prngSeed: 1, maxMemoryBytes: 1e9 };
   const options = { ...defaultRaftOptions, ...own, ...given };
-  const replica = new Replica(options, storeOf({ voters }).state, 0);
+  const replica = new Replica(options, storeOf({ voters }).state, 0, newMachine());
   const held = new HeldMessages(countUp());
   const driver = new Driver(replica, clock, held, handlers);
   clock.onAdvance = () => driver.clockChanged();

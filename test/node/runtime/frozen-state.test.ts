@@ -1,14 +1,15 @@
 /** Tests the state that `export` restores from a backup and reads like a Redis server. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { encodeCommand } from '../../../src/core/kv/index.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
 import { FrozenState } from '../../../src/node/runtime/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { chunksOf } from '../storage/fixtures.js';
 import { command } from './requests.js';
 
 test('a frozen state verifies its chunks, and answers as the cluster would have at the time of its last entry', async () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   for (const [logTimeMs, line, database] of [
     [1000, 'set gone 1 px 500', 0],
     [1000, 'set kept 1 px 9000', 0],

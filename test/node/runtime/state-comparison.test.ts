@@ -8,7 +8,7 @@ import { n1, n2, n3 } from '../../core/raft/node.js';
 import { connection, threeReplicas } from '../../core/replica/replica-node.js';
 
 function comparedCluster(peersRunSameVersion = true) {
-  const cluster = threeReplicas({ peersRunSameVersion });
+  const cluster = threeReplicas({ peersRunSameVersion }, 1);
   const warnings: string[] = [];
   const comparisons = new Map(
     [n1, n2, n3].map((id) => {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { StateMachine } from '../../../src/core/kv/index.js';
 import { encodeReply, encodeRequest } from '../../../src/node/resp/index.js';
 import { run } from '../../core/kv/transcript.js';
 import { fc } from '../../helpers/fast-check.js';
+import { newMachine } from '../../helpers/machines.js';
 import { startLeader } from './test-node.js';
 
 test('GET, SET, GET in one pipeline return the old value, OK and the new value', async (t) => {
@@ -58,7 +58,7 @@ const pipelines = fc.array(
 test('random pipelines get the replies that their commands would get if they were run one at a time', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const property = fc.asyncProperty(pipelines, async (sent) => {
-    const machine = new StateMachine();
+    const machine = newMachine();
     const expected = sent.flat().map((words) => {
       const [name, text = ''] = words;
       const reply =

@@ -20,6 +20,7 @@ import { RespServer } from '../../../src/node/server/resp-server.js';
 import type { Publication } from '../../../src/node/transport/index.js';
 import { chunkIn, n1, storeOf } from '../../core/raft/node.js';
 import { replicaDefaults } from '../../core/replica/replica-node.js';
+import { newMachine } from '../../helpers/machines.js';
 import { ManualClock } from '../runtime/manual-clock.js';
 import type { MemoryStore } from '../storage/memory-store.js';
 import { Changes } from '../transport/changes.js';
@@ -63,6 +64,8 @@ export interface TestNodeOptions {
   readonly raft?: Partial<RaftOptions>;
   /** A stopped node whose disk this one starts from. It must not have taken a snapshot. */
   readonly restarts?: TestNode;
+  /** The rule set under which the log begins, by default the latest. */
+  readonly ruleSet?: number;
   readonly voters?: readonly NodeId[];
   readonly addresses?: AddressesById;
   /** Receives the node's messages; without it they are lost. */
@@ -99,7 +102,12 @@ export class TestNode {
     const { id, prngSeed, maxMemoryBytes } = all;
     const own = { ...replicaDefaults, id, prngSeed, maxMemoryBytes };
     const replicaOptions = { ...defaultRaftOptions, ...options.raft, ...own };
-    this.replica = new Replica(replicaOptions, this.#store.state, 0);
+    this.replica = new Replica(
+      replicaOptions,
+      this.#store.state,
+      0,
+      newMachine({ ruleSet: options.ruleSet }),
+    );
     this.service = new ClientService({
       settings: all,
       replica: this.replica,

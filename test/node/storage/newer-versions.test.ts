@@ -8,12 +8,13 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { assertPresent, crc32c } from '../../../src/core/base/index.js';
-import { encodeCommand, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { encodeCommand, findCommand } from '../../../src/core/kv/index.js';
 import type { Entry } from '../../../src/core/raft/index.js';
 import { backupFolder, describeData, restoreBackup } from '../../../src/node/runtime/index.js';
 import { DataFolder } from '../../../src/node/storage/data-folder.js';
 import { BackupWriter } from '../../../src/node/storage/index.js';
 import { metaKey, openDatabase } from '../../../src/node/storage/leveldb/database.js';
+import { newMachine } from '../../helpers/machines.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import {
   chunksOf,
@@ -32,7 +33,7 @@ import {
 import { writtenOnce } from './written-once.js';
 
 const source = { takenAt: '2026-01-02T03:04:05.000Z', writtenBy: '9.0.0' };
-const emptySnapshot = new StateMachine().beginSnapshot().take(1024).data;
+const emptySnapshot = newMachine().beginSnapshot().take(1024).data;
 /** A snapshot starts with its version as a length-prefixed string. */
 const newerSnapshot = '\x0299 and what only that version knows';
 

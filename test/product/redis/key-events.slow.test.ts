@@ -5,15 +5,13 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
 import { eventCases } from '../../core/kv/event-cases.js';
 import { eventsOf, eventText } from '../../core/kv/keyspace-events.js';
-import { MachineClient } from '../../core/kv/transcript.js';
 import { fc } from '../../helpers/fast-check.js';
 import { missing } from '../../helpers/tools.js';
 import { callGroups } from './call-groups.js';
 import type { Call } from './calls.js';
-import { RedisPeer } from './peers.js';
+import { clientLikeRedis, RedisPeer } from './peers.js';
 import type { ReplyTree } from './reply-text.js';
 
 /** Commands whose events are compared together. */
@@ -107,9 +105,7 @@ function stepOf({ words }: Call, hasTtls: boolean): Step {
 
 async function compare(calls: readonly Call[], hasTtls: boolean): Promise<void> {
   const { isOld } = (await started) ?? assert.fail();
-  const latest = allRuleSets.at(-1) ?? assert.fail();
-  const rules = { ...latest, followsStreamsOf72: !isOld };
-  const client = new MachineClient(allRuleSets.with(-1, rules));
+  const client = clientLikeRedis(isOld);
   const steps = calls.map((call) => stepOf(call, hasTtls));
   const shown = (events: readonly string[], at: number) =>
     `${calls[at]?.words.join(' ')} -> ${events.join(', ')}`;

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { allRuleSets } from '../../../src/core/kv/index.js';
+import { allRuleSets, latestRuleSet } from '../../../src/core/kv/rule-sets.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
 import { MachineClient } from '../../core/kv/transcript.js';
 import { reservePorts } from '../../helpers/ports.js';
@@ -103,16 +103,19 @@ function encode(words: Words): string {
   return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
+/** Returns a client with the latest rule set, less what Redis 7.2 changed if the Redis to compare with is 7.0. */
+export function clientLikeRedis(is70: boolean): MachineClient {
+  const rules = { ...latestRuleSet, redisVersion: '7.0.0', followsStreamsOf72: false } as const;
+  return new MachineClient(is70 ? allRuleSets.with(-1, rules) : allRuleSets);
+}
+
 /** The state machine and the reply encoder, without a cluster. */
 export class MachinePeer {
   #client = new MachineClient();
 
-  /** Resets to an empty state, using the latest version of our command rules that matches this version of Redis. */
+  /** Resets to an empty state, for a comparison with this version of Redis. */
   reset(version: string): void {
-    const isOld = version.startsWith('7.0.');
-    this.#client = new MachineClient(
-      allRuleSets.filter(({ redisVersion }) => !isOld || redisVersion === '7.0.0'),
-    );
+    this.#client = clientLikeRedis(version.startsWith('7.0.'));
   }
 
   ask(words: Words, protocol: 2 | 3): ReplyTree {

@@ -5,7 +5,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
 import { MachineClient, show } from '../../core/kv/transcript.js';
 import { fc } from '../../helpers/fast-check.js';
 import { missing } from '../../helpers/tools.js';
@@ -57,7 +56,7 @@ test('approximate stream trimming (~) keeps as many entries as Redis does', {
       ];
     }).flat();
     commands.push(['xtrim', 's', ...trimming], ['del', 's']);
-    const client = new MachineClient(allRuleSets);
+    const client = new MachineClient();
     const ours = commands.flatMap(
       (words) => /^\(integer\) (\d+)/.exec(show(client.run(words)))?.[1] ?? [],
     );

@@ -10,8 +10,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { brotliDecompressSync } from 'node:zlib';
-import { decodeCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { decodeCommand } from '../../../src/core/kv/index.js';
 import { restore, slicesOf, stateOf } from '../../core/kv/machine-state.js';
+import { newMachine } from '../../helpers/machines.js';
 import { type AppliedLog, appliedLogsName, fixtures, replyText } from './applied-log.js';
 
 export const logsByCommit = new Map(
@@ -29,7 +30,7 @@ export function testReplay(commit: string): void {
   assert.ok(logs, `${commit} has no applied logs`);
   test(`replaying Raft logs saved at git commit ${commit} still gives the same replies and final state`, () => {
     for (const { name, entries, snapshot, digest } of logs) {
-      const machine = new StateMachine();
+      const machine = newMachine({ ruleSet: 1 });
       for (const [data, reply, steps] of entries) {
         const { spec, args } = decodeCommand(data);
         const entry = `${name}: ${spec.name} ${args.slice(0, 20).join(' ')}`;

@@ -3,12 +3,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { encodeNumber, LetoError } from '../../../src/core/base/index.js';
-import { StateMachine, StateMachineRestorer } from '../../../src/core/kv/index.js';
+import { StateMachineRestorer } from '../../../src/core/kv/index.js';
 import { beforeLog, noTerm } from '../../../src/core/raft/index.js';
 import { encodeHeader } from '../../../src/node/storage/backup/backup-format.js';
 import { visitState } from '../../../src/node/storage/index.js';
 import { formatVersion } from '../../../src/node/storage/leveldb/format-version.js';
 import { markName } from '../../../src/node/storage/log/synced-mark.js';
+import { newMachine } from '../../helpers/machines.js';
 import { backupName } from './data-fixture.js';
 
 /** Returns the data folders of all nodes below `folder`. */
@@ -64,7 +65,7 @@ export function knownVersions(): string[] {
     'chunk file': 1,
     'synced mark': 1,
     backup: versionInLine(header),
-    entry: latestReadBy((version) => new StateMachine().apply(String.fromCharCode(version))),
+    entry: latestReadBy((version) => newMachine().apply(String.fromCharCode(version))),
     snapshot: latestReadBy((version) =>
       new StateMachineRestorer().take(`${encodeNumber(`${version}`.length)}${version}`),
     ),

@@ -10,7 +10,8 @@ import {
   integerReply,
   type Reply,
 } from '../../../src/core/base/index.js';
-import { findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { findCommand } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { FakeNode } from './fake-node.js';
 
 /** False values that a fake member reports about itself. */
@@ -23,7 +24,7 @@ export interface FalseReport {
 
 /** Answers commands as a node of a cluster does, but replicates nothing. */
 export class FakeMember {
-  readonly machine = new StateMachine();
+  readonly machine = newMachine();
   readonly log: string[] = [];
   readonly id: string;
   readonly #falseReport: FalseReport;

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { LetoError } from '../../../src/core/base/errors.js';
 import { errorReply, nullReply, type Reply } from '../../../src/core/base/index.js';
 import { type ClusterEvent, type NodeState, toStatus } from '../../../src/core/control/index.js';
-import { findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { findCommand, type StateMachine } from '../../../src/core/kv/index.js';
 import { judge, type Operation } from '../../../src/core/linearizability/index.js';
 import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
 import {
@@ -18,6 +18,7 @@ import { exampleClusterEvent } from '../../core/control/example-events.js';
 import { clusterView, nodeView } from '../../core/control/fixtures.js';
 import { failed, get, incr, set, unknown } from '../../core/linearizability/operations.js';
 import { n1, n2 } from '../../core/raft/node.js';
+import { newMachine } from '../../helpers/machines.js';
 import { fakeClock } from './fake-clock.js';
 import { FakeNode } from './fake-node.js';
 
@@ -62,7 +63,7 @@ async function checkNodes(
 }
 
 test('the linearizability check passes on healthy nodes, and ends by reading every key', async () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const react = (args: string[]) => run(machine, args);
   const { history, tally, gap, ...rest } = await checkNodes([react, react], 500);
   assert.deepEqual(rest, { faults: {}, crashes: [], unreadKeys: 0 });
@@ -81,8 +82,8 @@ test('the linearizability check passes on healthy nodes, and ends by reading eve
 });
 
 test('the linearizability check fails when one node serves stale reads', async () => {
-  const machine = new StateMachine();
-  const behind = new StateMachine();
+  const machine = newMachine();
+  const behind = newMachine();
   const react = (args: string[]) => run(machine, args);
   const isRead = ([name]: readonly string[]) => name === 'GET';
   const lag = (args: string[]) => run(isRead(args) ? behind : machine, args);
@@ -91,10 +92,10 @@ test('the linearizability check fails when one node serves stale reads', async (
 });
 
 test('the linearizability check fails when a node loses acknowledged writes', async () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   let lastValue = '';
   const forget = (args: string[]) => {
-    if (args[0] === 'GET') return run(new StateMachine(), args);
+    if (args[0] === 'GET') return run(newMachine(), args);
     lastValue = args[2] ?? lastValue;
     return run(machine, args);
   };
@@ -104,7 +105,7 @@ test('the linearizability check fails when a node loses acknowledged writes', as
 });
 
 test('the linearizability check reports which nodes crashed and why', async () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   let emit: (event: ClusterEvent) => void = () => {};
   const react = (args: string[]) => {
     emit(exampleClusterEvent(1, 'n1', 'becameLeader'));
@@ -122,7 +123,7 @@ test('the linearizability check reports which nodes crashed and why', async () =
 
 test('the linearizability check aborts if injecting a fault throws an error', async (t) => {
   fakeClock(t);
-  const machine = new StateMachine();
+  const machine = newMachine();
   const dispatch = async () => {
     throw new LetoError('LETO_CLUSTER_GONE', 'the cluster hung up');
   };

@@ -10,7 +10,7 @@ import type { AdminAnswer, Answer, Effects, Replica } from '../../../../src/core
 import type { SimAdminRequest } from '../admin-request.js';
 import type { SimNode } from '../node.js';
 import type { Operation } from '../operation.js';
-import { newMachine, type Settings } from '../settings.js';
+import { firstMachine, type Settings } from '../settings.js';
 import { AdminRequests } from './admin-requests.js';
 import { Bounds } from './bounds.js';
 import { Clients } from './clients.js';
@@ -73,7 +73,7 @@ export class Checkers {
   constructor(nodes: readonly SimNode[], first: Configuration, settings: Settings, clocks: Clocks) {
     const { replica: limits } = settings;
     this.elections = new Elections(nodes);
-    this.committed = new Committed(nodes, first, newMachine(settings));
+    this.committed = new Committed(nodes, first, firstMachine(settings));
     this.clients = new Clients(this.committed);
     this.snapshots = new Snapshots(this.committed);
     this.adminRequests = new AdminRequests(

@@ -4,7 +4,7 @@
  */
 
 import type { Reply } from '../../../../src/core/base/index.js';
-import { StateMachine } from '../../../../src/core/kv/index.js';
+import type { StateMachine } from '../../../../src/core/kv/index.js';
 import {
   type Configuration,
   decodeConfiguration,
@@ -45,7 +45,7 @@ export class Committed {
   #configurations = 0;
 
   /** `first` is the cluster's initial membership, and `machine` is the state machine before any entry has been applied. */
-  constructor(nodes: readonly SimNode[], first: Configuration, machine = new StateMachine()) {
+  constructor(nodes: readonly SimNode[], first: Configuration, machine: StateMachine) {
     this.#machines = [machine];
     this.#sessions = new SessionModel(machine.sessions.countMax);
     this.#nodes = nodes;
