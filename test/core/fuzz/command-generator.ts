@@ -25,7 +25,7 @@ const smallScale: Scale = { wordBytes: 0, repeats: 3 };
  * One element of a command's grammar: a literal word, a placeholder such as `<key>`, or a bracketed group with its
  * alternatives.
  */
-type Part = string | { readonly bracket: string; readonly choices: readonly Part[][] };
+export type Part = string | { readonly bracket: string; readonly choices: readonly Part[][] };
 
 const awkwardShare = 0.12;
 const longShare = 0.08;
@@ -48,7 +48,7 @@ function parse(tokens: string[]): Part[][] {
   return choices;
 }
 
-const partsByName = new Map(
+export const partsByName = new Map(
   [...formsByName].map(([name, form]) => [name, parse(form.split(' '))[0]]),
 );
 const names = [...formsByName.keys()];

@@ -8,5 +8,5 @@ import { assertRecorded } from './recordings.js';
 import { costsOf } from './released-costs.js';
 
 test('commands on large and long values cost exactly what they cost in the latest release', () => {
-  assertRecorded('kv/released-costs', costsOf({ ...kv, ...steps, ...visits }), 'kv/record-costs');
+  assertRecorded('kv/released-costs', costsOf({ ...kv, ...steps, ...visits }), 'kv/record-release');
 });

@@ -1,6 +1,6 @@
 /**
- * Checks that the costs which released-costs.test.ts expects are those of the latest release.
- * `RECORD=1 npm test -- kv/record-costs` records them again.
+ * Checks that released-costs.test.ts and released-refusals.test.ts expect what the latest release does.
+ * `RECORD=1 npm test -- kv/record-release` records that again.
  */
 
 import { join } from 'node:path';
@@ -10,10 +10,11 @@ import { latestRelease } from '../../product/releases/format-fixtures.js';
 import { releaseBuild } from '../../product/releases/release-build.js';
 import { checkRecording } from './recordings.js';
 import { costsOf } from './released-costs.js';
+import { acceptedBy } from './released-refusals.js';
 
 const modules = ['index', 'commands/scripts/command-steps', 'costs/estimated-visits'];
 
-test('commands have the recorded costs in the latest release', async () => {
+test('the latest release has the recorded costs, and accepts the recorded calls', async () => {
   const { outputFiles } = await build({
     stdin: {
       contents: modules.map((name) => `export * from './${name}.js';`).join('\n'),
@@ -26,5 +27,8 @@ test('commands have the recorded costs in the latest release', async () => {
   });
   const source = encodeURIComponent(outputFiles[0]?.text ?? '');
   const release = await import(`data:text/javascript,${source}`);
-  checkRecording('kv/released-costs', costsOf(release), 'kv/record-costs');
+  checkRecording('kv/released-costs', costsOf(release), 'kv/record-release');
+
+  const answers = acceptedBy(release).map((line) => ({ call: 'an accepted call', answer: line }));
+  checkRecording('kv/released-refusals', answers, 'kv/record-release');
 });
