@@ -8,7 +8,7 @@ import { Sessions } from '../../src/core/kv/machine/sessions.js';
 import { findRuleSet, type RuleSet } from '../../src/core/kv/rule-sets.js';
 import { Keyspace } from '../../src/core/kv/store/keyspace.js';
 
-export interface MachineSetup {
+interface MachineSetup {
   /** The rule sets that the machine supports. Reads outside the log always use the last of them. */
   readonly ruleSets?: readonly RuleSet[] | undefined;
   /** The rule set of the first write, by default the last that is supported. A log entry can only raise it. */

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
 
 /**
  * The main threads of Node and Chrome have a stack of 984 KiB; our nodes' worker threads have 4
@@ -10,14 +11,19 @@ import { promisify } from 'node:util';
  */
 const halfStackKiB = 492;
 
-test("deeply nested scripts hit Lua's depth limit instead of overflowing the JavaScript stack, even at half the default stack size", async () => {
-  const program = fileURLToPath(new URL('run-deepest-scripts.js', import.meta.url));
-  const flags = ['--jitless', `--stack-size=${halfStackKiB}`];
-  const { stdout } = await promisify(execFile)(process.execPath, [...flags, program]);
-  const replies = stdout.trimEnd().split('\n');
-  assert.ok(
-    replies.includes('["C stack overflow", (integer) 197]'),
-    'a recursion reached the limit',
-  );
-  assert.equal(replies.at(-1), '(integer) 200000');
-});
+for (const ruleSet of [1, latestRuleSet.number])
+  test(`deeply nested scripts hit Lua's depth limit instead of overflowing the JavaScript stack, even at half the default stack size (rule set ${ruleSet})`, async () => {
+    const program = fileURLToPath(new URL('run-deepest-scripts.js', import.meta.url));
+    const flags = ['--jitless', `--stack-size=${halfStackKiB}`];
+    const { stdout } = await promisify(execFile)(process.execPath, [
+      ...flags,
+      program,
+      `${ruleSet}`,
+    ]);
+    const replies = stdout.trimEnd().split('\n');
+    assert.ok(
+      replies.includes('["C stack overflow", (integer) 197]'),
+      'a recursion reached the limit',
+    );
+    assert.equal(replies.at(-1), '(integer) 200000');
+  });

@@ -1,6 +1,6 @@
 /**
  * Prints the replies of the scripts that use the most JavaScript stack. lua-stack.slow.test.ts runs
- * this file with a small stack.
+ * this file with a small stack. Its argument is the number of a rule set.
  */
 
 import { newMachine } from '../../helpers/machines.js';
@@ -26,8 +26,14 @@ function enclosed(script: string): string {
     local _ = ${inner} return result`;
 }
 
+const machine = newMachine({ ruleSet: Number(process.argv[2]) });
+// From rule set 2 on, a stack-hungry call ends the whole script at its own limit, so the recursions also run without them.
+const extras = machine.keyspace.rules.scriptLimits.isStrict
+  ? [atLastLevels, 'nil']
+  : [atLastLevels];
+
 const scripts = [
-  ...callbacks.map((callback) => enclosed(recursion(callback, atLastLevels))),
+  ...extras.flatMap((extra) => callbacks.map((callback) => enclosed(recursion(callback, extra)))),
   ...brackets.flatMap((pair) => [
     ...[49, 98, 197, 1000].map((depth) => `return ${nest(pair, depth, '1')}`),
     recursion(nest(pair, 40, 'setmetatable({}, {__index = f}).x'), 'nil'),
@@ -38,6 +44,5 @@ const scripts = [
     return f(10)`,
 ];
 
-const machine = newMachine();
 for (const script of scripts)
   process.stdout.write(`${show(run(machine, ['eval', script, '0']))}\n`);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { findCommand } from '../../../src/core/kv/index.js';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import type { TestClient, Value } from './test-client.js';
 import { assertFields, fieldsOf } from './test-client.js';
@@ -348,8 +349,8 @@ test('INFO shows the state of the node', async (t) => {
     raft_synced_writes: '7',
     raft_messages_sent: '8',
     raft_messages_received: '9',
-    raft_rule_set: '7',
-    raft_rule_set_max: '7',
+    raft_rule_set: `${latestRuleSet.number}`,
+    raft_rule_set_max: `${latestRuleSet.number}`,
     db0: 'keys=1,expires=0,avg_ttl=0',
   };
   for (const [name, value] of Object.entries(expected)) assert.equal(fields.get(name), value, name);

@@ -49,7 +49,7 @@ class ConfirmsByLearners extends HookedReplica {
 
 export const readMutants: readonly Mutant[] = [
   startingAt(
-    5542,
+    7846,
     under(
       ['lateReplies'],
       plantAtStart(

@@ -249,7 +249,7 @@ export const snapshotMutants: readonly Mutant[] = [
     'state-machine-safety',
   ),
   startingAt(
-    999,
+    1743,
     plant(
       'installs a snapshot that it does not need, and drops the entries after it',
       InstallsRedundantSnapshot,
