@@ -9,10 +9,11 @@ import {
   encodePart,
   encodeTime,
   findCommand,
-  StateMachine,
+  type StateMachine,
   UsersPreview,
   usesConfiguredPassword,
 } from '../../../src/core/kv/index.js';
+import { newMachine } from '../../helpers/machines.js';
 import { restore, slicesOf } from './machine-state.js';
 
 const [configured, other] = ['a', 'b'].map((digit) => digit.repeat(64));
@@ -52,7 +53,7 @@ for (const [what, rules, expected] of [
   ['configpass after a password', `#${other} configpass`, 'configured'],
 ] as const)
   test(`the default user has the expected password after ${what}, also in a snapshot`, () => {
-    const machine = new StateMachine();
+    const machine = newMachine({ ruleSet: 1 });
     for (const rule of rules.split(' '))
       assert.equal(machine.apply(setDefault(rule, 5)).type, 'simple');
     assert.deepEqual(passwordIn(machine), expected);
@@ -62,22 +63,25 @@ for (const [what, rules, expected] of [
 
 test('a log from before rule set 5 keeps a password that it copied, but its nopass is no override', () => {
   const after = (data: string) => {
-    const machine = new StateMachine();
+    const machine = newMachine({ ruleSet: 1 });
     machine.apply(data);
     return passwordIn(restored(machine));
   };
   assert.deepEqual(after(setDefault('-get', 4)), [configured]);
   assert.equal(after(setDefault('-get', 4, 'nopass')), 'configured');
   assert.equal(after(setDefault('nopass', 4)), 'configured');
-  assert.equal(new StateMachine().apply(setDefault('configpass', 4)).type, 'error');
+  assert.equal(newMachine({ ruleSet: 1 }).apply(setDefault('configpass', 4)).type, 'error');
 });
 
 test('a nopass from before rule set 5 stays in doubt until a rule about passwords settles it', () => {
   const after = (...log: string[]) => {
-    const machine = log.reduce((before, data) => {
-      before.apply(data);
-      return restored(before);
-    }, new StateMachine());
+    const machine = log.reduce(
+      (before, data) => {
+        before.apply(data);
+        return restored(before);
+      },
+      newMachine({ ruleSet: 1 }),
+    );
     return machine.keyspace.users.get('default')?.isOpenByRule;
   };
   const old = setDefault('nopass', 4);
@@ -92,7 +96,7 @@ const increment = (ruleSet: number, owner?: number) =>
 
 for (const owner of [undefined, 1])
   test(`only the ${owner ? 'named' : 'default'} user that sent a write gets its saved reply, also after a snapshot`, () => {
-    const first = new StateMachine();
+    const first = newMachine({ ruleSet: 1 });
     first.apply(increment(5, owner));
     for (const machine of [restored(first), first]) {
       for (const each of [2, undefined, 2, 1])
@@ -102,7 +106,7 @@ for (const owner of [undefined, 1])
   });
 
 test('a write from before rule set 5 does not run twice if its user retries it afterwards', () => {
-  const machine = new StateMachine();
+  const machine = newMachine({ ruleSet: 1 });
   machine.apply(increment(4));
   machine.apply(entry('set a b', { ruleSet: 5 }));
   assert.deepEqual(restored(machine).apply(increment(5, 1)), integerReply(1n));
@@ -121,10 +125,10 @@ test('a preview of a log has the users that applying it gives, wherever the prev
     ],
     ...[...parts.slice(0, 1), entry('set a c'), encodeTime(0), ...parts.slice(1)],
   ];
-  const whole = new StateMachine();
+  const whole = newMachine({ ruleSet: 1 });
   for (const data of log) whole.apply(data);
   for (let applied = 0; applied < log.length; applied += 1) {
-    const machine = new StateMachine();
+    const machine = newMachine({ ruleSet: 1 });
     for (const data of log.slice(0, applied)) machine.apply(data);
     const digest = machine.digest();
     const preview = new UsersPreview(machine);
@@ -144,7 +148,7 @@ test('a preview skips the entries that this release cannot apply', () => {
     change.slice(0, 2),
   ];
   for (const data of [...others, setDefault('off', 99)])
-    assert.deepEqual(new UsersPreview(new StateMachine()).take(data), []);
+    assert.deepEqual(new UsersPreview(newMachine({ ruleSet: 1 })).take(data), []);
 });
 
 test('a preview does not complete an abandoned ACL change with the parts of a later command', () => {
@@ -152,7 +156,7 @@ test('a preview does not complete an abandoned ACL change with the parts of a la
     const splitter = new CommandSplitter([entry(line.padEnd(80, 'x'))], 50);
     return Array.from({ length: splitter.count }, () => encodePart(splitter.take(0)));
   };
-  const preview = new UsersPreview(new StateMachine());
+  const preview = new UsersPreview(newMachine({ ruleSet: 1 }));
   for (const data of [...partsOf('user_delete ').slice(0, 1), ...partsOf('del ')])
     assert.deepEqual(preview.take(data), []);
 });

@@ -4,9 +4,9 @@
  */
 
 import { assertPresent, Prng } from '../../../src/core/base/index.js';
-import { allCommands, findCommand, StateMachine } from '../../../src/core/kv/index.js';
-import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
+import { allCommands, findCommand, type StateMachine } from '../../../src/core/kv/index.js';
 import { KeyMaps } from '../../../src/core/kv/store/key-maps.js';
+import { newMachine } from '../../helpers/machines.js';
 import { formsByName } from '../fuzz/command-forms.js';
 import { CommandGenerator } from '../fuzz/command-generator.js';
 import type { Words } from '../fuzz/fuzz-target.js';
@@ -86,8 +86,7 @@ function withOptionsMoved(prng: Prng, args: Words, keywords: readonly string[]):
 }
 
 function machineWith(commands: readonly Words[]): StateMachine {
-  const machine = new StateMachine();
-  machine.keyspace.rules = latestRuleSet;
+  const machine = newMachine();
   for (const words of commands) {
     const marked = words.map((word) => (word === 'MARK' ? markOf(words[1] ?? '') : word));
     run(machine, marked);

@@ -6,17 +6,18 @@ import {
   describeUser,
   findCommand,
   type JudgedCommand,
-  StateMachine,
+  type StateMachine,
 } from '../../../src/core/kv/index.js';
 import { usersOfLines } from '../../../src/core/kv/store/user-lines.js';
+import { newMachine } from '../../helpers/machines.js';
 import { lineOf } from './call-tables.js';
 import { restore, slicesOf, stateOf } from './machine-state.js';
-import { plain, run, show } from './transcript.js';
+import { run, show } from './transcript.js';
 
 const hash = 'a'.repeat(64);
 
 test('ACL users, with their passwords and rules, survive a snapshot', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   run(machine, [
     'user_set',
     'secret',
@@ -28,7 +29,7 @@ test('ACL users, with their passwords and rules, survive a snapshot', () => {
     '+get',
     '(+set ~x)',
   ]);
-  run(machine, ['user_set', 'another', `#${hash}`, 'default', 'off']);
+  run(machine, ['user_set', 'another', `#${hash}`, 'default', 'off', `#${hash}`]);
   run(machine, ['user_delete', 'nobody']);
   const restored = restore(slicesOf(machine.beginSnapshot(), 100)).keyspace.users;
   const { users } = machine.keyspace;
@@ -39,7 +40,7 @@ test('ACL users, with their passwords and rules, survive a snapshot', () => {
 });
 
 test('an invalid ACL rule is rejected without creating or changing the user', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const reply = run(machine, ['user_set', 'secret', 'nopass', 'ann', 'on', 'nonsense']);
   assert.equal(reply.type, 'error');
   assert.equal(machine.keyspace.users.size, 0);
@@ -48,12 +49,9 @@ test('an invalid ACL rule is rejected without creating or changing the user', ()
   assert.equal(machine.keyspace.users.get('ann')?.isOn, true);
 });
 
-function machineWith(name: string, rules: readonly string[], ruleSet = 1): StateMachine {
-  const machine = new StateMachine();
-  const reply = run(machine, ['user_set', 'secret', 'nopass', name, ...rules], {
-    ...plain,
-    ruleSet,
-  });
+function machineWith(name: string, rules: readonly string[], ruleSet?: number): StateMachine {
+  const machine = newMachine({ ruleSet });
+  const reply = run(machine, ['user_set', 'secret', 'nopass', name, ...rules]);
   assert.equal(reply.type, 'simple');
   return machine;
 }
@@ -93,7 +91,7 @@ for (const [name, ...rules] of awkwardUsers)
   });
 
 test('a state machine that has not been upgraded from version 1 saves ACL users in the old snapshot format', () => {
-  const machine = machineWith('ann', ['on', '~a(b)', '+config|get', '(~( +set)']);
+  const machine = machineWith('ann', ['on', '~a(b)', '+config|get', '(~( +set)'], 1);
   const slices = slicesOf(machine.beginSnapshot(), 100);
   assert.ok(slices[0]?.startsWith('\u00018'));
   assert.deepEqual(stateOf(restore(slices)), stateOf(machine));
@@ -121,8 +119,7 @@ test('from rule set 6 on, the calls of a script have the ACL categories that the
     ['+@write', 'xgroup help'],
   ] as const)
     for (const rules of allRuleSets) {
-      const machine = machineWith('ann', ['on', rule]);
-      machine.keyspace.rules = rules;
+      const machine = machineWith('ann', ['on', rule], rules.number);
       const script = ['eval', 'return redis.pcall(unpack(ARGV))', '0', ...call.split(' ')];
       const reply = show(run(machine, ['for_user', 'ann', ...script]));
       assert.equal(/can't run this command/.test(reply), rules.number >= 6, `${call}: ${reply}`);
@@ -165,7 +162,7 @@ test('an invalid ACL rule is rejected with the reason', () => {
     ['&* &a', /Try 'resetchannels'/],
   ] as const)
     assert.match(
-      show(run(new StateMachine(), ['user_set', '', '', 'ann', ...lineOf(rules).words])),
+      show(run(newMachine(), ['user_set', '', '', 'ann', ...lineOf(rules).words])),
       reason,
     );
 });
@@ -224,7 +221,7 @@ test('a command is allowed only if one selector permits it with all its keys and
 });
 
 test('there may be 1,000 users, each with rules of 64 KiB', () => {
-  const machine = new StateMachine();
+  const machine = newMachine();
   const set = (name: number, rule: string) =>
     show(run(machine, ['user_set', '', '', `${name}`, rule]));
   for (let name = 1; name <= 1000; name += 1) assert.equal(set(name, 'on'), 'OK');

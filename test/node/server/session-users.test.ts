@@ -7,7 +7,7 @@ import { startElected } from './test-cluster.js';
 
 /** A cluster that has the users blue and green, and switches its rule set with the next write. */
 async function setUp(t: TestContext, at: number) {
-  const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
+  const { nodes } = await startElected(t, { ruleSet: 1, settings: { follower: 'proxy' } });
   const node = nodes[at] ?? assert.fail();
   const admin = await node.connect(t);
   const create = (name: string) => admin.ask(`acl setuser ${name} on >s ~* +@all`);

@@ -46,8 +46,6 @@ export async function startCluster(
 ): Promise<TestCluster> {
   const start = (id: NodeId) =>
     TestNode.start(t, {
-      // These nodes exchange no hellos, so they switch only after a test has announced their rule sets.
-      ruleSet: 1,
       ...options,
       settings: { ...options.settings, id, prngSeed: Number(id.slice(1)) },
       voters: [n1, n2, n3],

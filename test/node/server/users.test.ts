@@ -6,6 +6,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { type TestContext, test } from 'node:test';
+import { allRuleSets } from '../../../src/core/kv/index.js';
 import { restoreDefaultUser } from '../../../src/node/server/index.js';
 import { startSecond, stopTime } from '../runtime/stopped-time.js';
 import { HttpNode } from './http-node.js';
@@ -18,8 +19,8 @@ const scriptNoKey =
   "-ERR The user executing the script can't access at least one of the keys mentioned in the command arguments";
 
 /** Three nodes that forward writes, with a user who may use the keys that begin with k. */
-async function clusterWithAnn(t: TestContext) {
-  const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
+async function clusterWithAnn(t: TestContext, ruleSet = allRuleSets.length) {
+  const { nodes } = await startElected(t, { ruleSet, settings: { follower: 'proxy' } });
   const [leader, follower] = nodes;
   const admin = await follower.connect(t);
   assert.equal(await admin.ask('acl setuser ann on >sesame ~k* &news* +@all'), '+OK');
@@ -340,7 +341,7 @@ test('a blocked client is disconnected when its user is deleted', async (t) => {
 });
 
 test('the rule configpass asks for an upgrade while the other members may not know it', async (t) => {
-  const { admin } = await clusterWithAnn(t);
+  const { admin } = await clusterWithAnn(t, 1);
   await admin.check(['acl setuser default CONFIGPASS', /^-ERR .* needs rule set 5; upgrade/]);
 });
 

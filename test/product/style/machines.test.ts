@@ -13,9 +13,6 @@ const builders = [
   // These copy the rule set of another machine.
   'test/core/sim/checkers/machine-copy.ts',
   'test/core/sim/mutants/snapshot-mutants.ts',
-  // These start under rule set 1, unless an entry names a later one.
-  'test/core/kv/default-user.test.ts',
-  'test/core/kv/users.test.ts',
 ];
 
 test('tests build state machines with newMachine, so that none runs rule set 1 by accident', () => {
