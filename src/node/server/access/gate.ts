@@ -1,6 +1,7 @@
 /** Decides whether a request may run. RESP, HTTP and forwarded requests all ask here, and ask again after any wait. */
 
 import { type ByteString, errorReply, type Reply } from '../../../core/base/index.js';
+import { notLeaderText } from '../../../core/control/index.js';
 import {
   type Denial,
   denialOf,
@@ -52,7 +53,7 @@ export const unconfirmedText =
  * The leader's reply to a command that another node has allowed, but the leader's ACL rules do not. As after any
  * `not leader`, that node sends the command again, unless its own rules refuse it by then.
  */
-export const otherRulesText = 'not leader for a node with other ACL rules';
+export const otherRulesText = `${notLeaderText} for a node with other ACL rules`;
 
 const unrestricted: Allow = { type: 'allow', user: null };
 const noLogin = refuse('noLogin', 'NOAUTH Authentication required.');
