@@ -8,7 +8,7 @@ import { sha256 } from '../../../src/node/server/access/default-password.js';
 import { removedLoginMsMax } from '../../../src/node/server/access/peer-login.js';
 import { until } from '../../helpers/leto.js';
 import { startElected } from './test-cluster.js';
-import type { TestNode } from './test-node.js';
+import { settings, type TestNode } from './test-node.js';
 
 const otherPassword = /^-NOAUTH the leader asks for a password that this node does not have/;
 
@@ -157,6 +157,28 @@ test('with ACL users, a follower offers the secret only if a member has no token
   assert.equal(offered(), secret);
   await (await logIn('old')).check(['incr n', 1]);
 });
+
+for (const hasUsers of [false, true])
+  for (const next of ['follower', 'other'] as const) {
+    const who = next === 'follower' ? 'its own node' : 'another node';
+    test(`a forwarded write ${hasUsers ? 'with' : 'without'} ACL users is finished when ${who} becomes the leader`, async (t) => {
+      const nodes = await setUp(t);
+      const { cluster, leader, other, follower } = nodes;
+      const client = await nodes.logIn('old');
+      if (hasUsers) await client.check(['acl setuser ann on', '+OK']);
+      await client.check(['incr n', 1]);
+      const { lastIndex } = leader.replica.raftState.log;
+      for (const node of [other, follower])
+        await node.until(() => node.replica.raftState.log.lastIndex === lastIndex);
+      cluster.isolate(leader.id);
+      client.send('incr n');
+      await leader.until(() => leader.replica.raftState.log.lastIndex > lastIndex);
+      // A node that has just heard from the leader refuses its vote.
+      (next === 'follower' ? other : follower).clock.advance(settings.electionTimeoutMsMin);
+      await nodes[next].lead();
+      assert.equal(await client.value(), 2);
+    });
+  }
 
 test('a removed member can log in only for a short while', async (t) => {
   const { leader, follower, logIn, admits } = await setUpWithUser(t);

@@ -87,6 +87,8 @@ export class PeerLogin {
   accepts(password: ByteString): boolean {
     const { secret } = this.#known.users;
     const hash = sha256(password);
+    // A follower that becomes the leader forwards its unanswered commands to itself.
+    if (isSame(this.tokenHash, hash)) return true;
     return [...this.#peers.values()].some(({ id, tokenHash, needsSecret, trustedUntilMs }) => {
       if (!isMember(this.#configuration, id) && performance.now() >= trustedUntilMs) return false;
       const hashes = [tokenHash, needsSecret && secret !== '' ? sha256(secret) : null];
