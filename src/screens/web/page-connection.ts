@@ -23,7 +23,7 @@ import { readGreeting, readIntent, readRequest } from './read-request.js';
 import type { WebTokens } from './web-tokens.js';
 
 /** How long a page may take to send its token. */
-const greetingMsMax = 5000;
+export const greetingMsMax = 5000;
 /** Pings detect dead connections, such as those of phones that went to sleep or left the network. */
 const pingIntervalMs = 30_000;
 /** The maximum number of requests in flight per page. */

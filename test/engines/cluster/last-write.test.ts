@@ -16,7 +16,8 @@ test('a kill resolves once the write that a slow disk held is in the folder', as
   const cluster = await endWithTest(t, LocalCluster.start(options));
   await cluster.waitForReady();
   const node = () => cluster.status().nodes[0] ?? assert.fail();
-  const files = () => fileListing(join(node().dataDir, 'raft-log'));
+  // A temporary cluster sets its files' times every so often, which rounds them.
+  const files = () => fileListing(join(node().dataDir, 'raft-log'), { hasTimes: false });
   const [indexBefore, filesBefore] = [node().lastLogIndex ?? 0, files()];
   await cluster.disk('n1', { type: 'slow', delayMs: 60_000 });
   const unanswered = assert.rejects(write(cluster, 'n1', 'key', 'value'));

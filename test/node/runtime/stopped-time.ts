@@ -24,7 +24,9 @@ export function watchTimers(t: TestContext, heldMs?: number) {
   const { mock } = t.mock.method(globalThis, 'setTimeout', (run: () => void, delayMs = 0) =>
     real(run, delayMs === heldMs ? 2 ** 31 - 1 : delayMs),
   );
-  const latest = (delayMs: number) => mock.calls.findLast((call) => call.arguments[1] === delayMs);
+  const latest = (delayMs: number) =>
+    // A delay that is the difference of two readings of the clock may have a rounding error.
+    mock.calls.findLast((call) => Math.abs((call.arguments[1] ?? 0) - delayMs) < 1e-6);
   return {
     wasSet: (delayMs: number) => latest(delayMs) !== undefined,
     /** Fires the latest timer that was set with exactly this delay. */

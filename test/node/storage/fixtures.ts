@@ -155,7 +155,7 @@ function namesIn(folder: string): string {
 }
 
 /** Lists each file with its time, mode, size and digest. */
-export function fileListing(folder: string): string[] {
+export function fileListing(folder: string, { hasTimes = true } = {}): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .map(({ parentPath, path, name }) => join(parentPath ?? path, name))
     .sort()
@@ -163,12 +163,12 @@ export function fileListing(folder: string): string[] {
       const { mtimeMs, mode, size } = statSync(path);
       const isFile = statSync(path).isFile() && isReadable(path);
       const digest = isFile ? createHash('sha256').update(readFileSync(path)).digest('hex') : '';
-      return [path, mtimeMs, mode, size, digest].join(' ');
+      return [path, hasTimes ? mtimeMs : '', mode, size, digest].join(' ');
     });
 }
 
 /** On Windows, LevelDB's LOCK file cannot be read while the database is open. It holds no data. */
-function isReadable(path: string): boolean {
+export function isReadable(path: string): boolean {
   return !(isWindows && path.endsWith('LOCK'));
 }
 

@@ -16,6 +16,7 @@ import { until } from '../../helpers/leto.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { TestClient } from '../../node/server/test-client.js';
+import { isReadable } from '../../node/storage/fixtures.js';
 
 const password = 'autumn2026';
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
@@ -82,9 +83,9 @@ async function dropEntry(cluster: LocalCluster, client: TestClient, line: string
 /** Returns the hashes and the nodes' secret, which are the long hexadecimal numbers in the nodes' files. */
 function storedSecrets(dataDir: string): string[] {
   const files = readdirSync(dataDir, { recursive: true, withFileTypes: true });
-  const texts = files.flatMap((file) =>
-    file.isFile() ? readFileSync(join(file.parentPath ?? file.path, file.name), 'latin1') : [],
-  );
+  const texts = files
+    .filter((file) => file.isFile() && isReadable(file.name))
+    .map((file) => readFileSync(join(file.parentPath ?? file.path, file.name), 'latin1'));
   return [...new Set(texts.join('\n').match(/[0-9a-f]{64}/g))];
 }
 

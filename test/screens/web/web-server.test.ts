@@ -11,6 +11,7 @@ import { WebSocket } from 'ws';
 import { type DeskState, LessonDesk } from '../../../src/screens/lesson/index.js';
 import { viewerRequestsMax } from '../../../src/screens/web/classroom.js';
 import { WebServer } from '../../../src/screens/web/index.js';
+import { greetingMsMax } from '../../../src/screens/web/page-connection.js';
 import {
   badTokenCode,
   otherVersionCode,
@@ -18,6 +19,7 @@ import {
 } from '../../../src/screens/web/protocol.js';
 import { viewerAddresses } from '../../../src/screens/web/viewer-addresses.js';
 import { endWithTest } from '../../helpers/resources.js';
+import { watchTimers } from '../../node/runtime/stopped-time.js';
 import { FakeCluster } from '../lesson/fake-cluster.js';
 import { quiz } from '../lesson/quiz.js';
 import { FakeSource } from './fake-source.js';
@@ -180,6 +182,8 @@ test('200 audience members get one vote each, even after reconnecting, and canno
     new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
   );
   const served = await serve(t, desk);
+  // On a busy machine, 200 pages in this one thread take longer to greet than the server allows.
+  watchTimers(t, greetingMsMax);
   const presenter = new FakePage(t, served);
   await presenter.greet(tokenOf(served.server.address.presenter));
   await presenter.requestLesson({ type: 'begin', name: 'quiz' });
