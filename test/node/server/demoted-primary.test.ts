@@ -62,13 +62,14 @@ test('only the script of a kept connection can catch READONLY, and it changes no
   await (await leader.connect(t)).check(['get a', null]);
 });
 
-test('SCRIPT on a kept connection loads at the leader, but does not empty the cache that all nodes share', async (t) => {
+test('SCRIPT on a kept connection fills and empties the cache that all nodes share', async (t) => {
   const { leader, follower, keep } = await start(t);
-  const [kept, own] = [await keep(follower), await follower.connect(t)];
+  const [kept, atLeader] = [await keep(follower), await leader.connect(t)];
   const exists = `script exists ${sha1('return')}`;
-  await kept.check(['script load return', sha1('return')], ['script flush', '+OK'], [exists, [1]]);
-  await (await leader.connect(t)).check([exists, [1]]);
-  await own.check(['script flush', '+OK'], [exists, [0]]);
+  await kept.check(['script load return', sha1('return')], [exists, [1]]);
+  await atLeader.check([exists, [1]]);
+  await kept.check(['script flush', '+OK'], [`evalsha ${sha1('return')} 0`, /^-NOSCRIPT/]);
+  await atLeader.check([exists, [0]]);
 });
 
 test('a script that waited for an election is not loaded if its user has lost the permission meanwhile', async (t) => {

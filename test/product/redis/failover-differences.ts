@@ -27,7 +27,7 @@ export const keptDifferences: Readonly<Record<string, (difference: Difference) =
   '`NOSCRIPT` after a failover': ({ part, redis }) =>
     part === 'surviving scripts' && redis[part] === '*1[":0"]',
   '`NOSCRIPT` after SCRIPT FLUSH on a former primary': ({ scene, part }) =>
-    isCallOf(/^script flush/, scene) && part === 'earlier scripts',
+    isCallOf(/^script flush/, scene) && part.endsWith('scripts'),
   'An ACL user is missing after a failover or a restart': ({ part }) => part === 'surviving users',
   '`READONLY` for ACL SETUSER and ACL DELUSER': ({ scene, part, raft }) =>
     isCallOf(/^acl (set|del)user/, scene) && raft[part] === '-READONLY',

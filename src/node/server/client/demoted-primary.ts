@@ -9,7 +9,7 @@
 
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assertPresent, type ByteString, okReply, type Reply } from '../../../core/base/index.js';
+import { assertPresent, type ByteString, type Reply } from '../../../core/base/index.js';
 import {
   behalfCommands,
   type Command,
@@ -130,17 +130,18 @@ export class DemotedPrimary {
     return nowMs < this.#wait.endMs;
   }
 
-  /** Returns a spec that runs a command as a read. The leader first caches its scripts, because all nodes share one cache. */
+  /** Returns a spec that runs a command as a read. The leader first loads or flushes scripts, because all nodes share one cache. */
   async #readingSpecOf(pending: PendingCommand): Promise<CommandSpec> {
-    const loads = new Map<ByteString, Reply>();
+    const replies = new Map<string, Reply>();
     for (const { spec, args } of partsOf(pending).map(unwrapped)) {
-      const [first = '', second = ''] = args;
+      const [first = ''] = args;
       if (pending.origin.isClosed || this.#isBetweenLeaders()) break;
-      if (spec.name === 'eval' && !this.#isCached(first)) await loadAtLeader(pending, first);
-      if (spec.name === 'script' && first.toLowerCase() === 'load')
-        loads.set(second, await loadAtLeader(pending, second));
+      if (spec.name === 'eval' && !this.#isCached(first))
+        await scriptAtLeader(pending, ['load', first]);
+      if (spec.name === 'script' && /^(load|flush)$/i.test(first))
+        replies.set(args.join(' '), await scriptAtLeader(pending, args));
     }
-    return assertPresent(findAsRead(pending.command.spec.name, loads), 'an unknown command');
+    return assertPresent(findAsRead(pending.command.spec.name, replies), 'an unknown command');
   }
 
   #isCached(body: ByteString): boolean {
@@ -170,11 +171,11 @@ function unwrapped(command: Command): Command {
   return { spec: assertPresent(findCommand(name), 'a wrapper runs an unknown command'), args };
 }
 
-function loadAtLeader(pending: PendingCommand, script: ByteString): Promise<Reply> {
+function scriptAtLeader(pending: PendingCommand, args: readonly ByteString[]): Promise<Reply> {
   const { origin, protocol } = pending;
   const refusal = () => pending.refusal();
   return new Promise((settle) =>
-    origin.routes.forwardAdmin(['script', 'load', script], { protocol, settle, refusal }),
+    origin.routes.forwardAdmin(['script', ...args], { protocol, settle, refusal }),
   );
 }
 
@@ -184,20 +185,20 @@ function refuseInScript(name: string, args: readonly ByteString[]): Reply | null
   return spec && !isHelp({ spec, args }) ? readonlyReply : null;
 }
 
-/** The leader's replies to SCRIPT LOAD, by script. */
-type Loads = ReadonlyMap<ByteString, Reply>;
+/** The leader's replies to SCRIPT LOAD and SCRIPT FLUSH, by their arguments. */
+type LeaderReplies = ReadonlyMap<string, Reply>;
 
 /** Like `findCommand`, but each spec is a read. */
-function findAsRead(name: string, loads: Loads): CommandSpec | undefined {
+function findAsRead(name: string, replies: LeaderReplies): CommandSpec | undefined {
   const spec = findCommand(name);
   if (spec?.kind !== 'write') return spec;
   const twinName = `${spec.name}_ro`;
   if (spec.internalTo) {
-    const find = (inner: string) => findAsRead(inner, loads);
+    const find = (inner: string) => findAsRead(inner, replies);
     const wrappers = [...transactionSpecs(find), ...behalfCommands(find)];
     return wrappers.find((wrapper) => wrapper.name === twinName);
   }
-  if (!spec.runsScript) return subcommandsAsRead(spec, loads);
+  if (!spec.runsScript) return subcommandsAsRead(spec, replies);
   const twin = assertPresent(findCommand(twinName), 'a script has no read-only form');
   const run: CommandSpec['run'] = (store, args, nowMs) => {
     const runTwin = () => twin.run(store, args, nowMs);
@@ -210,15 +211,13 @@ function findAsRead(name: string, loads: Loads): CommandSpec | undefined {
 /** The subcommands of writes such as SCRIPT and FUNCTION that change nothing, so that any node may run them. */
 const readingSubcommand = /^(help|exists|list|stats|dump|kill)$/;
 
-function subcommandsAsRead(spec: CommandSpec, loads: Loads): CommandSpec {
+function subcommandsAsRead(spec: CommandSpec, replies: LeaderReplies): CommandSpec {
   const run: CommandSpec['run'] = (store, args, nowMs) => {
     const word = args[0]?.toLowerCase() ?? '';
     const refusal = spec.checkSubcommand?.(args) ?? spec.check?.(args);
     if (refusal) return refusal;
     if (spec.subcommands && readingSubcommand.test(word)) return spec.run(store, args, nowMs);
-    // Redis empties only this server's cache. Emptying the shared one would fail the clients of the new primary.
-    if (spec.name === 'script' && word === 'flush') return okReply;
-    return loads.get(args[1] ?? '') ?? readonlyReply;
+    return (spec.name === 'script' && replies.get(args.join(' '))) || readonlyReply;
   };
   return { ...spec, kind: 'read', run };
 }
