@@ -26,8 +26,9 @@ export const keptDifferences: Readonly<Record<string, (difference: Difference) =
     (part.startsWith('reply') || part === 'earlier subscriber'),
   '`NOSCRIPT` after a failover': ({ part, redis }) =>
     part === 'surviving scripts' && redis[part] === '*1[":0"]',
-  '`NOSCRIPT` after SCRIPT FLUSH on a former primary': ({ scene, part }) =>
-    isCallOf(/^script flush/, scene) && part.endsWith('scripts'),
+  // The scenes with this call may run at the same time, and then flush each other's scripts.
+  '`NOSCRIPT` after SCRIPT FLUSH on a former primary': ({ scene, part, raft }) =>
+    isCallOf(/^script flush/, scene) && (part.endsWith('scripts') || raft[part] === '-NOSCRIPT'),
   'An ACL user is missing after a failover or a restart': ({ part }) => part === 'surviving users',
   '`READONLY` for ACL SETUSER and ACL DELUSER': ({ scene, part, raft }) =>
     isCallOf(/^acl (set|del)user/, scene) && raft[part] === '-READONLY',
