@@ -4,11 +4,15 @@
  */
 
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { ConnectionMarks } from '../../../src/core/control/index.js';
 import { sha1 } from '../../../src/core/lua/index.js';
 import { electionGraceMs } from '../../../src/node/server/client/demoted-primary.js';
+import { leaderWaitMsMax } from '../../../src/node/server/forward/leader-proxy.js';
 import type { Publication } from '../../../src/node/transport/index.js';
+import { endWithTest } from '../../helpers/resources.js';
 import { stopTime } from '../runtime/stopped-time.js';
 import type { TestClient } from './test-client.js';
 import { startCluster, startElected } from './test-cluster.js';
@@ -150,6 +154,22 @@ test('a read on a kept connection waits for an election, and one on the own port
   await own.check(['get a', readonly]);
   await leader.lead();
   assert.deepEqual(await kept.values(3), [null, 1, readonly]);
+});
+
+test('a script is cached even if the leader could not be reached at the first attempt', async (t) => {
+  const pass = stopTime(t);
+  const { leader, follower, keep } = await start(t);
+  const kept = await keep(follower);
+  const { addresses } = follower.service;
+  const address = addresses.get(leader.id) ?? assert.fail();
+  const deaf = endWithTest(t, createServer((socket) => socket.destroy()).listen(0, '127.0.0.1'));
+  await once(deaf, 'listening');
+  addresses.set(leader.id, { ...address, port: (deaf.address() as AddressInfo).port });
+  kept.send('eval return(1) 0', `evalsha ${sha1('return(1)')} 0`);
+  await once(deaf, 'connection');
+  pass(leaderWaitMsMax);
+  addresses.set(leader.id, address);
+  assert.deepEqual(await kept.values(2), [1, 1]);
 });
 
 test('when no leader is elected in time, reads on a kept connection fail, and later ones do not wait', async (t) => {

@@ -22,7 +22,7 @@ import type { NodeId } from '../../../core/raft/index.js';
 import type { Outcome } from '../../../core/replica/index.js';
 import { isHelp, runWithRefusal } from '../forward/follower-service.js';
 import { knownLeader, type MemberContext } from '../forward/known-leader.js';
-import { readonlyReply } from '../forward/redirection.js';
+import { noLeaderReply, readonlyReply } from '../forward/redirection.js';
 import type { ClientState } from './client-state.js';
 import type { CommandOrigin, PendingCommand } from './pending-command.js';
 import { discarded } from './refusals.js';
@@ -39,6 +39,8 @@ export class DemotedPrimary {
   readonly #submit: (command: PendingCommand) => void;
   /** For each connection, the commands to submit again. The limit on its pipeline bounds them. */
   readonly #retries = new WeakMap<CommandOrigin, PendingCommand[]>();
+  /** The scripts of a command's EVAL calls that no leader has cached yet, because an election took too long. */
+  readonly #uncached = new WeakMap<PendingCommand, readonly ByteString[]>();
   #leaderId: NodeId | null = null;
   /** The wait for the latest election. Null from each change of leader until a command has to wait. */
   #wait: { readonly term: number; readonly endMs: number } | null = null;
@@ -105,12 +107,18 @@ export class DemotedPrimary {
     this.#retries.set(origin, commands);
     // A read may have been refused by a leader of whose end this node has not heard yet.
     if (commands[0]?.isRepeatable) await sleep(retryMs);
+    const tried = new Set<PendingCommand>();
     while (!origin.isClosed) {
+      const uncached = commands.find((one) => this.#uncached.has(one) && !tried.has(one));
       const write = commands.find(({ isRepeatable }) => !isRepeatable);
       const mustWait = origin.submittedCount > 0 || (this.#isBetweenLeaders() && this.#mayWait());
       if (mustWait) await sleep(retryMs);
       else if (write) write.turnIntoRead(await this.#readingSpecOf(write));
-      else break;
+      else if (!uncached) break;
+      else {
+        tried.add(uncached);
+        await this.#cacheAgain(uncached);
+      }
     }
     this.#retries.delete(origin);
     if (origin.isClosed) return;
@@ -135,13 +143,28 @@ export class DemotedPrimary {
     const replies = new Map<string, Reply>();
     for (const { spec, args } of partsOf(pending).map(unwrapped)) {
       const [first = ''] = args;
-      if (pending.origin.isClosed || this.#isBetweenLeaders()) break;
-      if (spec.name === 'eval' && !this.#isCached(first))
-        await scriptAtLeader(pending, ['load', first]);
-      if (spec.name === 'script' && /^(load|flush)$/i.test(first))
+      if (spec.name === 'eval') await this.#cache(pending, first);
+      if (spec.name === 'script' && /^(load|flush)$/i.test(first) && this.#mayForward(pending))
         replies.set(args.join(' '), await scriptAtLeader(pending, args));
     }
     return assertPresent(findAsRead(pending.command.spec.name, replies), 'an unknown command');
+  }
+
+  #mayForward({ origin }: PendingCommand): boolean {
+    return !origin.isClosed && !this.#isBetweenLeaders();
+  }
+
+  async #cache(pending: PendingCommand, body: ByteString): Promise<void> {
+    if (this.#isCached(body)) return;
+    const reply = this.#mayForward(pending) && (await scriptAtLeader(pending, ['load', body]));
+    if (!reply || reply === noLeaderReply)
+      this.#uncached.set(pending, [...(this.#uncached.get(pending) ?? []), body]);
+  }
+
+  async #cacheAgain(pending: PendingCommand): Promise<void> {
+    const bodies = this.#uncached.get(pending) ?? [];
+    this.#uncached.delete(pending);
+    for (const body of bodies) await this.#cache(pending, body);
   }
 
   #isCached(body: ByteString): boolean {
