@@ -7,6 +7,7 @@
 
 import { shortened } from '../../core/base/index.js';
 import { hiddenText, shownClientLine } from '../../core/control/index.js';
+import { isBackgroundCommand } from '../picture/index.js';
 import type { LessonCluster, StudentAction } from './lesson-environment.js';
 import { typedHere } from './typed-command.js';
 
@@ -134,6 +135,7 @@ function isAmong(command: string, asked: readonly string[]): boolean {
 }
 
 function mayStandFor(command: string, asked: string): boolean {
+  if (isBackgroundCommand(command)) return false;
   if ([linkVerb, clientCommand].some((kind) => kind.test(command) && kind.test(asked))) return true;
   const [verb, askedVerb = ''] = [command, asked].map((one) => one.split(' ')[0]);
   return verb === askedVerb || (verb === ':undo' && /^:(?:heal|restart|resume)$/.test(askedVerb));
@@ -142,6 +144,7 @@ function mayStandFor(command: string, asked: string): boolean {
 function causeOf(command: string): string {
   if (command === ':speed 0') return 'You stopped the clock';
   if (timeVerb.test(command)) return 'Time has moved on';
+  if (isBackgroundCommand(command)) return 'You started background writes';
   if (clientCommand.test(command)) return 'You sent a command of your own';
   return `You ran "${shortened(command.slice(1), shownLengthMax)}"`;
 }

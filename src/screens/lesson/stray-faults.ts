@@ -58,7 +58,7 @@ export class StrayFaults {
     if (stray) return `You ${textOf(stray)}, which this step needs.`;
     const isAsked = left.some((action) => action.type === 'command' && action.node === leader);
     const isDeposed = isAsked && left.length === actions.length && leaderIn(scene)?.id !== leader;
-    return isDeposed && step.play ? `This step needs ${leader} to be the leader.` : null;
+    return isDeposed && step.play ? `This step needs ${leader} to be the only leader.` : null;
   }
 
   #verbsIn(actions: readonly Action[]): Verb[] {

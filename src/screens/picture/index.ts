@@ -48,6 +48,7 @@ export { roleTimeline } from './role-timeline.js';
 export {
   asReplayed,
   backgroundWriteName,
+  isBackgroundCommand,
   withBackgroundWritesNamed,
   withRequestsAfter,
 } from './shown-view.js';

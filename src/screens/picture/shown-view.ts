@@ -20,12 +20,17 @@ export function withRequestsAfter(view: ClusterView, order: number): ClusterView
 
 const backgroundKey = /\btrickle:[\da-f]{8}\b/;
 
+/** True for a background write, and for a read that checks one. */
+export function isBackgroundCommand(command: string): boolean {
+  return backgroundKey.test(command);
+}
+
 export const backgroundWriteName = 'write';
 
 /** Gives each background write a plain name and the reply OK. Hides its key, and the reads that check it. */
 export function withBackgroundWritesNamed(view: ClusterView): ClusterView {
   const named = (note: RequestNote): RequestNote[] => {
-    if (!isBackgroundWrite(note.command)) return backgroundKey.test(note.command) ? [] : [note];
+    if (!isBackgroundWrite(note.command)) return isBackgroundCommand(note.command) ? [] : [note];
     const command = backgroundWriteName;
     return [{ ...note, command, reply: note.state === 'done' ? 'OK' : note.reply }];
   };

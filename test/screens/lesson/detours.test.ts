@@ -8,7 +8,7 @@ import { DetourWatcher } from '../../../src/screens/lesson/detour-watcher.js';
 import type { LessonCard, LessonDesk } from '../../../src/screens/lesson/index.js';
 import { momentOf } from '../../../src/screens/picture/index.js';
 import { FakeCluster } from './fake-cluster.js';
-import { openDesk, question, write } from './simulated-desk.js';
+import { backgroundWrite, openDesk, question, write } from './simulated-desk.js';
 
 const open = openDesk.bind(null, 6);
 const voter = 'a'.repeat(32);
@@ -213,6 +213,21 @@ test('a command that changes nothing neither plays the step nor takes its labels
     [after.isOpen, after.detour, after.direction?.moment],
     [true, undefined, momentOf(view())],
   );
+});
+
+test('background writes are no attempt at a step that asks for a write, and leave its vote open', async (t) => {
+  const { desk, press, offers, send } = open(t, write);
+  await offers('see what happens');
+  desk.take({ type: 'predict', choice: 0 });
+  send('n1', backgroundWrite);
+  const { detour, isOpen } = await cardWith(desk, (card) => card.detour);
+  assert.deepEqual(
+    [detour, isOpen],
+    ['You started background writes, so the picture may not match the text.', true],
+  );
+  desk.vote(voter, 1, 1);
+  press();
+  assert.deepEqual(marksOn(await offers('finish')), marks);
 });
 
 test('background writes stop while a step plays, except in an older lesson', async (t) => {

@@ -81,7 +81,7 @@ test('a lesson offers "repeat the step" if the user kills and restarts the leade
   act('kill n1');
   act('restart n1');
   press();
-  assert.match((await offers('repeat the step')).news[0]?.text ?? '', /n1 to be the leader/);
+  assert.match((await offers('repeat the step')).news[0]?.text ?? '', /n1 to be the only leader/);
   press();
   assert.equal((await offers('next')).number, 2);
 });

@@ -5,6 +5,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { parseVerbLine } from '../../../src/core/control/index.js';
 import { createWorld } from '../../../src/engines/world/index.js';
 import {
+  type Lesson,
   type LessonCard,
   LessonDesk,
   parseLesson,
@@ -23,6 +24,8 @@ export const question = [
   'answer: So.',
 ];
 export const write = [...frame, ...question];
+/** One of the writes that the key `w` starts. */
+export const backgroundWrite = 'SADD trickle:0123abcd 1';
 
 export function openDesk(
   version: number,
@@ -42,17 +45,7 @@ export function openDesk(
         name,
       ),
     );
-  let world = createWorld();
-  const typed: StudentAction[] = [];
-  const cluster = new SimulatedLessonCluster({
-    world: () => world,
-    replaceWorld: (next) => {
-      world = next;
-    },
-    untilChange: () => turn(),
-    takeStudentActions: () => typed.splice(0),
-  });
-  const desk = endWithTest(t, new LessonDesk({ lessons, cluster, pace: null }));
+  const { desk, ...controls } = deskWith(t, lessons);
   desk.take({ type: 'begin', name: 'basics', isWorkshop: true });
   const press = (afterMs = 5000) => {
     t.mock.timers.tick(afterMs);
@@ -66,9 +59,29 @@ export function openDesk(
       if (card?.actions[0]?.text === text) return card;
     }
   };
+  return { desk, lessons, press, offers, ...controls };
+}
+
+/** Returns a desk on which no lesson has begun, and the student's ways to act on its cluster. */
+export function deskWith(t: TestContext, lessons: readonly Lesson[]) {
+  let world = createWorld();
+  const typed: StudentAction[] = [];
+  const cluster = new SimulatedLessonCluster({
+    world: () => world,
+    replaceWorld: (next) => {
+      world = next;
+    },
+    untilChange: () => turn(),
+    takeStudentActions: () => typed.splice(0),
+  });
+  const desk = endWithTest(t, new LessonDesk({ lessons, cluster, pace: null }));
   const act = (verb: string) => {
     world.act(parseVerbLine(verb));
     typed.push({ command: `leto-cluster ${verb}`, reply: null });
   };
-  return { desk, lessons, press, offers, act, typed, view: () => world.view };
+  const send = (node: string, line: string) => {
+    world.request(node, line);
+    typed.push({ command: `${node}> ${line}`, reply: null });
+  };
+  return { desk, act, send, typed, view: () => world.view };
 }
