@@ -10,6 +10,14 @@ import { anchorOf } from '../../tools/site/site-page.ts';
 const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
 const repository = repositoryPageOf(manifest);
 
+/**
+ * Ranks the API reference below the guides, unless its heading has the search term. Its declarations repeat words such
+ * as `readonly` far more often than any guide does. VitePress sends this function's source to the browser, so it can
+ * use nothing else in this file.
+ */
+const boostDocument = (id, term, { title }) =>
+  id.includes('/reference/api/') && !title.toLowerCase().includes(term) ? 0.001 : 1;
+
 export default {
   title: manifest.name,
   description: manifest.description,
@@ -20,7 +28,7 @@ export default {
   head: [['link', { rel: 'icon', href: 'data:,' }]],
   markdown: { anchor: { slugify: anchorOf } },
   themeConfig: {
-    search: { provider: 'local' },
+    search: { provider: 'local', options: { miniSearch: { searchOptions: { boostDocument } } } },
     outline: { level: [2, 3] },
     sidebar: JSON.parse(readFileSync('dist/site/pages/sidebar.json', 'utf8')),
     nav: [

@@ -1,10 +1,10 @@
 /** All pages of the site, and its sidebar. */
 
-import { challengesFile, exerciseFile } from '../../src/lab/page/index.js';
 import { Api } from './api-pages.js';
 import { documentFiles, documentPage, placeOf, sourceFilesOf, sourcePage } from './documents.js';
 import { homePage } from './home-page.js';
 import { lessonPages } from './lesson-pages.js';
+import { playablePages } from './playable-pages.js';
 import type { SitePage } from './site-page.js';
 
 /**
@@ -48,21 +48,14 @@ export async function buildSite(): Promise<Site> {
   };
 }
 
-/** For a page of the manual, the file of the web page that it describes, and the text of the link there. */
-const playablePages: Readonly<Record<string, readonly [file: string, text: string]>> = {
-  'teaching/lessons': ['world.html', 'Take the lessons in your browser, with nothing to install'],
-  'teaching/challenges': [challengesFile, 'Play the challenges here'],
-  'teaching/exercise': [exerciseFile, 'Try it in your browser'],
-};
-
 /**
  * Adds a link to a playable page, which exists only on the site. The `target` attribute stops
  * VitePress from handling the link itself.
  */
 function withLinkToPlay<Page extends SitePage>(page: Page): Page {
-  const [file, text] = playablePages[page.path] ?? [];
-  if (!file) return page;
-  const link = `<a href="../${file}" target="_self">${text}</a>.`;
+  const playable = playablePages.find(({ manualPath }) => manualPath === page.path);
+  if (!playable) return page;
+  const link = `<a href="../${playable.file}" target="_self">${playable.invitation}</a>.`;
   return { ...page, text: page.text.replace(/^# .*\n/m, (title) => `${title}\n${link}\n`) };
 }
 

@@ -2,15 +2,8 @@
 
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import {
-  challengesDocument,
-  challengesFile,
-  exerciseDocument,
-  exerciseFile,
-} from '../../src/lab/page/index.js';
-import { readWorldLessonTexts } from '../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { pageDocument } from '../../src/screens/web/index.js';
 import { placeOf, projectFolder } from './documents.js';
+import { htmlOf, playablePages } from './playable-pages.js';
 import { buildSite } from './site.js';
 
 const folder = join(projectFolder, 'dist/site/pages');
@@ -26,6 +19,4 @@ rmSync(folder, { recursive: true, force: true });
 for (const { path, text } of pages) write(`${path}.md`, text);
 for (const image of images) cpSync(join(projectFolder, image), join(folder, placeOf(image)));
 write('sidebar.json', JSON.stringify(sidebar));
-write('public/world.html', pageDocument(readWorldLessonTexts(), null, challengesFile).html);
-write(`public/${challengesFile}`, challengesDocument().html);
-write(`public/${exerciseFile}`, exerciseDocument().html);
+for (const page of playablePages) write(`public/${page.file}`, htmlOf(page));

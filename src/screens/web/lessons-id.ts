@@ -6,3 +6,6 @@ export const baseUrlName = 'base-url';
 
 /** The name of the `meta` element that holds the URL of the lab's page of "break a Raft rule" challenges. */
 export const challengesUrlName = 'challenges-url';
+
+/** The name of the `meta` element that holds the URL of the page's manual. Only the documentation site sets it. */
+export const manualUrlName = 'manual-url';

@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
+import { newPage, openBrowser, type Page } from '../../screens/web/browser.js';
 import { copyWorkingTree, executeLine } from '../package/packed.js';
 import { filesIn, root } from '../style/source-files.js';
 import { publishIn } from './published.js';
@@ -24,8 +25,18 @@ function targetsOf(page: string, html: string): string[] {
     .map(({ href }) => href.replace(base, ''));
 }
 
+/** Opens a browser in which `base` leads to the folder `site`. */
+async function visit(t: TestContext, site: string): Promise<Page> {
+  const page = await newPage(await openBrowser(t));
+  await page.route(`${base}**`, (route) => {
+    const file = route.request().url().slice(base.length) || 'index.html';
+    return route.fulfill({ path: join(site, file) });
+  });
+  return page;
+}
+
 test('the site builds, and has every file that its pages link to or load', {
-  skip: missing('git'),
+  skip: missing('git') || missing('chromium'),
 }, async (t) => {
   const copy = temporaryFolder(t);
   await copyWorkingTree(copy);
@@ -48,5 +59,42 @@ test('the site builds, and has every file that its pages link to or load', {
   assert.deepEqual(
     [...targets].filter((target) => !existsSync(join(site, target))),
     [],
+  );
+
+  const page = await visit(t, site);
+  await t.test(
+    'each page outside the manual names the project, and leads to its manual',
+    async () => {
+      const alone = pages.filter(
+        (name) => !readFileSync(join(site, name), 'utf8').includes('id="app"'),
+      );
+      assert.ok(alone.includes('world.html'));
+      for (const name of alone) {
+        await page.goto(base + name);
+        await page.getByRole('link', { name: 'leto-cluster' }).waitFor();
+        await page.getByRole('link', { name: 'Manual' }).click();
+        await page.locator(`main a[href="../${name}"]`).waitFor();
+      }
+    },
+  );
+
+  await t.test(
+    'a search finds the guides before the API, except for a name of the API',
+    async () => {
+      const hitsFor = async (query: string) => {
+        await page.goto(base);
+        const input = page.locator('#localsearch-input');
+        // The button does nothing until the page's script has started.
+        while (!(await input.isVisible())) await page.keyboard.press('/');
+        await input.fill(query);
+        await page.locator('a.result').first().waitFor();
+        return page
+          .locator('a.result')
+          .evaluateAll((links) => links.map((one) => one.getAttribute('href')));
+      };
+      const isApi = (hit: string | null) => hit?.includes('/reference/api/');
+      assert.deepEqual((await hitsFor('READONLY')).slice(0, 10).filter(isApi), []);
+      assert.ok(isApi((await hitsFor('startCluster'))[0]));
+    },
   );
 });

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { freeKeysAfterClicks } from './input/use-keys.js';
+import { SiteBar } from './panels/site-bar.js';
 import { showControlsIn } from './visible-controls.js';
 
 export function mountPage(contents: ReactNode): void {
@@ -8,5 +9,10 @@ export function mountPage(contents: ReactNode): void {
   const place = document.getElementById('page');
   if (!place) return;
   showControlsIn(place);
-  createRoot(place).render(contents);
+  createRoot(place).render(
+    <>
+      <SiteBar />
+      {contents}
+    </>,
+  );
 }
