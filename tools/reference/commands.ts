@@ -83,7 +83,7 @@ function section(level: string, name: string, summary: string, usage: Usage, isA
   const shown = name.toUpperCase();
   return [
     `${level} ${shown}`,
-    codeBlock('text', `${shown} ${usage.args}`),
+    ...(usage.args === '' ? [] : [codeBlock('text', `${shown} ${usage.args}`)]),
     [plain(summary), usage.details, isAdmin && 'It is in the ACL category `@admin`.']
       .filter(Boolean)
       .join(' '),

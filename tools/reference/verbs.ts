@@ -8,6 +8,7 @@ import { verbDetails } from '../../src/programs/cli/cluster/verb-details.js';
 import { exitCodesSection } from './exit-codes.js';
 import { codeBlock, plain, sentence, table } from './markdown.js';
 import { optionCells, ownOptionsOf, withoutDefault } from './option-rows.js';
+import { statusFieldsTable } from './status-fields.js';
 import { valuesSection } from './values.js';
 
 export function verbsPage(): string {
@@ -68,9 +69,16 @@ function verbSection(verb: Verb, command: Command): string {
     `\`${usage}\`${isShellOnly ? ' · *Shell only*' : ''}`,
     [sentence(verb.summary), plain(verbDetails[verb.name] ?? '')].join(' ').trimEnd(),
     ...(verb.name === 'up' ? ['See [the options of `up`](up-options.md).'] : fieldTable(command)),
-    codeBlock('text', verb.examples.map((example) => `leto-cluster ${example}`).join('\n')),
+    ...(verb.name === 'status' ? [statusFieldsTable()] : []),
+    ...examplesOf(verb),
     ...command.commands.flatMap((inner) => innerSection(verb, inner)),
   ].join('\n\n');
+}
+
+/** Leaves out a single example that has nothing but the verb's name. */
+function examplesOf({ name, examples }: Verb): string[] {
+  if (examples.every((example) => example === name)) return [];
+  return [codeBlock('text', examples.map((example) => `leto-cluster ${example}`).join('\n'))];
 }
 
 /** Returns the section for a subcommand of a verb, such as `lab init`. */
@@ -84,6 +92,9 @@ function innerSection({ name }: Verb, command: Command): string[] {
   ];
 }
 
+/** The description of an argument that adds nothing to a usage such as `kill <node|leader|all>`. */
+const repeatsUsage = /^A node((,| or) `\w+`)*\.$/;
+
 function fieldTable(command: Command): string[] {
   const args = command
     .createHelp()
@@ -93,11 +104,12 @@ function fieldTable(command: Command): string[] {
       return [`\`${argument.name()}\``, fallback ?? '', sentence(text)];
     });
   const options = ownOptionsOf(command).map(optionCells);
+  if (options.length === 0 && args.every(([, , text = '']) => repeatsUsage.test(text))) return [];
   const kinds = [
     ...(args.length > 0 ? ['argument'] : []),
     ...(options.length > 0 ? ['option'] : []),
   ];
-  return kinds.length === 0 ? [] : [optionTable([...args, ...options], kinds.join(' or '))];
+  return [optionTable([...args, ...options], kinds.join(' or '))];
 }
 
 function shellUsageOf(command: Command): string {

@@ -1,18 +1,27 @@
 /**
- * Checks two sources of the generated reference that cannot be imported: the comments on error
- * codes, and the environment variables that the code reads.
+ * Checks the sources of the generated reference that cannot be imported: the comments on error codes, the fields of
+ * `status --json`, and the environment variables that the code reads.
  */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { documentedVariables } from '../../../tools/reference/environment.js';
 import { errorExplanations } from '../../../tools/reference/errors.js';
+import { statusFieldsTable } from '../../../tools/reference/status-fields.js';
 import { sourceFiles } from '../style/source-files.js';
 import { readDocument } from './documents.js';
 
 test('the comment on every error code says what happened and what to do', () => {
   const silent = errorExplanations().filter(({ text }) => !/\. .+\.$/.test(text));
   assert.deepEqual(silent, []);
+});
+
+test('the reference lists every promised field of status --json', () => {
+  const promised = readDocument('test/product/releases/surface/json.txt');
+  const fields = [...promised.matchAll(/^status.*: \S*\.(\w+) is /gm)].map(([, name]) => name);
+  assert.ok(fields.includes('matchIndex'));
+  const missing = fields.filter((name) => !statusFieldsTable().includes(`\`${name}\``));
+  assert.deepEqual(missing, [], 'add it to tools/reference/status-fields.ts');
 });
 
 test('the reference docs list every environment variable that the source code reads', () => {
