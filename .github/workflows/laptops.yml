@@ -1,5 +1,5 @@
 # Runs the README's test command on macOS and Windows, and tries the installed package there.
-# tools/release/laptops.ts finds this workflow by its file name, and holds a release back until it has passed.
+# tools/release/laptops.ts finds this workflow and its job `package` by their names, and holds a release back until that has passed.
 name: laptops
 
 on:
@@ -13,7 +13,26 @@ permissions:
   contents: read
 
 jobs:
-  laptops:
+  package:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+        node: [22, 24, 26]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm ci
+      # PowerShell may remove the `--`.
+      - shell: bash
+        run: npm run tool -- native
+
+  tests:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     strategy:
@@ -29,7 +48,3 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      # PowerShell may remove the `--`.
-      - if: ${{ !cancelled() }}
-        shell: bash
-        run: npm run tool -- native

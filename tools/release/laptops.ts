@@ -1,62 +1,67 @@
 /** Waits for GitHub to test a commit on macOS and Windows, which no test on the maintainer's machine can do. */
 
-import { outputOf, ReleaseError } from './commands.js';
+import { createInterface } from 'node:readline';
+import { outputOf, tryOutputOf } from './commands.js';
+import { onHold, type Workflow, waitForRun } from './workflows.js';
 
-const workflow = 'laptops.yml';
-const pollIntervalSeconds = 30;
-/** GitHub usually lists a run within seconds of the push. This also bounds an outage during the run. */
-const unlistedMinutesMax = 5;
-/** Twice the time limit of a job, which may have to queue for a runner. */
-const waitMinutesMax = 90;
-const requestMsMax = 30_000;
-
-interface WorkflowRun {
+interface Job {
   readonly databaseId: number;
-  readonly event: string;
-  readonly status: string;
+  /** The job's key in the workflow and its place in the matrix, as in `tests (macos-latest, 22)`. */
+  readonly name: string;
   readonly conclusion: string;
   readonly url: string;
 }
 
-/** Returns null if there is no run, or if gh fails, as it does until GitHub has registered a new workflow. */
-function latestRun(repository: string, commit: string): WorkflowRun | null {
-  const filters = ['--repo', repository, '--workflow', workflow, '--commit', commit];
-  const fields = ['--json', 'databaseId,event,status,conclusion,url'];
-  const output = outputOf(['gh', 'run', 'list', ...filters, ...fields], '.', requestMsMax);
-  const newestFirst: WorkflowRun[] = JSON.parse(output ?? '[]');
+/**
+ * A package that fails on a user's system must not be published. A test may fail there for reasons of its own, so that
+ * is for the person to judge.
+ * @throws {ReleaseError} unless the release may go on
+ */
+export async function waitForLaptops(target: Omit<Workflow, 'file'>): Promise<void> {
+  const { repository } = target;
   // The run of a pull request tests a merge, not the commit itself.
-  return newestFirst.find(({ event }) => event !== 'pull_request') ?? null;
-}
-
-function notPublished(reason: string): ReleaseError {
-  return new ReleaseError(`The release is on hold. ${reason} Then run this tool again.`);
-}
-
-/** @throws {ReleaseError} unless the latest run for `commit` succeeds in time */
-export function waitForLaptops(repository: string, commit: string): void {
-  let listedAtSeconds = 0;
-  let lastState = '';
-  for (let seconds = 0; seconds < waitMinutesMax * 60; seconds += pollIntervalSeconds) {
-    const run = latestRun(repository, commit);
-    if (run?.status === 'completed') {
-      if (run.conclusion === 'success') return;
-      throw notPublished(
-        `The workflow laptops ended with "${run.conclusion}": ${run.url}\n` +
-          `Commit a fix, or repeat the run with "gh run rerun ${run.databaseId} --repo ${repository}".`,
-      );
-    }
-    if (run) listedAtSeconds = seconds;
-    else if (seconds - listedAtSeconds >= unlistedMinutesMax * 60)
-      throw notPublished(
-        `gh finds no run of the workflow laptops for ${commit}. Check that "gh run list --repo ${repository} ` +
-          `--commit ${commit}" works, and start a run with "gh workflow run ${workflow} --repo ${repository}".`,
-      );
-    const state = run ? `${run.status}, ${run.url}` : 'gh finds no run';
-    if (state !== lastState) process.stdout.write(`Waiting for the workflow laptops: ${state}\n`);
-    lastState = state;
-    outputOf(['sleep', String(pollIntervalSeconds)]);
-  }
-  throw notPublished(
-    `The workflow laptops has not finished after ${waitMinutesMax} minutes. Wait until it has.`,
+  const run = waitForRun(
+    { ...target, file: 'laptops.yml' },
+    ({ event }) => event !== 'pull_request',
   );
+  if (run.conclusion === 'success') return;
+  const selection = [String(run.databaseId), '--repo', repository];
+  const jobs: Job[] = JSON.parse(
+    outputOf(['gh', 'run', 'view', ...selection, '--json', 'jobs']),
+  ).jobs;
+  const advice = `Commit a fix, or repeat the run with "gh run rerun ${selection.join(' ')}".`;
+  const isOfPackage = ({ name }: Job) => name.startsWith('package');
+  const failed = jobs.filter(({ conclusion }) => conclusion !== 'success');
+  if (failed.some(isOfPackage) || !jobs.some(isOfPackage)) {
+    const lines = failed.filter(isOfPackage).map((job) => `${resultOf(job)}\n`);
+    throw onHold(
+      `The installed package has not passed on macOS and Windows: ${run.url}\n${lines.join('')}${advice}`,
+    );
+  }
+  process.stdout.write(
+    'The installed package works on macOS and Windows, but "npm test" has not passed.\n',
+  );
+  for (const job of failed)
+    process.stdout.write(`\n${resultOf(job)}\n${failedTestsOf(repository, job)}\n`);
+  if (!(await agrees('\nPublish anyway?'))) throw onHold(advice);
+}
+
+function resultOf({ name, conclusion, url }: Job): string {
+  return `${name} ended with "${conclusion}": ${url}`;
+}
+
+/** Reads the summary of the test runner. GitHub puts the time before each line. */
+function failedTestsOf(repository: string, { databaseId }: Job): string {
+  const log = tryOutputOf(['gh', 'api', `repos/${repository}/actions/jobs/${databaseId}/logs`]);
+  const tests = [...(log ?? '').matchAll(/^\S+ failed: (.+)/gm)].map(([, test]) => `  ${test}`);
+  return tests.join('\n') || '  No list of failed tests was found. Read the log at that address.';
+}
+
+/** Without a person at the terminal, the answer is no. */
+async function agrees(question: string): Promise<boolean> {
+  process.stdout.write(`${question} Type "yes" to go on: `);
+  const lines = createInterface({ input: process.stdin });
+  const { value } = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return value?.trim() === 'yes';
 }

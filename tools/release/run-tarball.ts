@@ -3,4 +3,4 @@
 import { runTool } from './commands.js';
 import { packAndCheck } from './tarball.js';
 
-runTool(() => process.stdout.write(`${packAndCheck()} works.\n`));
+await runTool(() => process.stdout.write(`${packAndCheck()} works.\n`));

@@ -8,18 +8,17 @@ import { outputOf, ReleaseError, run } from './commands.js';
 interface Manifest {
   readonly name: string;
   readonly version: string;
-  readonly repository?: { readonly url: string };
 }
 
 export function readManifest(): Manifest {
   return JSON.parse(readFileSync('package.json', 'utf8'));
 }
 
-/** Returns the path of the tarball, once the program in it has passed its own `check`. */
-export function packAndCheck(): string {
+/** Packs the checkout in `folder`. Returns the path of the tarball, once the program in it has passed its own `check`. */
+export function packAndCheck(folder = '.'): string {
   const { name, version } = readManifest();
-  const tarball = resolve(`${name}-${version}.tgz`);
-  run(['npm', 'run', '--silent', 'pack']);
+  const tarball = resolve(folder, `${name}-${version}.tgz`);
+  run(['npm', 'run', '--silent', 'pack'], folder);
   const project = mkdtempSync(join(tmpdir(), 'leto-release-'));
   try {
     writeFileSync(join(project, 'package.json'), '{ "private": true }\n');
@@ -27,7 +26,7 @@ export function packAndCheck(): string {
     const reported = outputOf(['npx', '--no-install', name, '--version'], project);
     if (reported !== version)
       throw new ReleaseError(
-        `The installed program reports ${reported ?? 'no version'} instead of ${version}. Check ${tarball}.`,
+        `The installed program reports "${reported}" instead of ${version}. Check ${tarball}.`,
       );
     run(['npx', '--no-install', name, 'check', '--seconds', '5'], project);
   } finally {
