@@ -65,8 +65,12 @@ const tools = {
     purpose: 'try the package with a Windows build of Node; needs Wine',
     steps: [...build, 'dist/test/product/windows/run-windows.js'],
   },
+  'windows:test': {
+    purpose: 'run the quick tests with a Windows build of Node; needs Wine',
+    steps: [...build, 'dist/test/product/windows/run-quick-tier.js'],
+  },
   native: {
-    purpose: 'try the package in the same way on this system',
+    purpose: 'try the package on this system, with the checks of the tool windows',
     steps: [...build, 'dist/test/product/windows/run-windows.js --native'],
   },
   pictures: {

@@ -15,7 +15,7 @@ export interface Options {
   readonly filterFlags: readonly string[];
   /**
    * Whether several test files may run in one process. An empty test marks where each file begins, so this is false if
-   * a filter could leave that test out.
+   * a filter would leave that test out.
    */
   readonly sharesProcesses: boolean;
   /** The flags and environment that test processes need for debugging; null without a debugger. */
@@ -90,7 +90,8 @@ export function parseOptions(args: readonly string[]): Options {
       ...unwanted.map((pattern: string) => `--test-skip-pattern=${pattern}`),
       ...(testOnly ? ['--test-only'] : []),
     ],
-    sharesProcesses: unwanted.length === 0 && !testOnly,
+    sharesProcesses:
+      !testOnly && !unwanted.some((one: string) => regExpOf(one).test(nextFileTitle)),
     debugging: debuggingOf(words, given.inspectThread),
   };
 }
@@ -100,10 +101,14 @@ function checkAddress(address: string): string {
   return address;
 }
 
-function addPattern(pattern: string, earlier: readonly string[] = []): string[] {
+function regExpOf(pattern: string): RegExp {
   const [, source = pattern, flags] = /^\/(.*)\/([a-z]*)$/.exec(pattern) ?? [];
+  return new RegExp(source, flags);
+}
+
+function addPattern(pattern: string, earlier: readonly string[] = []): string[] {
   try {
-    new RegExp(source, flags);
+    regExpOf(pattern);
   } catch (error) {
     throw new InvalidArgumentError((error as Error).message);
   }

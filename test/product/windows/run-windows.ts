@@ -3,30 +3,27 @@
  * that runs under Wine. With `--native`, and on Windows, the same checks run with this Node.
  */
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { isWindows } from '../../../src/node/platform/system.js';
 import { reservePorts } from '../../helpers/ports.js';
-import { Cleanups, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { temporaryFolder } from '../../helpers/resources.js';
 import { pack, unpack } from '../package/packed.js';
 import { root } from '../style/source-files.js';
-import { type Machine, startWine } from './wine.js';
+import { runNode, runWithCleanups } from './machine.js';
+import { startWine } from './wine.js';
 
+/** The oldest version that the package supports. Its libuv is also the strictest about deleting open files. */
+const nodeVersion = '20';
 const checksMsMax = 15 * 60_000;
 const portsOfChecks = 60;
 /** Users' paths have spaces and accents. */
 const projectName = 'Raft für alle';
 
-const cleanups = new Cleanups();
-const stop = new AbortController();
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
-
-try {
+await runWithCleanups(async (cleanups, signal) => {
   const isNative = isWindows || process.argv.includes('--native');
   // Use /tmp, because a Unix socket path has at most 103 bytes. The path of a control socket is 82 bytes longer than
   // this parent folder, and the TMPDIR of macOS alone is 48 bytes long.
@@ -34,16 +31,13 @@ try {
   const folder = temporaryFolder(cleanups, 'windows', parent);
   const machine = isNative
     ? { drive: folder, node: [process.execPath] as const, env: process.env }
-    : await startWine(cleanups, folder);
+    : await startWine(cleanups, folder, nodeVersion);
   const project = join(machine.drive, projectName);
   await install(await pack(folder), project);
-  process.exitCode = await runChecks(machine, project);
-} catch (error) {
-  process.stderr.write(`${(error as Error).message}\n`);
-  process.exitCode = 1;
-} finally {
-  await cleanups.run();
-}
+  const env = { FIRST_PORT: String(await reservePorts(portsOfChecks)) };
+  const words = ['--test-reporter=spec', 'user-checks.mjs'];
+  return runNode(cleanups, machine, words, { cwd: project, env, timeout: checksMsMax, signal });
+});
 
 /**
  * Copies the packages from this clone, so no registry is needed. LevelDB's package includes the
@@ -78,25 +72,4 @@ function folderOfPackage(name: string, user: string): string {
   const found = places.map((place) => join(place, name)).find((path) => existsSync(path));
   if (found === undefined) throw new Error(`${name} is not installed; run npm ci`);
   return found;
-}
-
-async function runChecks({ node, env }: Machine, project: string): Promise<number> {
-  // Use a file, because Node under Wine cannot write to a Linux pipe.
-  const outputPath = join(project, 'output.txt');
-  const output = openSync(outputPath, 'w');
-  const [program, ...words] = node;
-  const child = spawn(program, [...words, '--test-reporter=spec', 'user-checks.mjs'], {
-    cwd: project,
-    env: { ...env, FIRST_PORT: String(await reservePorts(portsOfChecks)) },
-    stdio: ['ignore', output, output],
-    timeout: checksMsMax,
-    signal: stop.signal,
-  });
-  try {
-    const [code] = await once(endWithTest(cleanups, child), 'exit');
-    return code === 0 ? 0 : 1;
-  } finally {
-    closeSync(output);
-    process.stdout.write(readFileSync(outputPath));
-  }
 }

@@ -6,24 +6,15 @@ import { join, resolve } from 'node:path';
 import { atEnd, type CleanupScope } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { execute } from '../package/packed.js';
+import type { Machine } from './machine.js';
 
-export interface Machine {
-  /** The folder that is drive C of the Windows installation. */
-  readonly drive: string;
-  /** The command that starts Node. */
-  readonly node: readonly [string, ...string[]];
-  readonly env: NodeJS.ProcessEnv;
-}
-
-/**
- * The oldest Node version that the package supports. Its libuv is also the strictest about deleting
- * open files.
- */
-const nodeVersion = '20';
-
-export async function startWine(owner: CleanupScope, folder: string): Promise<Machine> {
+export async function startWine(
+  owner: CleanupScope,
+  folder: string,
+  nodeVersion: string,
+): Promise<Machine> {
   if (missing('wine')) throw new Error('install Wine: apt-get install wine wine64');
-  const nodeFile = await findWindowsNode(folder);
+  const nodeFile = await findWindowsNode(folder, nodeVersion);
   const prefix = join(folder, 'wine');
   const env = {
     PATH: process.env.PATH,
@@ -52,7 +43,7 @@ export async function startWine(owner: CleanupScope, folder: string): Promise<Ma
   return { drive: join(prefix, 'drive_c'), node: ['wine', nodeFile], env };
 }
 
-async function findWindowsNode(folder: string): Promise<string> {
+async function findWindowsNode(folder: string, nodeVersion: string): Promise<string> {
   if (process.env.WINDOWS_NODE) return resolve(process.env.WINDOWS_NODE);
   if (missing('micromamba'))
     throw new Error('install micromamba, or set WINDOWS_NODE to the path of a node.exe for x64');

@@ -1,0 +1,52 @@
+/**
+ * `npm run tool -- windows:test [names]`: runs the quick tier with a Windows build of Node under Wine. The build is this
+ * clone's, because the build tools do not start under Wine.
+ */
+
+import { readFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { copyWorkingTree } from '../package/packed.js';
+import { root } from '../style/source-files.js';
+import { beyondWine } from './beyond-wine.js';
+import { runNode, runWithCleanups } from './machine.js';
+import { startWine } from './wine.js';
+
+/** The oldest version that the workflow `laptops` runs. */
+const nodeVersion = '22';
+const testsMsMax = 60 * 60_000;
+
+await runWithCleanups(async (cleanups, signal) => {
+  const filters = titlesToLeaveOut().map(
+    (title) => `--test-skip-pattern=^${title.replace(/[^\w ]/g, '\\$&')}$`,
+  );
+  const machine = await startWine(cleanups, temporaryFolder(cleanups, 'windows'), nodeVersion);
+  const project = join(machine.drive, 'project');
+  await copyWorkingTree(project);
+  await cp(join(root, 'node_modules'), join(project, 'node_modules'), {
+    recursive: true,
+    verbatimSymlinks: true,
+  });
+  // The quick tier does without the packages of the slow tier, which are linked into the build.
+  const filter = (path: string) => basename(path) !== 'node_modules';
+  await cp(join(root, 'dist'), join(project, 'dist'), { recursive: true, filter });
+  const words = ['dist/test/runner/run-tests.js', ...filters, ...process.argv.slice(2)];
+  return runNode(cleanups, machine, words, { cwd: project, timeout: testsMsMax, signal });
+});
+
+/** Prints each test with its reason. */
+function titlesToLeaveOut(): string[] {
+  return Object.entries(beyondWine).flatMap(([reason, files]) => {
+    process.stdout.write(`Left out. ${reason}:\n`);
+    return Object.entries(files).flatMap(([file, titles]) => {
+      const source = readFileSync(join(root, 'test', file), 'utf8');
+      for (const title of titles) {
+        if (!source.includes(title))
+          throw new Error(`${file} has no test "${title}"; update beyond-wine.ts`);
+        process.stdout.write(`  ${title} (${file})\n`);
+      }
+      return titles;
+    });
+  });
+}
