@@ -9,7 +9,7 @@ const unlistedMinutesMax = 5;
 const waitMinutesMax = 90;
 const requestMsMax = 30_000;
 
-export interface WorkflowRun {
+interface WorkflowRun {
   readonly databaseId: number;
   readonly event: string;
   readonly status: string;

@@ -88,9 +88,8 @@ test('the site builds, and has every file that its pages link to or load', {
         while (!(await input.isVisible())) await page.keyboard.press('/');
         await input.fill(query);
         await page.locator('a.result').first().waitFor();
-        return page
-          .locator('a.result')
-          .evaluateAll((links) => links.map((one) => one.getAttribute('href')));
+        const links = await page.locator('a.result').all();
+        return Promise.all(links.map((link) => link.getAttribute('href')));
       };
       const isApi = (hit: string | null) => hit?.includes('/reference/api/');
       assert.deepEqual((await hitsFor('READONLY')).slice(0, 10).filter(isApi), []);

@@ -22,19 +22,28 @@ test('the publish tool writes the repository URL to package.json, pushes the tag
   assert.match(stdout, /site is at https:\/\/course\.github\.io\/leto-cluster\/\n$/);
 });
 
+/** The clone's main counts too, because the person may push it. */
+function checkFrontPage(
+  { clone, remote, git, exists }: ReturnType<typeof createRelease>,
+  call: string,
+) {
+  const branches = git(remote, 'branch --format=%(refname:short)');
+  // Without main, GitHub would show another branch.
+  assert.ok(branches === '' || branches.includes('main'), call);
+  for (const place of branches === '' ? [clone] : [clone, remote])
+    if (git(place, `show main:${page}`).includes('npx'))
+      assert.ok(exists('published') && exists('site'), call);
+}
+
 test('whichever call fails, its error is shown, the front page stays true, and another run finishes the release', (t) => {
   const allCalls = createRelease(t).publish().calls.trim().split('\n');
   for (const [at, call] of allCalls.entries()) {
-    const { clone, remote, git, publish, exists } = createRelease(t);
+    const release = createRelease(t);
+    const { clone, remote, git, publish, exists } = release;
     const first = publish({ failing: String(at + 1) });
     assert.match(first.stderr, /planted failure/, call);
     assert.doesNotMatch(first.stderr, /^ +at /m, call);
-    const branches = git(remote, 'branch --format=%(refname:short)');
-    // Without main, GitHub would show another branch.
-    assert.ok(branches === '' || branches.includes('main'), call);
-    for (const place of branches === '' ? [clone] : [clone, remote])
-      if (git(place, `show main:${page}`).includes('npx'))
-        assert.ok(exists('published') && exists('site'), call);
+    checkFrontPage(release, call);
 
     const wasPublished = exists('published');
     const second = publish({ owner: wasPublished ? 'teacher' : '' });
