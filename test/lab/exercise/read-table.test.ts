@@ -70,6 +70,9 @@ const forms: Readonly<Record<string, readonly string[]>> = {
     'old leader (term 2): 1 1 2\nAnn: 1\nBo: -',
     'old leader (term 2) 1 1 2\nAnn 1\nBo -',
   ],
+  'S1,S2 (slow),new node': [
+    '| | 1 | 2 | 3 |\n|-|-|-|-|\n| S1 | 1 | 1 | 2 |\n| S2 (slow) | 1 |\n| new node | | | |',
+  ],
   'leader for term 7,follower 1,follower 2': [
     'log index 1 2 3\nleader for term 7 1 1 2\nfollower 1 1\nfollower 2 -',
     'leader for term 7: 1 1 2; follower: 1; follower:',
@@ -85,6 +88,36 @@ test('a table is read in the forms that people paste, and so is the form in whic
       assert.deepEqual(read, table, text);
     }
   }
+});
+
+test('every mix of the separators that the manual names is read, whatever the names are', () => {
+  const table = [[1, 1, 2], [1], [1, 3]];
+  const nameLists = [
+    'T1,T2,T3',
+    '1,2,3',
+    'S1,Witness,S3',
+    'old leader,new leader,New York',
+    'Ann,Page,Lab',
+  ];
+  const layouts = [' ', ',', ', ', '\t'].flatMap((gap) =>
+    [': ', ':\t'].flatMap((colon) =>
+      ['\n', '; ', ';\n'].flatMap((end) =>
+        [(log: string) => log, (log: string) => `[${log}]`].map(
+          (wrapped) => (names: string[]) =>
+            table.map((log, at) => names[at] + colon + wrapped(log.join(gap))).join(end),
+        ),
+      ),
+    ),
+  );
+  const markdown = (names: string[]) =>
+    `| | 1 | 2 | 3 |\n|-|-|-|-|\n${table.map((log, at) => `| ${[names[at], ...log].join(' | ')} |`).join('\n')}`;
+  for (const names of nameLists.map((list) => list.split(',')))
+    for (const layout of [...layouts, markdown]) {
+      const read = readTable(layout(names));
+      assert.deepEqual([read.names, read.logs], [names, table], layout(names));
+    }
+  for (const text of ['1\t1\t2; 1; 1\t3', 'T1\t1\t1\t2\nT2\t1\nT3\t1\t3'])
+    assert.deepEqual(readTable(text).logs, table, text);
 });
 
 test('a first row of 1 2 3 is a log where it cannot be a header', () => {
@@ -107,6 +140,7 @@ test('text that is ambiguous, mistyped or too large is refused, with the reason'
     ],
     ['Knoten;1;2;3\nS1;1;1;2\nS2;1;;\nS3;1;;\nPunkte;10;;', /"Knoten 1 2 3" may be a header/],
     ['Server,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,\nCopies,3,2,1', /"Copies 3 2 1" may be a title/],
+    ['| | 1 |\n|-|-|\n| a | 1 |\n| b | 1 |\n| Total | 2 |', /"Total 2" may be a title/],
     ['S1: [1]\nS2: [1]\nS3: [1]\nmatchIndex: [1,1,1]', /is not a log/],
     ['S1: 1 1\nS2: 1\nS3, S4: 1', /"S3, S4: 1" names several nodes/],
     ['S1: 1 1\nS2: 1\nS3-S5: 1', /names several nodes/],

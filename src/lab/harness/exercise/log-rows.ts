@@ -12,6 +12,9 @@ const titleStart =
   /^(?:#+ *\p{L}|\/\/|q\d+\W*$|(?:fig(?:ure)?|table|exercise|question|problem|task|example|homework|quiz|exam|week|lab|scenario|case|part|logs|page|slide)\b)|\?$|\d (?:points?|marks?|pts)\b/iu;
 const headerName =
   /^(?:#|i|(?:log ?)?(?:index|indexes|indices|idx|entry|entries)|(?:position|slot|log)s?|.*[/\\] ?index|(?:node|server|replica|peer|name)s?(?: id)?)$/i;
+/** Below its header, every row of a Markdown table is a node, unless it begins like this. */
+const summaryName =
+  /^(?:total|sum|count|copies|majority|points?|notes?|(?:fig(?:ure)?|table|page) \d+$)\b/i;
 const indexCell = /^(?:index|idx|entry|slot|i|#)? ?(\d+)$/i;
 /** Rows that look like the log of one running node, but are not, each with what to do about it. */
 const misleading = [
@@ -50,10 +53,13 @@ export function logRows(pasted: Rows, isUnderlined: boolean): Rows {
   );
   if (heading) throw otherColumnsError(heading);
   // In a grid without names, a blank row is an empty log.
-  const last = pasted.findLast((row) => row.text !== '' && !isText(row, pasted));
+  const isNode = (row: PastedRow) =>
+    isUnderlined && row.style === 'columns' && !summaryName.test(row.name ?? '');
+  const isKept = (row: PastedRow) => isNode(row) || !isText(row, pasted);
+  const last = pasted.findLast((row) => row.text !== '' && isKept(row));
   const hasBlankLogs = last?.style === 'columns' && !last.name;
   const others = pasted.filter((row) =>
-    row.text || !row.isWholeLine ? !isText(row, pasted) : hasBlankLogs,
+    row.text || !row.isWholeLine ? isKept(row) : hasBlankLogs,
   );
   const header = headerOf(others, isUnderlined);
   const rows = others.slice(header ? others.indexOf(header) + 1 : 0);
@@ -65,7 +71,7 @@ export function logRows(pasted: Rows, isUnderlined: boolean): Rows {
     if (advice) throw badOption(`${quoted(row)} ${advice}`);
     const isHeaderAgain =
       row.name === header?.name && row.text === header.text && row.name !== null;
-    if (isHeaderAgain || mayBeText(row, rows, row === others[0]))
+    if (isHeaderAgain || (!isNode(row) && mayBeText(row, rows, row === others[0])))
       throw badOption(
         `${quoted(row)} may be a title or a node; delete it, or write its log in brackets, as in "${row.name}: [${row.cells.join(' ')}]"`,
       );
@@ -75,7 +81,7 @@ export function logRows(pasted: Rows, isUnderlined: boolean): Rows {
 
 /** Whether the row ends with a list in brackets or the mark of an empty log, or is marked as crashed. */
 function isMarkedAsLog({ text, isCrashed }: PastedRow): boolean {
-  return isCrashed || /(?:\]|[\s:][-–—∅]|\bempty\)?)$/i.test(text);
+  return isCrashed || /(?:\]|[\s:,][-–—∅]|\bempty\)?)$/i.test(text);
 }
 
 /** Whether two rows have different names of one pattern, as n1 and n2 have, or a and b. */
@@ -104,7 +110,10 @@ function isText(row: PastedRow, rows: Rows): boolean {
   const { text, cells, style, isWholeLine } = row;
   const logs = rows.filter(hasSeveralTerms);
   if (isMarkedAsLog(row) || (logs.includes(row) && !/\p{L}[.?]$/u.test(text))) return false;
-  if (titleStart.test(text)) return !logs.some((log) => areAlike(row, log));
+  // Among `Ann: 1` and `Bo: 1`, `Page: 1` is one more node.
+  const hasFreeNames = rows.every((other) => other.style === 'colon' && !hasNodeName(other, rows));
+  if (titleStart.test(text) && !(hasFreeNames && isNumber(cells[0] ?? '')))
+    return !logs.some((log) => areAlike(row, log));
   const isRow =
     style === 'columns' ? cells.length > 0 : style === 'colon' && isNumber(cells.join(' '));
   if (isRow || hasNodeName(row, rows) || !isWholeLine) return false;

@@ -16,10 +16,14 @@ const border = /^ *(?:(?=.*(?:---|==|[─━═]))[ |+:=\u2500-\u257f-]+|(?:```|
 const markdownMarks = /^[ \t]*[-•>] +(?=[\p{L}(*])|`|(?<!\d)\*+|\*+(?!\d)/gmu;
 /** A first column with a name and terms shows that the line was typed, with a comma or a tab between its terms. */
 const typedStart = /[:=]\s*\S|\[|\d +\d/;
+/** A tab after a colon, in a list, or beside a semicolon that ends a log was typed too. Only a blank cell then shows a grid. */
+const typedTab = /:\t[\d[-]|\[\d+\t|\t.*[\d\]-];|[\d\]-];.*\t[\d[-]/m;
 const nameInGrid = /^(?!\(?(?:empty|none)\b|t\d+$).*\p{L}/iu;
 
 export function pastedLines(pasted: string): PastedLine[] {
-  const text = pasted.replace(underline, '').replace(border, '').replace(markdownMarks, '');
+  const plain = pasted.replace(underline, '').replace(border, '').replace(markdownMarks, '');
+  const isGrid = !typedTab.test(plain) || /\||\d\t\t+\d|:\t\t+\d/.test(plain);
+  const text = isGrid ? plain : plain.replaceAll('\t', ' ');
   const delimiter = delimiterOf(text);
   const parse = (fastMode: boolean) => Papa.parse<string[]>(text, { delimiter, fastMode });
   // Quotes that do not enclose a cell are mere text, and the fast mode keeps them.
@@ -30,7 +34,11 @@ export function pastedLines(pasted: string): PastedLine[] {
   const outer = rows.length > 0 ? rows : records.filter((fields) => fields.some(Boolean));
   const margin = Math.min(...outer.map((fields) => fields.findIndex(Boolean)));
   // Below a heading or a blank corner, the names may be numbers.
-  const hasNames = rows.some((fields) => !fields[margin] || nameInGrid.test(fields[margin]));
+  const hasNames = rows.some(
+    ({ [margin]: first, [margin + 1]: second = '' }) =>
+      // T1 is a term, unless the terms beside it are plain numbers.
+      !first || nameInGrid.test(first) || (/^t\d/i.test(first) && /^[\d[]/.test(second)),
+  );
   return records.flatMap((fields) => {
     const [cells, filled] = [fields.slice(margin), fields.filter(Boolean)];
     // A cell that is alone in its line is a title, unless it stands where a name or a term belongs.

@@ -23,7 +23,7 @@ const remarkAtEnd =
 const blankMark = /^(?:[-–—_∅]*|\.|\(?(?:empty|none)\)?)$/i;
 /** A semicolon, a comma between two lists, or a comma before the next name. */
 const rowSeparator =
-  /;|(?<=[\])])\s*,\s*(?=[^,;[\]]*\[)|(?<=[:=](?:[^:=]*[\d\])-])?\s*),(?=\s*\p{L}[^,;:=]*[:=])/u;
+  /;|(?<=\]|\w\w\))\s*,\s*(?=[^,;[\]]*\[)|(?<=[:=](?:[^:=]*[\d\])-])?\s*),(?=\s*\p{L}[^,;:=]*[:=])/u;
 /** Where the cells begin if only spaces follow the name: at a number, a list, or a blank cell. */
 const firstCell = /(?<![^\s,])(?:\d|[-–—_∅]+(?![^\s,])|\(?(?:empty|none)\b)|(?<=\S[\s,]+)t\d|\[|$/i;
 /** In `leader for term 7 1 1` and `Server 1  1 1`, the first number belongs to the name. */
@@ -36,7 +36,8 @@ export function quoted({ text }: Pick<PastedRow, 'text'>): string {
 export function pastedRows(lines: readonly PastedLine[]): PastedRow[] {
   const rows = lines.flatMap(({ text, columns }): PastedRow[] => {
     if (columns) return [{ ...rowOf(columns.join('\t'), 'columns'), text, isWholeLine: true }];
-    const isSentence = /\p{L}{2} \p{L}{2}/u.test(text) && !/[:=] *[[\d-]|\d[ ,]+\d/.test(text);
+    const isSentence =
+      /\p{L}{2} \p{L}{2}/u.test(text) && !/[:=] *[[\d-]|\d[ ,]+\d|\];|\d;.*\d;|\d;$/.test(text);
     const parts = isSentence
       ? [text]
       : text.replace(/(?:;|(?<=[\d\])])\.)$/, '').split(rowSeparator);
