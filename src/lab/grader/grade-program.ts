@@ -5,6 +5,7 @@ import {
   addReach,
   emptyReach,
   faultOfFailure,
+  isAdvice,
   type LabFailure,
   type LabReach,
   type LabStage,
@@ -150,7 +151,7 @@ class Grading {
       if (!this.#canRun(stage)) return this.#gradeOf(reportOfNoSnapshots(start, this.#options));
       const failure = await this.#failureIn(stage);
       if (failure) return this.#fail(stage, failure);
-      const [departure] = this.#departures;
+      const departure = this.#departures.find(({ rule }) => !isAdvice(rule));
       if (departure && this.#options.strict) return this.#gradeOf(reportOfDeparture(departure));
       await this.#pass(stage);
     }

@@ -41,6 +41,7 @@ export {
 } from './report/failure-lines.js';
 export { departuresOf, likelyCause } from './report/likely-cause.js';
 export { addReach, emptyReach, type LabReach, reachLines, unreachedAims } from './report/reach.js';
+export { isAdvice } from './report/rules/timeout-rules.js';
 export { type EntriesText, labMessageText, stepSentences } from './report/step-sentence.js';
 export { explainTrace } from './search/explain.js';
 export { searchOn } from './search/random-run.js';

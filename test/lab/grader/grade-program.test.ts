@@ -22,10 +22,12 @@ import {
 import { RandomTrial } from '../../../src/lab/harness/search/random-trial.js';
 import { failureDocument } from '../../../src/lab/page/index.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { CountedNodes } from '../harness/counted-nodes.js';
+import { type AnyNodeClass, CountedNodes } from '../harness/counted-nodes.js';
 import { elected, electWith, heartbeatAt, restart, timeoutAt } from '../harness/short-steps.js';
 import { lostWriteFailure } from '../page/lab-failures.js';
 import { playbackIn } from '../page/saved-playback.js';
+import { starterNode } from '../paper/starter-node.js';
+import { timeoutOf } from '../paper/timers.js';
 import { runInProcess } from './in-process.js';
 
 const command = ['in-process'];
@@ -33,14 +35,14 @@ const Forgetful = raftWithout['persistent-vote'];
 
 /** Returns a function that grades a class, by default on persistence. Random trials pass at once, to save time. */
 function graderOf(t: TestContext) {
-  let Graded: LabNodeClass = PaperRaft;
+  let Graded: AnyNodeClass = PaperRaft;
   runInProcess(t, () => new CountedNodes(Graded));
   t.mock.method(RandomTrial.prototype, 'search', function* () {
     yield* [];
     return null;
   });
   return async (
-    NodeClass: LabNodeClass,
+    NodeClass: AnyNodeClass,
     options: Partial<LabCheckOptions> = {},
     onNews = (_type: string) => {},
   ) => {
@@ -199,6 +201,13 @@ test('a harmless departure is reported once, with its shortest example, and fail
     strict.failure?.lines.join('\n') ?? '',
     /^Warning: n1 has matchIndex 99 .* a strict check fails on a warning\.$/s,
   );
+});
+
+test('a warning about the election timeouts does not fail a strict check', async (t) => {
+  const Narrow = await starterNode('narrow', [timeoutOf('150 + 15 * this.random')]);
+  const { failure, departures } = await graderOf(t)(Narrow, { stages: ['election'], strict: true });
+  assert.match(departures[0]?.text ?? '', /timeouts of all candidates were between/);
+  assert.equal(failure, null);
 });
 
 test('a check that runs out of time fails its stage, of four or six by the version that the node declares', async (t) => {

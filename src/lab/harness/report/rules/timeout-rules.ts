@@ -62,6 +62,11 @@ function rulesOf(rule: PaperRule['rule'], check: TimeoutCheck): PaperRule[] {
   ];
 }
 
+/** True for a rule of this file. These are advice, not part of Figure 2, so even a strict check passes with their warnings. */
+export function isAdvice(rule: string): boolean {
+  return timeoutRules.some((one) => one.rule.startsWith(rule));
+}
+
 export const timeoutRules: readonly PaperRule[] = [
   ...rulesOf(
     'A node draws a new random timeout for each election. Otherwise two nodes with nearly the same timeout split the vote again and again, or a node with an old log always stands first. §5.2',

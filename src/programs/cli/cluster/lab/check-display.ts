@@ -11,6 +11,7 @@ import {
   starterUpgradeCommand,
 } from '../../../../lab/grader/index.js';
 import {
+  isAdvice,
   type LabStage,
   labStages,
   reachLines,
@@ -94,8 +95,9 @@ export class CheckDisplay {
       .map(({ lines }) => lines.flatMap(fitted).join('\n'));
     if (warnings.length > shown.length)
       shown.push(`--json lists all ${departures.length} warnings.`);
+    const onStrict = warnings.every(({ rule }) => isAdvice(rule)) ? '' : ' --strict fails on it.';
     if (shown.length > 0 && !failure)
-      shown.push('A warning did no harm in these runs, but may in others. --strict fails on it.');
+      shown.push(`A warning did no harm in these runs, but may in others.${onStrict}`);
     if (shown.length > 0) print(`\n${shown.join('\n\n')}\n`);
     const failed = stages.find(({ status }) => status === 'failed');
     if (!failed || !failure) {
