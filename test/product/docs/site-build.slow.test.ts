@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
@@ -51,7 +51,9 @@ test('the site builds, and has every file that its pages link to or load', {
   await executeLine(`npm run tool -- site --base ${new URL(base).pathname}`, { cwd: copy });
 
   const site = join(copy, 'dist/site/html');
-  const pages = filesIn('.', site).filter((name) => name.endsWith('.html'));
+  const pages = filesIn('.', site)
+    .map(posix.normalize)
+    .filter((name) => name.endsWith('.html'));
   const targets = new Set(
     pages.flatMap((page) => targetsOf(page, readFileSync(join(site, page), 'utf8'))),
   );
@@ -91,7 +93,7 @@ test('the site builds, and has every file that its pages link to or load', {
         const links = await page.locator('a.result').all();
         return Promise.all(links.map((link) => link.getAttribute('href')));
       };
-      const isApi = (hit: string | null) => hit?.includes('/reference/api/');
+      const isApi = (hit?: string | null) => hit?.includes('/reference/api/');
       assert.deepEqual((await hitsFor('READONLY')).slice(0, 10).filter(isApi), []);
       assert.ok(isApi((await hitsFor('startCluster'))[0]));
     },
