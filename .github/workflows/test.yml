@@ -12,7 +12,7 @@ permissions:
 jobs:
   linux:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 240
     # The script needs Debian and root. Network namespaces and small disks need privileges,
     # and without an init process nothing reaps the processes that the tests kill.
     container:
