@@ -154,7 +154,7 @@ test(
     // Neither of these can finish while time is stopped.
     for (const [step, key, notice] of [
       [/4\/10 [\s\S]*Enter next/, 'a', /You ran "add"/],
-      [/5\/10 [\s\S]*Enter see what happens/, 'w', /You sent a command of your own/],
+      [/5\/10 [\s\S]*Enter see what happens/, 'w', /You started background writes/],
     ] as const) {
       terminal.keys('Space');
       await terminal.shows(step);
