@@ -3,7 +3,7 @@
  * Each one is an edit to those tests, so that the rest of the test still runs.
  */
 
-/** The first 0.1.0, the second 0.1.0, 0.2.0, 0.3.0, 0.4.0, 0.5.0 and 0.6.0. */
+/** The first 0.1.0, the second 0.1.0, 0.2.0, 0.3.0, 0.4.0, 0.5.0, 0.6.0 and 0.7.0. */
 export type Release =
   | '7d4de23'
   | 'eeee35a'
@@ -11,7 +11,8 @@ export type Release =
   | 'bcf2ca57'
   | '1bd065a7'
   | '79c388d6'
-  | '351d9650';
+  | '351d9650'
+  | 'dc7abf5d';
 
 type Edit = readonly [before: string, after: string];
 
@@ -145,7 +146,7 @@ const harmless: readonly Difference[] = [
     reason: "The engine `sentinel` refused `failover: 'fast'`, and now ignores it.",
     edit: ["    [{ failover: 'fast' }, '`failover`'],\n", ''],
   },
-  ...(['79c388d6', '351d9650'] as const).map(
+  ...(['79c388d6', '351d9650', 'dc7abf5d'] as const).map(
     (release): Difference => ({
       release,
       reason:
@@ -266,6 +267,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
   '1bd065a7': [...suggestions, goSuggestion],
   '79c388d6': [],
   '351d9650': [],
+  dc7abf5d: [],
 };
 
 export function editsFor(release: Release): Edit[] {

@@ -27,7 +27,15 @@ function opener(t: TestContext): (text: string) => Promise<string[]> {
   };
 }
 
-for (const commit of ['34a1317', 'e392ced', 'f3c0a47', '1bd065a', '79c388d', '351d965']) {
+for (const commit of [
+  '34a1317',
+  'e392ced',
+  'f3c0a47',
+  '1bd065a',
+  '79c388d',
+  '351d965',
+  'dc7abf5',
+]) {
   test(`ExportReader reads every command of an export written by commit ${commit}`, async (t) => {
     const text = exportOf(commit);
     const lines = await opener(t)(text);

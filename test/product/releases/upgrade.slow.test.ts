@@ -80,7 +80,15 @@ class MixedCluster {
   }
 }
 
-for (const commit of ['eeee35a', 'e392ced', 'f3c0a47', '1bd065a', '79c388d', '351d965']) {
+for (const commit of [
+  'eeee35a',
+  'e392ced',
+  'f3c0a47',
+  '1bd065a',
+  '79c388d',
+  '351d965',
+  'dc7abf5',
+]) {
   test(`a rolling upgrade from release ${commit} under load, with one rollback, loses no acknowledged write`, async (t) => {
     const secret = join(temporaryFolder(t), 'secret');
     writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
