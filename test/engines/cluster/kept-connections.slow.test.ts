@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { sha1 } from '../../../src/core/lua/index.js';
 import {
   type Cluster,
   connectCluster,
@@ -76,6 +77,36 @@ for (const engine of ['raft', 'sentinel'] as const) {
       assert.deepEqual([kept.received, kept.socket.destroyed], ['', false]);
 
       await Promise.all([once(kept.socket, 'close'), old.kill()]);
+    },
+  );
+
+  test(
+    `on ${engine}, a transaction on a former leader changes the cached scripts only if WATCH lets it run`,
+    options,
+    async (t) => {
+      const cluster = await start(t, { engine });
+      const kept = await application(t, cluster);
+      await cluster.transfer();
+      await cluster.waitForReady();
+      const writer = await application(t, cluster);
+      const exists = `script exists ${sha1('return')}`;
+      const queue = (call: string) => kept.check(['multi', '+OK'], [call, '+QUEUED']);
+
+      for (const [call, before, after] of [
+        ['script load return', 0, 1],
+        ['script flush', 1, 0],
+        ['eval return 0', 0, 1],
+      ] as const) {
+        await kept.check(['watch visits', '+OK']);
+        await queue(call);
+        await writer.ask('incr visits');
+        // Only on Raft does a read on any node see every acknowledged write.
+        if (engine === 'sentinel') await writer.check(['wait 2 0', 2]);
+        await kept.check(['exec', null], [exists, [before]], ['watch visits', '+OK']);
+        await queue(call);
+        assert.ok(Array.isArray(await kept.ask('exec')));
+        await kept.check([exists, [after]]);
+      }
     },
   );
 

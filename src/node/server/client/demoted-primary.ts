@@ -9,12 +9,13 @@
 
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assertPresent, type ByteString, type Reply } from '../../../core/base/index.js';
+import { assertPresent, type ByteString, nullReply, type Reply } from '../../../core/base/index.js';
 import {
   behalfCommands,
   type Command,
   type CommandSpec,
   findCommand,
+  joinCommands,
   mayChangeKeys,
   transactionSpecs,
 } from '../../../core/kv/index.js';
@@ -23,8 +24,10 @@ import type { Outcome } from '../../../core/replica/index.js';
 import { isHelp, runWithRefusal } from '../forward/follower-service.js';
 import { knownLeader, type MemberContext } from '../forward/known-leader.js';
 import { noLeaderReply, readonlyReply } from '../forward/redirection.js';
+import { type NodeRequest, ownRequest } from '../node-request.js';
 import type { ClientState } from './client-state.js';
 import type { CommandOrigin, PendingCommand } from './pending-command.js';
+import { PendingExec } from './pending-transaction.js';
 import { discarded } from './refusals.js';
 
 /**
@@ -34,8 +37,12 @@ import { discarded } from './refusals.js';
 export const electionGraceMs = 1000;
 const retryMs = 5;
 
+interface DemotedNode extends MemberContext {
+  submit(request: NodeRequest): void;
+}
+
 export class DemotedPrimary {
-  readonly #node: MemberContext;
+  readonly #node: DemotedNode;
   readonly #submit: (command: PendingCommand) => void;
   /** For each connection, the commands to submit again. The limit on its pipeline bounds them. */
   readonly #retries = new WeakMap<CommandOrigin, PendingCommand[]>();
@@ -45,7 +52,7 @@ export class DemotedPrimary {
   /** The wait for the latest election. Null from each change of leader until a command has to wait. */
   #wait: { readonly term: number; readonly endMs: number } | null = null;
 
-  constructor(node: MemberContext, submit: (command: PendingCommand) => void) {
+  constructor(node: DemotedNode, submit: (command: PendingCommand) => void) {
     this.#node = node;
     this.#submit = submit;
   }
@@ -141,13 +148,26 @@ export class DemotedPrimary {
   /** Returns a spec that runs a command as a read. The leader first loads or flushes scripts, because all nodes share one cache. */
   async #readingSpecOf(pending: PendingCommand): Promise<CommandSpec> {
     const replies = new Map<string, Reply>();
+    const asRead = () =>
+      assertPresent(findAsRead(pending.command.spec.name, replies), 'an unknown command');
+    if (await this.#isAbortedByWatch(pending)) return { ...asRead(), run: () => nullReply };
     for (const { spec, args } of partsOf(pending).map(unwrapped)) {
       const [first = ''] = args;
       if (spec.name === 'eval') await this.#cache(pending, first);
       if (spec.name === 'script' && /^(load|flush)$/i.test(first) && this.#mayForward(pending))
         replies.set(args.join(' '), await scriptAtLeader(pending, args));
     }
-    return assertPresent(findAsRead(pending.command.spec.name, replies), 'an unknown command');
+    return asRead();
+  }
+
+  /** Checks a transaction's watched keys ahead of it, because the leader cannot undo what it does with the scripts. */
+  async #isAbortedByWatch(pending: PendingCommand): Promise<boolean> {
+    const watched = pending instanceof PendingExec ? pending.watched : [];
+    if (watched.length === 0 || !this.#mayForward(pending)) return false;
+    const check = joinCommands({ watched, commands: [] });
+    return new Promise((resolve) =>
+      this.#node.submit(ownRequest(check, ({ type }) => resolve(type === 'null'))),
+    );
   }
 
   #mayForward({ origin }: PendingCommand): boolean {

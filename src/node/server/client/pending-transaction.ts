@@ -30,7 +30,7 @@ export class PendingExec extends PendingCommand {
 
   constructor(
     queue: TransactionQueue,
-    watched: readonly WatchedKey[],
+    readonly watched: readonly WatchedKey[],
     origin: CommandOrigin,
     session: SessionSerial | null,
   ) {
