@@ -5,9 +5,11 @@ export function load(program) {
     process.stderr.write(`${program}: ${message}\n`);
     process.exit(1);
   };
+  // Only Node 26 is supported. But autograders and workflows pin their version, so refuse only where the dependencies
+  // cannot load.
   const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major < 20 || (major === 20 && minor < 11))
-    refuse(`Node ${process.versions.node} is too old; install Node 20.11 or later`);
+  if (major < 22 || (major === 22 && minor < 12))
+    refuse(`Node ${process.versions.node} is too old; install Node 26 or later`);
   return import('../dist/app/cli/index.js').catch((error) => {
     if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
     refuse(

@@ -1,13 +1,13 @@
 # An image of `leto`. Build it from the root of the repository:
 #   docker build -f deploy/Dockerfile -t leto .
 
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /source
 COPY . .
 # `npm run pack` builds the programs.
 RUN npm ci --ignore-scripts && npm run pack
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 # curl is for the health check, redis-cli for `docker exec` and `kubectl exec`.
 RUN apt-get update \
   && apt-get install --yes --no-install-recommends curl redis-tools \

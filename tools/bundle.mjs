@@ -64,7 +64,7 @@ const common = {
   write: false,
   logLevel: 'warning',
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   packages: 'external',
   sourcemap: !isForUsers,
   sourcesContent: false,
@@ -95,6 +95,7 @@ const labModule = {
 const modules = {
   ...shared,
   platform: 'neutral',
+  target: 'es2022',
   entryPoints: exportedModules
     .filter((name) => name !== labName)
     .map((name) => `src/programs/${name}.ts`),

@@ -8,8 +8,7 @@
 
 import { withSourcePlaces } from './source-places.js';
 
-// Node defines a default Error.prepareStackTrace only since version 20.12.
-const format = Error.prepareStackTrace ?? ((error, frames) => [error, ...frames].join('\n    at '));
+const format = Error.prepareStackTrace;
 
 Error.prepareStackTrace = (error, frames) => {
   const stack: unknown = format(error, frames);

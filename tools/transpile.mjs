@@ -33,7 +33,7 @@ async function compile(entryPoints) {
     outdir: 'dist',
     platform: 'node',
     format: 'esm',
-    target: 'es2022',
+    target: 'node26',
     sourcemap: true,
     sourcesContent: false,
     logLevel: 'warning',

@@ -16,7 +16,7 @@ jobs:
     # The script needs Debian and root. Network namespaces and small disks need privileges,
     # and without an init process nothing reaps the processes that the tests kill.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 1g
     steps:
       - uses: actions/checkout@v6
@@ -39,7 +39,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - name: Take the seeds from the date

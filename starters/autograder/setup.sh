@@ -6,7 +6,7 @@ if grep -q $'\r' "$0"; then echo 'Save setup.sh with Unix line ends (LF, not CRL
 set -euo pipefail
 
 # The starter's README names these versions. After you change one, "lab init --upgrade" renews the README.
-node_version=22.14.0
+node_version=26.15.1
 go_version=1.25.0
 python_version=3.14.7
 # python.org has no build for Linux. This is the release of python-build-standalone that has that version.
@@ -22,9 +22,10 @@ if [ "${#tarballs[@]}" != 1 ] || [ ! -f "${tarballs[0]}" ]; then
   exit 1
 fi
 
-if ! command -v curl; then
+# Node.js needs libatomic.
+if ! command -v curl || ! /sbin/ldconfig -p | grep libatomic; then
   apt-get update
-  DEBIAN_FRONTEND=noninteractive apt-get install -y ca-certificates curl
+  DEBIAN_FRONTEND=noninteractive apt-get install -y ca-certificates curl libatomic1
 fi
 
 # Ubuntu's own Node.js is too old, and its Python and Go lack features that students may use.

@@ -4,7 +4,7 @@
  * test.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 fc.configureGlobal({ seed: Number(process.env.SEED ?? 1) });
 

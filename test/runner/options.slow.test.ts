@@ -43,10 +43,7 @@ test('tests excluded by a filter neither fail nor count as skipped', async (t) =
   const twice = ['--test-name-pattern', '/A CAT/i', '--test-name-pattern', 'cats|lion', 'raft'];
   assert.deepEqual(await verdicts(t, folder, ...twice), cats);
   assert.deepEqual(await verdicts(t, folder, '--test-only'), [0, 'ok e2e/d (1 passed)']);
-  assert.deepEqual(
-    await verdicts(t, folder, '--test-skip-pattern', 'dog|bird|fish'),
-    process.allowedNodeEnvironmentFlags.has('--test-skip-pattern') ? cats : [2],
-  );
+  assert.deepEqual(await verdicts(t, folder, '--test-skip-pattern', 'dog|bird|fish'), cats);
 });
 
 test('a filter that matches no test fails the run, and a file that fails to load is reported despite any filter', async (t) => {

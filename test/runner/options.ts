@@ -67,13 +67,6 @@ export function parseOptions(args: readonly string[]): Options {
   const words = args.map((arg) => (inspectFlag.test(arg) ? `${arg}=${defaultAddress}` : arg));
   const command = describeCommand().parse(words, { from: 'user' });
   const given = command.opts();
-  for (const [flag, value] of Object.entries({
-    '--test-skip-pattern': given.testSkipPattern,
-    '--inspect-wait': given.inspectWait,
-  })) {
-    if (value && !process.allowedNodeEnvironmentFlags.has(flag))
-      command.error(`error: Node ${process.versions.node} lacks the option '${flag}'`);
-  }
   const { testNamePattern: wanted = [], testSkipPattern: unwanted = [], testOnly } = given;
   const ownTitles = [nextFileTitle, loadTitle].map(
     (title) => `^${title.replace(/[()]/g, '\\$&')}$`,

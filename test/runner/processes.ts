@@ -25,14 +25,9 @@ const fastHeapFlags = [
 
 /**
  * Most quick tests end before V8's optimizing compiler has repaid its work, and no core is spare for it. With these
- * flags it starts later and does less. V8 renamed the second one after Node 20.
+ * flags it starts later and does less.
  */
-const shortRunFlags = [
-  '--no-turbo-inlining',
-  process.versions.node.startsWith('20.')
-    ? '--interrupt-budget=500000'
-    : '--invocation-count-for-turbofan=12000',
-];
+const shortRunFlags = ['--no-turbo-inlining', '--invocation-count-for-turbofan=12000'];
 
 const isWindows = process.platform === 'win32';
 /**

@@ -27,9 +27,6 @@ export const endTitle = '(end)';
 /** A file that throws while loading is reported as a failed test with this title. */
 export const loadTitle = 'the file loads';
 
-/** Node 20 reports the tests that a filter leaves out as skipped, for these reasons. Later versions omit them. */
-const filterReasons: unknown[] = ['test name does not match pattern', "'only' option not set"];
-
 // biome-ignore lint/correctness/useYield: a reporter is a generator, even if it prints nothing
 export default async function* reporter(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
   for await (const event of events) {
@@ -47,7 +44,7 @@ function messageOf(event: TestEvent): Message | null {
   if (event.type !== 'test:pass' && event.type !== 'test:fail') return null;
   const { name: title, skip, todo, details } = event.data;
   if (title === nextFileTitle) return { type: 'next-file' };
-  if (title === endTitle || filterReasons.includes(skip)) return null;
+  if (title === endTitle) return null;
   const excuse = skip ?? todo ?? false;
   if (excuse !== false) return { type: 'skipped', title, reason: reasonOf(excuse) };
   if (event.type === 'test:pass')

@@ -143,7 +143,7 @@ function countCalls(): void {
   const { postMessage } = MessagePort.prototype;
   MessagePort.prototype.postMessage = function post(this: MessagePort, ...args) {
     calls.messages += 1;
-    return postMessage.apply(this, args);
+    return Reflect.apply(postMessage, this, args);
   };
   const { setImmediate } = globalThis;
   globalThis.setImmediate = Object.assign((...args: Parameters<typeof setImmediate>) => {

@@ -6,7 +6,7 @@ import { onHold, type Workflow, waitForRun } from './workflows.js';
 
 interface Job {
   readonly databaseId: number;
-  /** The job's key in the workflow and its place in the matrix, as in `tests (macos-latest, 22)`. */
+  /** The job's key in the workflow and its place in the matrix, as in `tests (macos-latest)`. */
   readonly name: string;
   readonly conclusion: string;
   readonly url: string;

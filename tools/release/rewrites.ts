@@ -25,7 +25,7 @@ const throughNpx: Rewrite = { from: 'node bin/leto-cluster.js', to: 'npx leto-cl
 const exampleThroughNpx: Rewrite = { ...throughNpx, from: 'node ../../bin/leto-cluster.js' };
 const inAnyFolder: Rewrite = {
   from: '[Install leto-cluster](../guides/install.md), and run this command in its folder:',
-  to: 'With [Node 20.11 or later](../guides/install.md), run this command:',
+  to: 'With [Node 26 or later](../guides/install.md), run this command:',
 };
 
 function readme(site: string): readonly Rewrite[] {
@@ -36,9 +36,9 @@ function readme(site: string): readonly Rewrite[] {
       from: [
         picture,
         '',
-        'Run this in a clone of the repository (or [unpack a tarball](docs/guides/install.md#unpack-a-tarball)), with Node 20.11 or later:',
+        'Run this in a clone of the repository (or [unpack a tarball](docs/guides/install.md#unpack-a-tarball)), with Node 26 or later:',
       ],
-      to: `**[Open the lessons in your browser](${site}world.html)**, or start a cluster with Node 20.11 or later:`,
+      to: `**[Open the lessons in your browser](${site}world.html)**, or start a cluster with Node 26 or later:`,
     },
     { from: 'npm ci && npm start', to: 'npx leto-cluster up' },
     { from: 'and `q` quits.', to: ['and `q` quits.', '', picture] },
@@ -188,7 +188,7 @@ const otherPages: Rewrites = {
         'In a clone of this repository, run `npm ci` once. If you have a tarball instead, [unpack it](guides/install.md#unpack-a-tarball).',
         'Then start',
       ],
-      to: 'With [Node 20.11 or later](guides/install.md), start',
+      to: 'With [Node 26 or later](guides/install.md), start',
     },
     { from: ', which you type in the same folder as `npm start`.', to: '.' },
     { from: 'npm start', to: 'npx leto-cluster up' },
@@ -200,7 +200,7 @@ const otherPages: Rewrites = {
         'In a clone of this repository, run `npm ci`. If you have a tarball instead, [unpack it](../guides/install.md#unpack-a-tarball).',
         'Then run',
       ],
-      to: 'With [Node 20.11 or later](../guides/install.md), run',
+      to: 'With [Node 26 or later](../guides/install.md), run',
     },
     throughNpx,
   ],

@@ -39,7 +39,7 @@ export async function soakProcesses(
   const servers = new ServerProcesses(await LetoNodes.create(t, { isSteady: false }));
   const load = new WriteLoad(() => servers.leaderPort(), 6);
   const prng = new Prng(seed);
-  for (let done = 0; done < kills; ) {
+  for (let done = 0; done < kills;) {
     servers.restartDead();
     await pause(prng.below(killGapMsMax));
     if (prng.chance(loadedShare)) await load.acknowledged(1 + prng.below(loadedWritesMax));

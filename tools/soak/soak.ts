@@ -52,7 +52,7 @@ export async function soak({
   });
   const load = new WriteLoad(leaderIn(cluster), 6);
   const prng = new Prng(seed);
-  for (let done = 0; done < kills; ) {
+  for (let done = 0; done < kills;) {
     if (prng.chance(loadedShare)) await load.acknowledged(1 + prng.below(loadedWritesMax));
     done += await killSome(cluster, prng);
     onProgress?.(done, load.tally);

@@ -100,7 +100,7 @@ function decodeLines(bytes: Uint8Array): string {
   const whole = decoder.decode(bytes);
   if (!whole.includes(replacement)) return whole;
   const lines: string[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(lineFeed, start) + 1 || bytes.length;
     const line = bytes.subarray(start, end);
     const text = decoder.decode(line);

@@ -94,7 +94,7 @@ function shrink(whole: Counterexample, isViolation: ViolationTest): Counterexamp
   const writes = answered.filter(({ op }) => op !== 'get');
   let shrunk: Counterexample = { ...whole, answered: [...reads, ...writes] };
   for (let length = answered.length; length >= 1; length = Math.floor(length / 2)) {
-    for (let from = 0; from < shrunk.answered.length; ) {
+    for (let from = 0; from < shrunk.answered.length;) {
       const attempt = {
         unknown: shrunk.unknown,
         answered: shrunk.answered.toSpliced(from, length),

@@ -38,7 +38,7 @@ export function format(
   interpreter.meter.spendSteps(pattern.length >> 4);
   const text = new TextBuilder(interpreter.meter);
   let used = 1;
-  for (let at = 0; at < pattern.length; ) {
+  for (let at = 0; at < pattern.length;) {
     const percent = pattern.indexOf('%', at);
     text.add(pattern.slice(at, percent === -1 ? undefined : percent));
     if (percent === -1) break;

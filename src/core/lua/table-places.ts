@@ -34,7 +34,7 @@ export function countItems(counts: number[], array: readonly unknown[]): number 
 /** Computes Lua's `#` for an array that ends in nil: the index of a non-nil item followed by nil, or 0. */
 export function borderIn(array: readonly unknown[]): number {
   let present = 0;
-  for (let absent = array.length; absent - present > 1; ) {
+  for (let absent = array.length; absent - present > 1;) {
     const middle = (present + absent) >>> 1;
     if (array[middle - 1] === undefined) absent = middle;
     else present = middle;

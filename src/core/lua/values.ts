@@ -5,26 +5,12 @@ import { Table } from './table.js';
 
 /** A Lua value. `undefined` is nil, strings hold one byte per character, and numbers are doubles as in Lua 5.1. */
 export type LuaValue =
-  | undefined
-  | boolean
-  | number
-  | ByteString
-  | LuaTable
-  | LuaFunction
-  | Coroutine
-  | Userdata;
+  undefined | boolean | number | ByteString | LuaTable | LuaFunction | Coroutine | Userdata;
 
 export type LuaTable = Table<LuaValue>;
 
 type LuaType =
-  | 'nil'
-  | 'boolean'
-  | 'number'
-  | 'string'
-  | 'table'
-  | 'function'
-  | 'thread'
-  | 'userdata';
+  'nil' | 'boolean' | 'number' | 'string' | 'table' | 'function' | 'thread' | 'userdata';
 
 /** The arguments or results of a function call. */
 export type Values = readonly LuaValue[];
@@ -147,7 +133,7 @@ export class Coroutine {
 }
 
 /** The only userdata is the null pointer, which stands for JSON's null. */
-export class Userdata {
+class Userdata {
   readonly id = 0;
 }
 

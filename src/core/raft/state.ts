@@ -116,7 +116,7 @@ export interface Leadership {
   readonly peerDisks: { index: LogIndex; isIndexNew: boolean; dueMs: number; quick: Progress[] };
 }
 
-export interface Transfer {
+interface Transfer {
   readonly target: NodeId;
   readonly deadlineMs: number;
   timeoutNowIsSent: boolean;
@@ -178,7 +178,7 @@ export interface FollowerState {
   diskTest: number;
 }
 
-export interface DiskProgress {
+interface DiskProgress {
   hardState: HardState;
   lastIndex: LogIndex;
   /** The disk write in flight. Its `lastIndex` is lowered if its entries are truncated before it completes. */

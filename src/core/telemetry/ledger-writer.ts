@@ -103,7 +103,7 @@ export class LedgerWriter {
   }
 
   #followDropped(dropped: readonly Entry[], atMs: number): void {
-    for (let at = 0; at < dropped.length; ) {
+    for (let at = 0; at < dropped.length;) {
       const { index, term } = dropped[at] as Entry;
       let count = 1;
       while (isNext(dropped[at + count], index + count, term)) count += 1;

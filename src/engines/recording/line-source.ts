@@ -43,7 +43,7 @@ export function linesOfText(name: string, text: string): LineSource {
     name,
     end: text.length,
     *lines(from, to) {
-      for (let offset = from; offset < to; ) {
+      for (let offset = from; offset < to;) {
         const end = text.indexOf('\n', offset);
         if (end < 0) {
           const last = text.slice(offset);

@@ -167,7 +167,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
 
   /** Runs the simulation through `count` message arrivals or timer expiries. Yields the time after every event. */
   *stepping(count: number): Work<void, number> {
-    for (let taken = 0; taken < count && this.queue.size > 0; ) {
+    for (let taken = 0; taken < count && this.queue.size > 0;) {
       if (this.#runNext()) taken += 1;
       yield this.nowMs;
     }

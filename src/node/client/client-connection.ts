@@ -59,7 +59,7 @@ export class ClientConnection {
     this.#socket = socket;
     this.#encode = encodeRequest;
     this.#decoder = new ReplyDecoder();
-    socket.on('data', (chunk) => this.#handleData(chunk));
+    socket.on('data', (chunk: Buffer) => this.#handleData(chunk));
     socket.on('error', () => {});
     socket.on('close', () => this.#pipeline?.reject(new ConnectionClosed(this.#foreignStart)));
   }

@@ -18,7 +18,7 @@ export function writeEntryRun(writer: ByteWriter, entries: readonly Entry[]): vo
   const first = entries[0];
   if (!first) return;
   writer.varint(first.index);
-  for (let at = 0; at < entries.length; ) {
+  for (let at = 0; at < entries.length;) {
     const run =
       recentRuns.find(entries, at) ?? recentRuns.add(entries, at, encodeFrom(entries, at));
     writer.encoded(run.bytes);

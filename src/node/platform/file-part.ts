@@ -7,7 +7,7 @@ import { codeOrMessageOf } from './system-errors.js';
 /** Reads `length` bytes, or fewer if the file ends first. `path` names the file in errors. */
 export async function readPart(path: string, file: FileHandle, position: number, length: number) {
   const buffer = Buffer.alloc(length);
-  for (let at = 0; at < length; ) {
+  for (let at = 0; at < length;) {
     const read = file.read(buffer, at, length - at, position + at);
     const { bytesRead } = await orUnreadable(path, read);
     if (bytesRead === 0) return buffer.subarray(0, at);

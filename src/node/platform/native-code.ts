@@ -16,6 +16,6 @@ export function nativeBuildAdvice(name: string): string {
   if (isMacOs) return `run "xcode-select --install", then ${rebuild}`;
   return (
     `install Python, make and a C++ compiler (on Alpine: apk add python3 make g++) and ${rebuild}, ` +
-    'or use a system with glibc, such as the image node:22-slim'
+    'or use a system with glibc, such as the image node:26-slim'
   );
 }

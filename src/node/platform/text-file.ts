@@ -74,7 +74,7 @@ export function openUserFile(path: string, kind: FileKind): { descriptor: number
 export function readToEnd(descriptor: number, path: string, kind: FileKind): Buffer {
   const chunks: Buffer[] = [];
   const chunk = Buffer.alloc(chunkBytes);
-  for (let total = 0; total <= kind.bytesMax; ) {
+  for (let total = 0; total <= kind.bytesMax;) {
     let count = 0;
     try {
       count = readSync(descriptor, chunk);

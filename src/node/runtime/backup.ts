@@ -109,7 +109,7 @@ export async function backupFolder(
   const header = { ...end, ...source };
   await writer.begin(header);
   const slices = replay.machine.beginSnapshot();
-  for (let checksum = 0, isWhole = false; !isWhole; ) {
+  for (let checksum = 0, isWhole = false; !isWhole;) {
     const { data, isLast } = slices.take(chunkBytesMax);
     checksum = crc32cOfString(data, checksum);
     await writer.add({ data, checksum, isLast });

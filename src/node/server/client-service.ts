@@ -41,13 +41,7 @@ import { Monitors } from './statistics/monitors.js';
 import { Statistics } from './statistics/statistics.js';
 
 type GivenContext =
-  | 'settings'
-  | 'replica'
-  | 'submit'
-  | 'admin'
-  | 'raftCounters'
-  | 'sendToPeers'
-  | 'runLong';
+  'settings' | 'replica' | 'submit' | 'admin' | 'raftCounters' | 'sendToPeers' | 'runLong';
 
 interface ClientServiceOptions extends Pick<NodeContext, GivenContext> {
   readonly clock: ClusterClock;

@@ -84,7 +84,7 @@ export class RespServer extends ClientPort {
       this.#refuse(socket, admission === 'hangUp');
       return;
     }
-    if (!settings.tls) socket.once('data', (chunk) => hangUpOnTls(socket, chunk));
+    if (!settings.tls) socket.once('data', (chunk: Buffer) => hangUpOnTls(socket, chunk));
     this.#sockets.add(socket.once('close', () => this.#sockets.delete(socket)));
     this.#service.connect(socket);
   }

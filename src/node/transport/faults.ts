@@ -144,7 +144,7 @@ export class FaultyTransport implements Transport {
     const [first] = this.#delayed;
     const { nowMs, speed } = this.#clock;
     if (!first || speed === 0) return;
-    // Newer versions of Node print a warning for a negative delay.
+    // Node prints a warning for a negative delay.
     const realMs = Math.max(0, Math.ceil((first.dueMs - nowMs) / speed));
     this.#timer = setTimeout(() => this.#deliverDue(), Math.min(realMs, timerMsMax));
   }

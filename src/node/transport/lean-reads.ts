@@ -3,8 +3,10 @@
  * buffer per chunk, which is 10 % of the time of an unpipelined command.
  */
 
-import { Socket, type SocketConstructorOpts } from 'node:net';
+import { type BoundSocket, Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
+
+type Handle = BoundSocket & { readonly useUserBuffer?: unknown };
 
 /** The read buffer shared by all sockets on this thread. */
 const readBuffer = Buffer.allocUnsafeSlow(64 * 1024);
@@ -17,17 +19,17 @@ const readBuffer = Buffer.allocUnsafeSlow(64 * 1024);
  * `child_process` does. A TLS socket, or one without a suitable handle, is returned unchanged.
  */
 export function withLeanReads(accepted: Socket): Socket {
-  const owner = accepted as Socket & { _handle?: { useUserBuffer?: unknown } | null };
+  const owner = accepted as Socket & { _handle?: Handle | null };
   const handle = owner._handle;
   if (accepted instanceof TLSSocket || !handle?.useUserBuffer) return accepted;
   const callback = (length: number) => {
     const chunk = Buffer.allocUnsafe(length);
     readBuffer.copy(chunk, 0, 0, length);
     socket.emit('data', chunk);
+    return true;
   };
   const { allowHalfOpen } = accepted;
-  const options = { handle, allowHalfOpen, onread: { buffer: readBuffer, callback } };
-  const socket = new Socket(options as SocketConstructorOpts);
+  const socket = new Socket({ handle, allowHalfOpen, onread: { buffer: readBuffer, callback } });
   owner._handle = null;
   // Destroy the original socket too, because the server still counts it as an open connection.
   socket.once('close', () => accepted.destroy());

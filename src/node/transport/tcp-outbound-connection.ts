@@ -75,7 +75,7 @@ export class TcpOutboundConnection {
       this.#hasConnected = true;
     });
     onceReady(this.#socket, () => this.#sendHello());
-    this.#socket.on('data', (chunk) => this.#read(chunk));
+    this.#socket.on('data', (chunk: Buffer) => this.#read(chunk));
     this.#socket.on('error', (error) => this.#handleError(error));
     this.#socket.once('close', () => this.#handleClose());
   }

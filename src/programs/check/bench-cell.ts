@@ -136,7 +136,7 @@ function pipelinesOf({ op, pipeline, valueBytes }: BenchCell): () => ByteString[
 async function fill(findServer: FindServer, cell: BenchCell): Promise<void> {
   const values = new RandomValues();
   let refusals = 0;
-  for (let first = 0; first < keyCount; ) {
+  for (let first = 0; first < keyCount;) {
     const pairs = Array.from({ length: keysPerFill }, (_, at) => [
       keyOf(first + at),
       values.next(cell.valueBytes),

@@ -169,6 +169,7 @@ async function* mergeEntries(
       commands = [];
     }
     for (const pages of empty) await pages.fill();
+    // biome-ignore lint/complexity/useMathMinMax: Math.min does not take bigints
     const id = all.map(({ nextId }) => nextId).reduce((low, next) => (next < low ? next : low));
     if (id > highestId) return yield commands;
     const entry = entries.take(id);

@@ -69,7 +69,7 @@ export async function keysByDatabase(responder: Responder): Promise<number[]> {
   if (await errorOf(responder, 'SELECT', '0'))
     return [replyNumber(await askOrFail(responder, ['DBSIZE']))];
   const counts: number[] = [];
-  for (let isOver = false; !isOver && counts.length < databasesMax; ) {
+  for (let isOver = false; !isOver && counts.length < databasesMax;) {
     const commands = Array.from({ length: databasesPerPipeline }, (_, at) => [
       ['SELECT', `${counts.length + at}`],
       ['DBSIZE'],

@@ -95,7 +95,7 @@ export class ServerTarget implements CopyTarget {
 
   /** Pipelines commands, but awaits each SELECT, so that a failed one cannot send data to the wrong database. */
   async write(commands: readonly CommandWords[]): Promise<void> {
-    for (let from = 0; from < commands.length; ) {
+    for (let from = 0; from < commands.length;) {
       const select = commands.findIndex(([name], at) => at >= from && name === 'SELECT');
       const pipeline = commands.slice(from, select < 0 ? commands.length : select + 1);
       from += pipeline.length;

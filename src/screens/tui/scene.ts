@@ -116,7 +116,7 @@ export interface UiState {
 }
 
 /** The state of the open panel that shows the history of one log entry. */
-export interface EntryHistoryState {
+interface EntryHistoryState {
   /** The history of the log entry, collected from the nodes. Null until they have answered. */
   readonly result: Biography | null;
   /** The scroll position: how many lines of the log entry's history are hidden above the panel. */

@@ -30,16 +30,16 @@ test('crc32c matches the test vectors of RFC 3720, B.4', () => {
   assert.equal(crc32c(ascending.slice().reverse()), 0x113fdb5c);
 });
 
-test('crc32c returns the same checksum as a bit-by-bit reference implementation', () => {
-  fc.assert(
+test('crc32c returns the same checksum as a bit-by-bit reference implementation', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       assert.equal(crc32c(bytes), slowCrc32c(bytes));
     }),
   );
 });
 
-test('the checksum of a byte range equals the checksum of a copy of that range', () => {
-  fc.assert(
+test('the checksum of a byte range equals the checksum of a copy of that range', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), fc.nat(60), fc.nat(60), (bytes, a, b) => {
       const [from, to] = [a % (bytes.length + 1), b % (bytes.length + 1)].sort((x, y) => x - y);
       assert.equal(crc32c(bytes, from, to), crc32c(bytes.slice(from, to)));
@@ -47,8 +47,8 @@ test('the checksum of a byte range equals the checksum of a copy of that range',
   );
 });
 
-test('the checksum can be computed in parts, each starting from the previous one', () => {
-  fc.assert(
+test('the checksum can be computed in parts, each starting from the previous one', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 }), (parts) => {
       const whole = Uint8Array.from(parts.flatMap((part) => [...part]));
       const inParts = parts.reduce((seed, part) => crc32c(part, 0, part.length, seed), 0);
@@ -57,8 +57,8 @@ test('the checksum can be computed in parts, each starting from the previous one
   );
 });
 
-test('one changed bit changes the checksum', () => {
-  fc.assert(
+test('one changed bit changes the checksum', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 60 }), fc.nat(), (bytes, bit) => {
       const changed = bytes.slice();
       const at = Math.floor(bit / 8) % bytes.length;
@@ -68,8 +68,8 @@ test('one changed bit changes the checksum', () => {
   );
 });
 
-test('crc32cOfString matches crc32c on the same bytes, also when computed in two parts', () => {
-  fc.assert(
+test('crc32cOfString matches crc32c on the same bytes, also when computed in two parts', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
       const text = String.fromCharCode(...bytes);
       assert.equal(crc32cOfString(text), crc32c(bytes));

@@ -9,8 +9,8 @@ function draws(prng: Prng, count: number): number[] {
   return Array.from({ length: count }, () => prng.next());
 }
 
-test('the same seed gives the same numbers, and another seed gives others', () => {
-  fc.assert(
+test('the same seed gives the same numbers, and another seed gives others', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeNat(), fc.maxSafeNat(), (seed, other) => {
       const numbers = draws(new Prng(seed), 20);
       assert.deepEqual(draws(new Prng(seed), 20), numbers);
@@ -27,8 +27,8 @@ test('the random number generator starts with clearly different numbers for simi
   for (const [at, number] of sorted.entries()) assert.ok(number - (sorted[at - 1] ?? -1) > 1e-4);
 });
 
-test('next() is in [0, 1), below() is an integer in [0, limit), and between() an integer in [min, max)', () => {
-  fc.assert(
+test('next() is in [0, 1), below() is an integer in [0, limit), and between() an integer in [min, max)', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeNat(), fc.integer({ min: 1, max: 2 ** 32 }), (seed, limit) => {
       const prng = new Prng(seed);
       for (let draw = 0; draw < 50; draw += 1) {

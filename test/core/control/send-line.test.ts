@@ -26,11 +26,11 @@ test('quoted words support the escape sequences of redis-cli', () => {
   assert.throws(() => readSendLine(String.raw`set a "b\"`), /a quote is not closed/);
 });
 
-test('Redis commands formatted for the `send` subcommand parse back unchanged, and are safe inside double quotes in a shell', () => {
+test('Redis commands formatted for the `send` subcommand parse back unchanged, and are safe inside double quotes in a shell', async () => {
   const unit = fc.oneof(fc.constantFrom(...'$`"\'\\%!;&|<>^u0“'), fc.string({ unit: 'binary' }));
   const word = fc.string({ unit, minLength: 1 }).filter((text) => text !== '');
   const commands = fc.array(fc.array(word, { minLength: 1, maxLength: 3 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(commands, (given) => {
       const line = writeSendLine(given);
       assert.doesNotMatch(line, /[$`"%!&|<>^“”„\p{Cc}]|\\(?!u)/u);

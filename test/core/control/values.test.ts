@@ -95,10 +95,10 @@ test('an option that takes a fraction accepts both 0.3 and 30%', () => {
   ]);
 });
 
-test('equal sizes or durations parse to the same number regardless of unit, spacing and letter case', () => {
+test('equal sizes or durations parse to the same number regardless of unit, spacing and letter case', async () => {
   const style = fc.tuple(fc.constantFrom('', ' ', '\u202f'), fc.boolean());
   const thousandths = fc.nat(9_999_999);
-  fc.assert(
+  await fc.assert(
     fc.property(thousandths, thousandths, style, (one, other, [space, isUpper]) => {
       const written = (value: number, unit: string) =>
         `${value}${space}${isUpper ? unit.toUpperCase() : unit}`;

@@ -38,9 +38,9 @@ test('the usage examples of the cluster control commands round-trip through pars
   }
 });
 
-test('CLI arguments with quotes and special characters are unchanged after being formatted and parsed again', () => {
+test('CLI arguments with quotes and special characters are unchanged after being formatted and parsed again', async () => {
   const text = fc.string({ unit: fc.constantFrom(...`a1 -'"\\$;=é\n`), minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.boolean(), (word, oneWay) => {
       const intents: Intent[] = [
         { type: 'record', isOn: true, file: word },

@@ -99,7 +99,7 @@ function report(finding: string): void {
 
 // Each target gets the same share of the time.
 const tallies = targets.map((target) => ({ target, cases: 0, spentMs: 0 }));
-for (const endMs = performance.now() + minutes * 60_000; performance.now() < endMs; ) {
+for (const endMs = performance.now() + minutes * 60_000; performance.now() < endMs;) {
   const [tally] = tallies
     .filter(({ cases }) => cases < seedsMax)
     .sort((a, b) => a.spentMs - b.spentMs);

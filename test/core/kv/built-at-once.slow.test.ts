@@ -91,9 +91,9 @@ function sumsOf(sets: readonly SortedSet[]): Pair[] {
   return [...sums];
 }
 
-test('sortByNumber sorts items by their number, and breaks ties by key', () => {
+test('sortByNumber sorts items by their number, and breaks ties by key', async () => {
   const numbers = fc.array(score, { minLength: 1, maxLength: 200 });
-  fc.assert(
+  await fc.assert(
     fc.property(numbers, fc.constantFrom(10, 5000), (some, length) => {
       const items = Array.from({ length }, (_, at) => ({
         key: memberOf(at, 1e9),
@@ -121,8 +121,8 @@ test('Dictionary.of(entries) gives the same key order as inserting the entries o
   for (const entry of entries) assert.equal(find(entry), entry);
 });
 
-test('SUNIONSTORE, SINTERSTORE and SDIFFSTORE store the same set as adding the members one by one', () => {
-  fc.assert(
+test('SUNIONSTORE, SINTERSTORE and SDIFFSTORE store the same set as adding the members one by one', async () => {
+  await fc.assert(
     fc.property(fc.array(members, { minLength: 1, maxLength: 5 }), (lists) => {
       const sets = lists.map(memberSetOf);
       const [first = []] = lists;
@@ -138,8 +138,8 @@ test('SUNIONSTORE, SINTERSTORE and SDIFFSTORE store the same set as adding the m
   );
 });
 
-test('ZUNIONSTORE and ZINTERSTORE sum scores from the smallest set to the largest', () => {
-  fc.assert(
+test('ZUNIONSTORE and ZINTERSTORE sum scores from the smallest set to the largest', async () => {
+  await fc.assert(
     fc.property(fc.array(scored, { minLength: 1, maxLength: 5 }), (lists) => {
       const sets = lists.map(builtOneByOne);
       const sums = sumsOf(sets.toSorted((a, b) => a.size - b.size));
@@ -156,8 +156,8 @@ test('ZUNIONSTORE sums the scores of equally large sets in argument order, which
   assert.equal(stored('zunionstore', sets, SortedSet).scoreOf('a'), 1);
 });
 
-test('a sorted set is the same whether its members are added all at once or one by one', () => {
-  fc.assert(
+test('a sorted set is the same whether its members are added all at once or one by one', async () => {
+  await fc.assert(
     fc.property(scored, (pairs) => {
       const [grown, made] = [builtOneByOne(pairs), builtInBulk(pairs)];
       assertSame(made, grown);
@@ -166,8 +166,8 @@ test('a sorted set is the same whether its members are added all at once or one 
   );
 });
 
-test('List.of(elements) builds the same list as pushing the elements one by one', () => {
-  fc.assert(
+test('List.of(elements) builds the same list as pushing the elements one by one', async () => {
+  await fc.assert(
     fc.property(members, (all) => {
       const list = new List();
       for (const member of all) list.push('right', member);
@@ -176,9 +176,9 @@ test('List.of(elements) builds the same list as pushing the elements one by one'
   );
 });
 
-test('removing a range from a sorted set gives the same result as deleting those members one by one', () => {
+test('removing a range from a sorted set gives the same result as deleting those members one by one', async () => {
   const share = fc.double({ min: 0, max: 1, noNaN: true });
-  fc.assert(
+  await fc.assert(
     fc.property(scored, share, share, (pairs, from, length) => {
       const original = builtInBulk(pairs);
       const rank = Math.floor(from * pairs.length);

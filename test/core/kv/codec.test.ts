@@ -40,8 +40,8 @@ const envelope: fc.Arbitrary<CommandMetadata> = fc.record(
   { ...plainObject, requiredKeys: ['logTimeMs', 'session'] },
 );
 
-test('a command with arbitrary bytes round-trips through encodeCommand and decodeCommand', () => {
-  fc.assert(
+test('a command with arbitrary bytes round-trips through encodeCommand and decodeCommand', async () => {
+  await fc.assert(
     fc.property(command, envelope, (given, around) => {
       const data = encodeCommand(given, around);
       const decoded = { ...given, ...around, argCount: given.args.length };
@@ -59,8 +59,8 @@ test('a command with 1,000 arguments round-trips through encodeCommand and decod
   assert.deepEqual(decodeCommand(encodeCommand({ spec, args }, plain)).args, args);
 });
 
-test('an encoded command contains only character codes below 256', () => {
-  fc.assert(
+test('an encoded command contains only character codes below 256', async () => {
+  await fc.assert(
     fc.property(command, envelope, (given, around) => {
       for (const char of encodeCommand(given, around)) assert.ok(char <= '\u00ff');
     }),
@@ -90,8 +90,8 @@ test('encodeCommand prefixes a command with the memory limit and the version of 
   assert.deepEqual(decodeCommand(data), { ...command, ...metadata, database: 0, argCount: 2 });
 });
 
-test('decodeCommand throws an assertion error for a command truncated at any position', () => {
-  fc.assert(
+test('decodeCommand throws an assertion error for a command truncated at any position', async () => {
+  await fc.assert(
     fc.property(command, envelope, fc.nat(), (given, around, at) => {
       const data = encodeCommand(given, around);
       const cut = data.slice(0, at % data.length);
@@ -100,8 +100,8 @@ test('decodeCommand throws an assertion error for a command truncated at any pos
   );
 });
 
-test('decodeCommand throws an assertion error for trailing bytes after a command', () => {
-  fc.assert(
+test('decodeCommand throws an assertion error for trailing bytes after a command', async () => {
+  await fc.assert(
     fc.property(command, envelope, fc.nat(255), (given, around, extra) => {
       const data = encodeCommand(given, around) + String.fromCharCode(extra);
       assert.throws(() => decodeCommand(data), { code: 'LETO_ASSERTION' });

@@ -35,8 +35,8 @@ function entriesOf(key: string, value: string, partBytesMax: number): string[] {
   return entries;
 }
 
-test('a command split across log entries has its full effect once all parts are applied', () => {
-  fc.assert(
+test('a command split across log entries has its full effect once all parts are applied', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: 'binary-ascii', maxLength: 200 }),
       fc.integer({ min: 1, max: 60 }),

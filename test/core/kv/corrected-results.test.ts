@@ -82,7 +82,7 @@ for (const [what, commands, before, after] of [
     ]);
   });
 
-test('a stream restored from a snapshot is trimmed exactly like the original', () => {
+test('a stream restored from a snapshot is trimmed exactly like the original', async () => {
   const small = fc.nat(40).map(String);
   const value = fc.constantFrom(0, 300, 1500, 5000).map((length) => 'x'.repeat(length));
   const command = fc.oneof(
@@ -92,7 +92,7 @@ test('a stream restored from a snapshot is trimmed exactly like the original', (
     { weight: 1, arbitrary: fc.constant(['xtrim', 's', 'maxlen', '~', '0', 'limit', '1']) },
     { weight: 1, arbitrary: small.map((length) => ['xtrim', 's', 'maxlen', length]) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { minLength: 60, maxLength: 80 }), (commands) => {
       const { machine } = new MachineClient();
       for (const words of commands) {

@@ -138,20 +138,20 @@ test('INCRBY and DECRBY reject an amount that is not a strict 64-bit integer, an
   }
 });
 
-test('parseInt64 accepts every 64-bit integer, and rejects numbers outside that range', () => {
+test('parseInt64 accepts every 64-bit integer, and rejects numbers outside that range', async () => {
   for (const edge of [0n, 1n, -1n, int64Max, int64Min]) {
     assert.equal(parseInt64(edge.toString()), edge);
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.bigInt({ min: int64Min * 4n, max: int64Max * 4n }), (value) => {
       assert.equal(parseInt64(value.toString()), isInt64(value) ? value : null);
     }),
   );
 });
 
-test('INCRBY is exact over the whole 64-bit range', () => {
+test('INCRBY is exact over the whole 64-bit range', async () => {
   const int64 = fc.bigInt({ min: int64Min, max: int64Max });
-  fc.assert(
+  await fc.assert(
     fc.property(int64, int64, (start, delta) => {
       const machine = newMachine();
       machine.store.set('k', start.toString());

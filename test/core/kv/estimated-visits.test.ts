@@ -34,7 +34,7 @@ function estimate(line: string): number {
   return estimatedVisits(assertPresent(findCommand(name), name), store, args);
 }
 
-test("estimatedVisits never throws, whatever the command's arguments", () => {
+test("estimatedVisits never throws, whatever the command's arguments", async () => {
   const specs = [...allCommands()];
   const keys = ['l', 's', 'h', 'z', 'x', 'g'];
   const words = ['0', '-1', '2', 'foo', '(', '-', '+', '>', '$', 'c', 'read', '1e999'].concat(
@@ -43,7 +43,7 @@ test("estimatedVisits never throws, whatever the command's arguments", () => {
     ),
   );
   const args = fc.array(fc.constantFrom(...keys, ...words), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...specs), fc.constantFrom(...keys), args, (spec, key, rest) => {
       for (const given of [[key, ...rest], rest]) {
         // Without an offset, SETBIT and BITFIELD count minus one field. Released rule sets must keep that estimate.

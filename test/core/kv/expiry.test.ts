@@ -340,8 +340,8 @@ const action = fc.oneof(
   { weight: 1, arbitrary: fc.record({ passedMs: fc.nat(100) }) },
 );
 
-test('after random PEXPIRE calls and time steps, exactly the unexpired keys exist', () => {
-  fc.assert(
+test('after random PEXPIRE calls and time steps, exactly the unexpired keys exist', async () => {
+  await fc.assert(
     fc.property(fc.array(action, { size: 'max', maxLength: 400 }), (actions) => {
       const machine = newMachine();
       const model = new Model();

@@ -127,7 +127,7 @@ export function apply(machine: StateMachine, { words, passedMs, session, databas
 
 /** Returns the remaining slices of a snapshot. */
 export function slicesOf(snapshot: StateMachineSnapshot, bytesMax: number): string[] {
-  for (const slices: string[] = []; ; ) {
+  for (const slices: string[] = []; ;) {
     const { data, isLast } = snapshot.take(bytesMax);
     slices.push(data);
     if (isLast) return slices;

@@ -29,8 +29,8 @@ function restored(machine: StateMachine): StateMachine {
   return restore(slicesOf(machine.beginSnapshot(), 1000));
 }
 
-test('a large store restored from a snapshot behaves like the original', () => {
-  fc.assert(
+test('a large store restored from a snapshot behaves like the original', async () => {
+  await fc.assert(
     fc.property(steps, steps, (before, after) => {
       const machine = largeMachine(before);
       const copy = restored(machine);
@@ -42,10 +42,10 @@ test('a large store restored from a snapshot behaves like the original', () => {
   );
 });
 
-test('a snapshot of a large store is unaffected by writes made while it is being taken', () => {
+test('a snapshot of a large store is unaffected by writes made while it is being taken', async () => {
   const sliceBytes = fc.integer({ min: 1, max: 60 });
   const meanwhile = fc.array(fc.oneof(step, sliceBytes), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, steps, meanwhile, (before, after, actions) => {
       const machine = restored(largeMachine(before));
       for (const write of after) apply(machine, write);
@@ -67,8 +67,8 @@ test('a snapshot of a large store is unaffected by writes made while it is being
   );
 });
 
-test('the key-value store gives the same replies whether its keys are in one hash table or in many', () => {
-  fc.assert(
+test('the key-value store gives the same replies whether its keys are in one hash table or in many', async () => {
+  await fc.assert(
     fc.property(steps, (writes) => {
       const [large, small] = [largeMachine([]), newMachine()];
       small.store.set('first', 'of many');

@@ -13,13 +13,13 @@ const hashes = {
 };
 
 for (const [name, hashOf] of Object.entries(hashes)) {
-  test(`the PackedKeys hash table behaves like a Map, and its frozen copies never change (${name})`, () => {
+  test(`the PackedKeys hash table behaves like a Map, and its frozen copies never change (${name})`, async () => {
     const change = fc.record({
       keys: fc.tuple(fc.nat(400), fc.nat(200)),
       value: fc.option(fc.constantFrom('', 'a', 'b', '\u0000\u00ff', 'v'.repeat(127)), { freq: 2 }),
       freezes: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 20 }), (changes) => {
         const [packed, model] = [new PackedKeys(), new Map<string, string>()];
         let [frozen, expected] = [packed.freeze(), new Map(model)];

@@ -22,7 +22,7 @@ test('the latest release has the recorded costs, and accepts the recorded calls'
     },
     bundle: true,
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     write: false,
   });
   const source = encodeURIComponent(outputFiles[0]?.text ?? '');

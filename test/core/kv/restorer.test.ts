@@ -23,8 +23,8 @@ const whole = fc
 
 const damaged = { code: 'LETO_DATA_DAMAGED' };
 
-test('a snapshot restores the same state wherever its bytes are split into chunks', () => {
-  fc.assert(
+test('a snapshot restores the same state wherever its bytes are split into chunks', async () => {
+  await fc.assert(
     fc.property(whole, fc.array(fc.nat()), (data, places) => {
       const cuts = places.map((at) => at % data.length).sort((a, b) => a - b);
       const slices = [0, ...cuts].map((from, at) => data.slice(from, cuts[at] ?? data.length));
@@ -35,16 +35,16 @@ test('a snapshot restores the same state wherever its bytes are split into chunk
   );
 });
 
-test('a snapshot truncated at any position is rejected', () => {
-  fc.assert(
+test('a snapshot truncated at any position is rejected', async () => {
+  await fc.assert(
     fc.property(whole, fc.nat(), (data, at) => {
       assert.throws(() => restore([data.slice(0, at % data.length)]), damaged);
     }),
   );
 });
 
-test('a snapshot with trailing bytes is rejected', () => {
-  fc.assert(
+test('a snapshot with trailing bytes is rejected', async () => {
+  await fc.assert(
     fc.property(whole, fc.nat(255), (data, extra) => {
       assert.throws(() => restore([data, String.fromCharCode(extra)]), damaged);
       assert.throws(() => restore([data + String.fromCharCode(extra)]), damaged);
@@ -52,8 +52,8 @@ test('a snapshot with trailing bytes is rejected', () => {
   );
 });
 
-test('restoring a snapshot never ignores flipped bits: it either fails or produces a different state', () => {
-  fc.assert(
+test('restoring a snapshot never ignores flipped bits: it either fails or produces a different state', async () => {
+  await fc.assert(
     fc.property(whole, fc.nat(), fc.integer({ min: 1, max: 255 }), (data, place, bits) => {
       const at = place % data.length;
       const flipped = String.fromCharCode(data.charCodeAt(at) ^ bits);
@@ -78,8 +78,8 @@ test('a snapshot is rejected if its header announces more data than the snapshot
   assert.throws(() => restore([claiming]), damaged);
 });
 
-test('random bytes are rejected as a snapshot', () => {
-  fc.assert(
+test('random bytes are rejected as a snapshot', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       assert.throws(() => restore([String.fromCharCode(...bytes)]), { code: /^LETO_DATA_/ });
     }),

@@ -74,8 +74,8 @@ class ModelPair {
   }
 }
 
-test('a Sequence and each copy made by fork() behave like independent arrays', () => {
-  fc.assert(
+test('a Sequence and each copy made by fork() behave like independent arrays', async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 60 }), fc.nat(9000), (changes, size) => {
       const copies = [ModelPair.of(Array.from({ length: size }, (_, at) => -at)), new ModelPair()];
       for (const [number, each] of changes.entries()) {
@@ -134,11 +134,11 @@ test("a Dictionary's iteration order does not depend on insertion order, and sca
   for (let at = 0; at < 1000; at += 1) assert.ok(seen.has(`${at}`));
 });
 
-test('a Dictionary tells keys with equal hashes apart, also in unions and intersections', () => {
+test('a Dictionary tells keys with equal hashes apart, also in unions and intersections', async () => {
   const keys = [...sameHashKeys(6), 'a', 'b'];
   const some = fc.shuffledSubarray(keys);
   const entriesOf = (dictionary: Dictionary<number>) => [...dictionary.parts()].flat();
-  fc.assert(
+  await fc.assert(
     fc.property(some, some, (added, deleted) => {
       const [one, other] = [new Dictionary<number>(), new Dictionary<number>()];
       for (const key of added) one.set(key, 1);

@@ -21,8 +21,8 @@ const sliceBytes = fc.oneof(fc.integer({ min: 1, max: 60 }), fc.constant(4096));
  */
 const meanwhile = fc.array(fc.oneof(step, sliceBytes), { maxLength: 60 });
 
-test('a snapshot is unaffected by writes applied while it is being taken', () => {
-  fc.assert(
+test('a snapshot is unaffected by writes applied while it is being taken', async () => {
+  await fc.assert(
     fc.property(steps, meanwhile, sliceBytes, (before, actions, restBytes) => {
       const machine = newMachine();
       const twin = newMachine();
@@ -49,8 +49,8 @@ test('a snapshot is unaffected by writes applied while it is being taken', () =>
   );
 });
 
-test('a state machine restored from a snapshot behaves like the original', () => {
-  fc.assert(
+test('a state machine restored from a snapshot behaves like the original', async () => {
+  await fc.assert(
     fc.property(steps, steps, (before, after) => {
       const machine = newMachine();
       for (const write of before) apply(machine, write);
@@ -61,8 +61,8 @@ test('a state machine restored from a snapshot behaves like the original', () =>
   );
 });
 
-test('a snapshot holds the state from the moment it began, even if an earlier snapshot was cancelled midway', () => {
-  fc.assert(
+test('a snapshot holds the state from the moment it began, even if an earlier snapshot was cancelled midway', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(steps, fc.nat(20)), { maxLength: 5 }), (rounds) => {
       const machine = newMachine();
       for (const [writes, bytesTaken] of rounds) {

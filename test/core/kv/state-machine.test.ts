@@ -33,8 +33,8 @@ const entries = fc.array(write, { maxLength: 60 }).map((writes) =>
   }),
 );
 
-test('state machines that apply the same entries have equal states and replies', () => {
-  fc.assert(
+test('state machines that apply the same entries have equal states and replies', async () => {
+  await fc.assert(
     fc.property(entries, (log) => {
       const machines = [newMachine(), newMachine()];
       const replies = machines.map((machine) => log.map((data) => machine.apply(data)));
@@ -45,8 +45,8 @@ test('state machines that apply the same entries have equal states and replies',
   );
 });
 
-test('a read command leaves the store unchanged', () => {
-  fc.assert(
+test('a read command leaves the store unchanged', async () => {
+  await fc.assert(
     fc.property(entries, fc.constantFrom('get', 'mget', 'exists', 'strlen'), (log, name) => {
       const machine = newMachine();
       for (const data of log) machine.apply(data);

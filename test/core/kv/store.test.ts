@@ -16,8 +16,8 @@ const operation = fc.oneof(
   fc.record({ clear: fc.constant(true) }),
 );
 
-test("a store's usedBytes equals the size of its keys and values plus a fixed overhead per key, after any sets, deletes and clears", () => {
-  fc.assert(
+test("a store's usedBytes equals the size of its keys and values plus a fixed overhead per key, after any sets, deletes and clears", async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(5), (operations, oneMapMax) => {
       const store = newMachine({ keysInOneMapMax: oneMapMax }).store;
       const model = new Map<string, string>();

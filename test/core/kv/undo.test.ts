@@ -202,10 +202,10 @@ function prepared(keysInOneMapMax: number, before: readonly Step[], rules = undo
 
 const numRuns = 30;
 
-test("exceeding a resource limit rolls back a Lua script's writes, keyspace events and published messages", () => {
+test("exceeding a resource limit rolls back a Lua script's writes, keyspace events and published messages", async () => {
   const ending = fc.constantFrom(...limits);
   const slices = fc.constantFrom(null, 0, 1, 30);
-  fc.assert(
+  await fc.assert(
     fc.property(scenario, form, ending, slices, (drawn, wordsOf, limit, sliceCount) => {
       const { keysInOneMapMax, before, calls, after } = drawn;
       const [node, twin] = [prepared(keysInOneMapMax, before), prepared(keysInOneMapMax, before)];
@@ -233,8 +233,8 @@ test("exceeding a resource limit rolls back a Lua script's writes, keyspace even
   );
 });
 
-test('the setting that rolls back scripts at a resource limit does not affect scripts that return or raise a Lua error', () => {
-  fc.assert(
+test('the setting that rolls back scripts at a resource limit does not affect scripts that return or raise a Lua error', async () => {
+  await fc.assert(
     fc.property(scenario, form, fc.constantFrom('return', 'error'), (drawn, wordsOf, ending) => {
       const { keysInOneMapMax, before, calls, after } = drawn;
       const [kept, plain] = [true, false].map((undoesEndedScripts) => {
@@ -248,7 +248,7 @@ test('the setting that rolls back scripts at a resource limit does not affect sc
   );
 });
 
-test('a Lua script that is interrupted and then retried has the same result as an uninterrupted run', () => {
+test('a Lua script that is interrupted and then retried has the same result as an uninterrupted run', async () => {
   const entry = fc.record({
     ending: fc.constantFrom('return', 'error', 'steps', 'memory'),
     stepsMax: fc.constantFrom(0, 300, 1000, 100_000),
@@ -256,7 +256,7 @@ test('a Lua script that is interrupted and then retried has the same result as a
     partCount: fc.constantFrom(1, 3),
   });
   let endedCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       scenario,
       form,

@@ -57,7 +57,7 @@ test('committed entries are applied in batches of at most applyEntriesMax entrie
   node.take();
   node.sync();
   const handed: number[] = [];
-  for (let before = -1; before !== node.committed.length; ) {
+  for (let before = -1; before !== node.committed.length;) {
     before = node.committed.length;
     node.take();
     handed.push(node.committed.length - before);

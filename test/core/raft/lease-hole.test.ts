@@ -68,7 +68,7 @@ test('a follower votes for the target of a leadership transfer even though the l
 function electFirst(nodes: ReadonlyMap<NodeId, Node>): void {
   const first = nodes.get(n1) as Node;
   first.tick();
-  for (let sent = first.run(); sent.length > 0; ) {
+  for (let sent = first.run(); sent.length > 0;) {
     for (const message of sent) nodes.get(message.to)?.step(message);
     sent = [...nodes.values()].flatMap((each) => each.run());
   }

@@ -126,9 +126,9 @@ function change(log: RaftLog, model: Entry[], steps: readonly number[]): void {
   }
 }
 
-test('RaftLog holds the same entries as a plain array after random appends and truncations', () => {
+test('RaftLog holds the same entries as a plain array after random appends and truncations', async () => {
   const steps = fc.array(fc.integer({ min: -20, max: 20 }), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(5), steps, (baseIndex, changes) => {
       const log = logOf([], { index: baseIndex, term: 1 });
       const model: Entry[] = [];
@@ -201,9 +201,9 @@ test('RaftLog.replaceWith empties the log, and makes it continue after the given
   assert.deepEqual([log.firstIndex, log.lastIndex, log.lastTerm, log.bytes], [10, 9, 3, 0]);
 });
 
-test('reading the Raft log with a byte limit returns as many entries as fit', () => {
+test('reading the Raft log with a byte limit returns as many entries as fit', async () => {
   const sizes = fc.array(fc.nat(40), { minLength: 1, maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, fc.nat(), fc.nat(), fc.nat(2000), (lengths, cut, place, bytesMax) => {
       const log = new RaftLog(genesis, []);
       const entries = lengths.map((length, at): Entry => {

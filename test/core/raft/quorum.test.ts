@@ -18,9 +18,9 @@ test('any two majorities share a voter, and majority() is the smallest size with
   }
 });
 
-test('countVotes reports won or lost as soon as the remaining votes cannot change the result (3.4)', () => {
+test('countVotes reports won or lost as soon as the remaining votes cannot change the result (3.4)', async () => {
   const votes = fc.array(fc.constantFrom(true, false, null), { minLength: 1, maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(votes, (cast) => {
       const voters = cast.map((_, at) => at);
       const answered = new Map<number, boolean>();
@@ -40,8 +40,8 @@ test('countVotes ignores the vote of a node that is not a voter (4.2.1)', () => 
   assert.equal(countVotes([n1, n2, n3], votes), 'pending');
 });
 
-test('given one number per voter, such as matchIndex, reachedByMajority returns the highest that a majority has reached (3.5)', () => {
-  fc.assert(
+test('given one number per voter, such as matchIndex, reachedByMajority returns the highest that a majority has reached (3.5)', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(20), { minLength: 1, maxLength: 9 }), (values) => {
       const reached = reachedByMajority(values);
       const atLeast = (value: number) => values.filter((other) => other >= value).length;

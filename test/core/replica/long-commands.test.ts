@@ -24,7 +24,7 @@ for (const line of [
     node.run();
     const requests = Array.from({ length: 7 }, () => node.send(client, line));
     const answersPerTurn: number[] = [];
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const effects = node.turn();
       answersPerTurn.push(effects.answers.length);
       hasMore = effects.hasMore || effects.persist !== null;

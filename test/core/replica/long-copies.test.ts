@@ -55,7 +55,7 @@ test('before copying each large value into a snapshot, a node warns its peers th
     announcementsFor(node, line);
   node.sendAdmin({ type: 'snapshot' });
   const firstBytes: string[] = [];
-  for (let wasAnnounced = false, hasMore = true; hasMore; ) {
+  for (let wasAnnounced = false, hasMore = true; hasMore;) {
     const { announcementCount } = node.state;
     const effects = node.turn();
     const first = effects.persist?.snapshot?.chunks.at(-1)?.data[0];

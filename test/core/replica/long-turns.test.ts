@@ -34,7 +34,7 @@ for (const lines of [
     cluster.settle();
     for (const line of lines) leader.send(connection(), line);
     let answered = 0;
-    for (let before: string | undefined; answered < lines.length; ) {
+    for (let before: string | undefined; answered < lines.length;) {
       const { last, answers } = turnOfLeader(cluster);
       if (answers.length > 0) assert.equal(before, 'LongTurn', `after ${answered} answers`);
       answered += answers.length;
@@ -65,7 +65,7 @@ test('before applying a slow command, a follower warns its leader that it will b
   leader.send(connection(), `sadd s ${members}`);
   cluster.settle();
   leader.send(connection(), 'sunionstore d s');
-  for (let last: string | undefined; ; ) {
+  for (let last: string | undefined; ;) {
     cluster.nowMs += leader.options.heartbeatIntervalMs;
     leader.setClock(cluster.nowMs);
     leader.tick();

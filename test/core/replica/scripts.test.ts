@@ -21,7 +21,7 @@ for (const name of ['eval', 'eval_ro'] as const) {
     const requests = [1, 2, 3].map(() => evaluate(node, name));
     const read = node.send(connection(), 'dbsize');
     const answersPerTurn: number[] = [];
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const effects = node.turn();
       answersPerTurn.push(effects.answers.length);
       hasMore = effects.hasMore || effects.persist !== null;

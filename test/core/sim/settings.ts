@@ -28,7 +28,7 @@ export interface Settings {
 }
 
 /** Controls how inputs queue up before a simulated node handles them, as they do in a real node's event loop. */
-export interface DriverSettings {
+interface DriverSettings {
   /** The probability that a node stays busy for a while after a step, so that inputs queue up. */
   readonly busyChance: number;
   readonly busyMsMax: number;
@@ -96,7 +96,7 @@ export interface WorkloadSettings {
   readonly packsKeys: boolean;
 }
 
-export type AdminKind = 'snapshot' | 'transfer' | 'membership';
+type AdminKind = 'snapshot' | 'transfer' | 'membership';
 
 export interface OperatorSettings {
   readonly kinds: readonly AdminKind[];

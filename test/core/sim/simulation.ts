@@ -65,7 +65,7 @@ export interface Statistics {
   readonly configurations: number;
 }
 
-export interface Failure {
+interface Failure {
   readonly invariant: Invariant;
   readonly message: string;
   readonly settings: Settings;

@@ -19,8 +19,7 @@ import { engines, type Subject } from './engines.js';
  * A command line, with either its expected error, or the affected nodes and the resulting faults.
  */
 type Step =
-  | readonly [line: string, refusal: RegExp]
-  | readonly [line: string, nodes: string, faults: string];
+  readonly [line: string, refusal: RegExp] | readonly [line: string, nodes: string, faults: string];
 
 /**
  * Each scenario ends with no fault active. An engine that does not support a scenario's first command must reject that

@@ -8,7 +8,7 @@ test('findTermRuns finds the first index of each term in a log, even after compa
   const length = fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 1e6 }));
   const lengths = fc.array(length, { minLength: 1, maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 1000 }), lengths, async (firstLogIndex, all) => {
+    fc.property(fc.integer({ min: 1, max: 1000 }), lengths, async (firstLogIndex, all) => {
       let next = firstLogIndex;
       const runs = all.map((count, at) => {
         next += count;

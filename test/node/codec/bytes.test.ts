@@ -27,9 +27,9 @@ function read(reader: ByteReader, pieces: readonly Piece[]): unknown[] {
   return pieces.map(({ type }) => reader[type]());
 }
 
-test('ByteReader reads back every value that ByteWriter wrote', () => {
+test('ByteReader reads back every value that ByteWriter wrote', async () => {
   const writer = new ByteWriter();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 20 }), (pieces) => {
       const reader = new ByteReader(write(writer, pieces));
       assert.deepEqual(
@@ -59,9 +59,9 @@ test('a varint takes one byte for every seven bits', () => {
   }
 });
 
-test('reading truncated input throws LETO_DATA_DAMAGED', () => {
+test('reading truncated input throws LETO_DATA_DAMAGED', async () => {
   const writer = new ByteWriter();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { minLength: 1, maxLength: 10 }), fc.nat(), (pieces, at) => {
       const bytes = write(writer, pieces);
       const reader = new ByteReader(bytes.subarray(0, at % bytes.length));

@@ -15,9 +15,9 @@ function written(configuration: Configuration): Uint8Array {
   return writer.take();
 }
 
-test('a configuration with any ids and addresses survives encoding and decoding', () => {
+test('a configuration with any ids and addresses survives encoding and decoding', async () => {
   const addresses = fc.uniqueArray(fc.string({ minLength: 1 }), { minLength: 1, maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(ids, ids, fc.option(addresses), (voters, learners, members) => {
       const pairs = (members ?? []).map((id) => [id, `${id}:1`] as const);
       const plain = { voters, learners };

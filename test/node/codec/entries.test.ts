@@ -30,8 +30,8 @@ function written(entries: readonly Entry[]): Uint8Array {
   return writer.take();
 }
 
-test('a batch of entries survives encoding and decoding', () => {
-  fc.assert(
+test('a batch of entries survives encoding and decoding', async () => {
+  await fc.assert(
     fc.property(run, (entries) => {
       const reader = new ByteReader(written(entries));
       assert.deepEqual(readEntryRun(reader), entries);
@@ -40,8 +40,8 @@ test('a batch of entries survives encoding and decoding', () => {
   );
 });
 
-test('several batches in one buffer are decoded one after another', () => {
-  fc.assert(
+test('several batches in one buffer are decoded one after another', async () => {
+  await fc.assert(
     fc.property(fc.array(run, { maxLength: 4 }), (runs) => {
       const writer = new ByteWriter();
       for (const entries of runs) writeEntryRun(writer, entries);
@@ -59,8 +59,8 @@ test('a batch of entries is encoded as the expected fixed bytes', () => {
   assert.deepEqual([...written(entries)], [2, 0xac, 2, 2, 0, 0, 2, 1, 2, 0x61, 0x62]);
 });
 
-test('decoding a truncated batch throws LETO_DATA_DAMAGED', () => {
-  fc.assert(
+test('decoding a truncated batch throws LETO_DATA_DAMAGED', async () => {
+  await fc.assert(
     fc.property(run, fc.nat(), (entries, at) => {
       const bytes = written(entries);
       const cut = new ByteReader(bytes.subarray(0, at % bytes.length));
@@ -83,7 +83,7 @@ test('decoding a batch with a huge entry count and no data throws LETO_DATA_DAMA
   assert.throws(() => readEntryRun(new ByteReader(writer.take())), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('arbitrary bytes either decode as entries or throw LETO_DATA_DAMAGED', () => {
+test('arbitrary bytes either decode as entries or throw LETO_DATA_DAMAGED', async () => {
   const noise = fc.oneof(
     fc.uint8Array({ maxLength: 60 }),
     fc.tuple(run, fc.nat(), fc.nat(255)).map(([entries, at, byte]) => {
@@ -92,7 +92,7 @@ test('arbitrary bytes either decode as entries or throw LETO_DATA_DAMAGED', () =
       return bytes;
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(noise, (bytes) => {
       try {
         assert.ok(Array.isArray(readEntryRun(new ByteReader(bytes))));

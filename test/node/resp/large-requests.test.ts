@@ -30,14 +30,14 @@ function cut(text: string, size: number): string[] {
   return pieces;
 }
 
-test('a large command decodes to its original arguments regardless of the size of the chunks in which it arrives', () => {
+test('a large command decodes to its original arguments regardless of the size of the chunks in which it arrives', async () => {
   const length = fc.oneof(
     fc.nat(3),
     fc.nat(3 * bufferedBytesMax),
     fc.integer({ min: bufferedBytesMax - 2, max: bufferedBytesMax + 2 }),
   );
   const size = fc.integer({ min: 1000, max: 2 * bufferedBytesMax });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(length, { maxLength: 4 }), size, (lengths, pieceBytes) => {
       const large = ['MSET', ...lengths.map(textOf)];
       const requests = [['GET', 'a'], large, ['GET', 'b'], large];

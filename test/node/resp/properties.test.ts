@@ -74,25 +74,25 @@ function cutAt(text: ByteString, places: readonly number[]): ByteString[] {
   return ends.map((end, at) => text.slice(ends[at - 1] ?? 0, end));
 }
 
-test('random commands survive encoding and decoding, however the bytes are split', () => {
+test('random commands survive encoding and decoding, however the bytes are split', async () => {
   const property = fc.property(requests, cuts, (sent, places) => {
     const decoded = decodePieces(cutAt(encodeAll(sent), places));
     assert.deepEqual(decoded, { requests: sent, error: null, isAttack: false });
   });
-  fc.assert(property, { numRuns: 2000 });
+  await fc.assert(property, { numRuns: 2000 });
 });
 
-test('random input yields the same requests and the same error, however it is split', () => {
+test('random input yields the same requests and the same error, however it is split', async () => {
   const property = fc.property(brokenTexts, cuts, (text, places) => {
     const whole = decodeAll(text);
     assert.deepEqual(decodePieces(cutAt(text, places)), whole);
     assert.deepEqual(decodePieces(text), whole);
     assert.ok(whole.requests.every((request) => request.length > 0));
   });
-  fc.assert(property, { numRuns: 5000 });
+  await fc.assert(property, { numRuns: 5000 });
 });
 
-test('arbitrary bytes can be sent as double-quoted, hex-escaped inline arguments', () => {
+test('arbitrary bytes can be sent as double-quoted, hex-escaped inline arguments', async () => {
   const property = fc.property(fc.array(byteStrings, { minLength: 1 }), (words) => {
     const quoted = words.map((word) => {
       const escaped = bytes(word).toString('hex').replace(/../g, '\\x$&');
@@ -100,7 +100,7 @@ test('arbitrary bytes can be sent as double-quoted, hex-escaped inline arguments
     });
     assert.deepEqual(decodeAll(`ECHO ${quoted.join(' ')}\r\n`).requests, [['ECHO', ...words]]);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 const printableTexts = fc.string({ maxLength: 40, unit: 'grapheme-ascii' });
@@ -126,17 +126,17 @@ function normal(reply: Reply): Reply {
   return integerReply(Number.isSafeInteger(value) ? value : reply.value);
 }
 
-test('random replies survive RESP2 encoding and decoding, however the bytes are split', () => {
+test('random replies survive RESP2 encoding and decoding, however the bytes are split', async () => {
   const property = fc.property(fc.array(replies, { maxLength: 6 }), cuts, (sent, places) => {
     const text = sent.map((reply) => encodeReply(reply, 2)).join('');
     const decoder = new ReplyDecoder();
     const received = cutAt(text, places).flatMap((piece) => decoder.decode(bytes(piece)));
     assert.deepEqual(received, sent.map(normal));
   });
-  fc.assert(property, { numRuns: 2000 });
+  await fc.assert(property, { numRuns: 2000 });
 });
 
-test('ReplyDecoder throws no error other than LETO_DATA_DAMAGED on random input', () => {
+test('ReplyDecoder throws no error other than LETO_DATA_DAMAGED on random input', async () => {
   const property = fc.property(brokenTexts, (text) => {
     try {
       new ReplyDecoder().decode(bytes(text));
@@ -144,5 +144,5 @@ test('ReplyDecoder throws no error other than LETO_DATA_DAMAGED on random input'
       assert.equal((thrown as { code?: unknown }).code, 'LETO_DATA_DAMAGED');
     }
   });
-  fc.assert(property, { numRuns: 5000 });
+  await fc.assert(property, { numRuns: 5000 });
 });

@@ -64,7 +64,7 @@ export class FakeLeader {
       this.sockets.delete(socket);
       this.#changes.happened();
     });
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       for (const request of decoder.decode(chunk).requests) this.#receive(socket, request);
       this.#changes.happened();
     });

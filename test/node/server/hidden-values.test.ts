@@ -63,8 +63,8 @@ function checkHidden(spec: CommandSpec, drawn: readonly (string | null)[]): void
         assert.fail(`${place} shows ${value} of ${spec.name} ${args}: ${text}`);
 }
 
-test('no command shows an argument that is not a key while values are hidden', () => {
-  const samples = fc.sample(fc.array(word, { maxLength: 20, size: 'max' }), 100);
+test('no command shows an argument that is not a key while values are hidden', async () => {
+  const samples = await fc.sample(fc.array(word, { maxLength: 20, size: 'max' }), { numRuns: 100 });
   for (const spec of allCommands()) {
     const hasMovingKeys = spec.findKeys !== undefined || spec.keys?.countAt !== undefined;
     if (spec.internalTo === 'EXEC') continue;

@@ -57,7 +57,7 @@ const pipelines = fc.array(
 
 test('random pipelines get the replies that their commands would get if they were run one at a time', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  const property = fc.asyncProperty(pipelines, async (sent) => {
+  const property = fc.property(pipelines, async (sent) => {
     const machine = newMachine();
     const expected = sent.flat().map((words) => {
       const [name, text = ''] = words;

@@ -157,7 +157,7 @@ function namesIn(folder: string): string {
 /** Lists each file with its time, mode, size and digest. */
 export function fileListing(folder: string, { hasTimes = true } = {}): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .map(({ parentPath, path, name }) => join(parentPath ?? path, name))
+    .map(({ parentPath, name }) => join(parentPath, name))
     .sort()
     .map((path) => {
       const { mtimeMs, mode, size } = statSync(path);

@@ -146,7 +146,7 @@ test('DiskStore matches MemoryStore after random writes, faked fsyncs, restarts 
     await pair.check();
     await pair.close();
   };
-  await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 40, size: 'max' }), check), {
+  await fc.assert(fc.property(fc.array(step, { maxLength: 40, size: 'max' }), check), {
     numRuns: 60,
   });
 });

@@ -61,7 +61,9 @@ export function testTransport(name: string, makeNetwork: (t: TestContext) => Net
 }
 
 async function checkOrder({ b, fromA }: Pair): Promise<void> {
-  const sent = fc.sample(fc.array(anyMessage, { minLength: 1, maxLength: 20 }), 100);
+  const sent = await fc.sample(fc.array(anyMessage, { minLength: 1, maxLength: 20 }), {
+    numRuns: 100,
+  });
   for (const messages of sent) fromA.send(messages);
   const all = sent.flat();
   assert.deepEqual(await b.received(all.length), all);

@@ -24,8 +24,8 @@ function decodePieces(decoder: FrameDecoder, pieces: Iterable<Buffer>): Buffer[]
   return frames;
 }
 
-test('frames are decoded from chunks of any size', () => {
-  fc.assert(
+test('frames are decoded from chunks of any size', async () => {
+  await fc.assert(
     fc.property(payloads, fc.array(fc.nat(), { maxLength: 10 }), (sent, places) => {
       const bytes = Buffer.concat(sent.map(framed));
       const ends = [...places.map((place) => place % bytes.length), bytes.length];
@@ -40,8 +40,8 @@ test('frames are decoded from chunks of any size', () => {
   );
 });
 
-test('peer message frames are decoded correctly when they arrive one byte at a time', () => {
-  fc.assert(
+test('peer message frames are decoded correctly when they arrive one byte at a time', async () => {
+  await fc.assert(
     fc.property(payloads, (sent) => {
       const bytes = Buffer.concat(sent.map(framed));
       const pieces = Array.from(bytes, (_, at) => bytes.subarray(at, at + 1));
@@ -55,8 +55,8 @@ test('peer message frames are decoded correctly when they arrive one byte at a t
   );
 });
 
-test('a frame with one corrupted byte throws LETO_DATA_DAMAGED', () => {
-  fc.assert(
+test('a frame with one corrupted byte throws LETO_DATA_DAMAGED', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 1 }), fc.nat(), fc.nat(254), (payload, at, change) => {
       const bytes = framed(payload);
       const place = 4 + (at % (bytes.length - 4));

@@ -19,14 +19,14 @@ export async function relay(t: TestContext, port: number, tamper: Tampering) {
     const called = connect({ host, port });
     const decoder = new FrameDecoder(frameBytesMax);
     let number = 0;
-    caller.on('data', (chunk) => {
+    caller.on('data', (chunk: Buffer) => {
       heard.push(chunk);
       for (const payload of decoder.decode(chunk)) {
         for (const said of tamper(payload, number)) called.write(framed(said));
         number += 1;
       }
     });
-    called.on('data', (chunk) => {
+    called.on('data', (chunk: Buffer) => {
       heard.push(chunk);
       caller.write(chunk);
     });

@@ -153,7 +153,7 @@ async function impostor(t: TestContext, answer: (frame: Buffer, number: number) 
   const server = createServer((socket: Socket) => {
     const decoder = new FrameDecoder(frameBytesMax);
     socket.on('error', () => {});
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       for (const frame of decoder.decode(chunk)) {
         socket.write(framed(answer(frame, heard.length)));
         heard.push(Buffer.from(frame));

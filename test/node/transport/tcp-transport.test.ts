@@ -166,7 +166,7 @@ test('the send queue for a peer that does not read is bounded, and excess messag
   }
   const reader = slow as unknown as Socket;
   const frames: number[] = [];
-  reader.on('data', (chunk) => {
+  reader.on('data', (chunk: Buffer) => {
     heardBytes += chunk.length;
     for (const frame of decoder.decode(chunk)) frames.push(frame.length);
     changes.happened();

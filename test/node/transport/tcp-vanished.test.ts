@@ -67,7 +67,7 @@ test('a keep-alive frame is sent when a peer is accepted, and then every second'
   const changes = new Changes();
   const pulse = framed(encodeHelloAnswer({ type: 'pulse' }));
   let heard = Buffer.alloc(0);
-  caller.socket.on('data', (chunk) => {
+  caller.socket.on('data', (chunk: Buffer) => {
     heard = Buffer.concat([heard, chunk]);
     changes.happened();
   });

@@ -25,8 +25,8 @@ function read(frame: Uint8Array): PeerMessage[] {
 const damaged = { name: 'LetoError', code: 'LETO_DATA_DAMAGED' };
 
 for (const [type, messages] of messageArbitraries) {
-  test(`${type} survives encoding and decoding`, () => {
-    fc.assert(
+  test(`${type} survives encoding and decoding`, async () => {
+    await fc.assert(
       fc.property(messages, (message) => {
         assert.deepEqual(read(frameOf(message)), [message]);
       }),
@@ -34,8 +34,8 @@ for (const [type, messages] of messageArbitraries) {
   });
 }
 
-test('a frame holds any number of messages, in their order', () => {
-  fc.assert(
+test('a frame holds any number of messages, in their order', async () => {
+  await fc.assert(
     fc.property(fc.array(anyMessage, { maxLength: 12 }), (messages) => {
       assert.deepEqual(read(frameOf(...messages)), messages);
     }),
@@ -60,8 +60,8 @@ test('a decoded message takes its sender and receiver from the connection, not f
   assert.equal(message?.to, sender);
 });
 
-test('decoding a truncated message throws LETO_DATA_DAMAGED', () => {
-  fc.assert(
+test('decoding a truncated message throws LETO_DATA_DAMAGED', async () => {
+  await fc.assert(
     fc.property(anyMessage, fc.nat(), (message, at) => {
       const frame = frameOf(message);
       assert.throws(() => read(frame.subarray(0, 1 + (at % (frame.length - 1)))), damaged);
@@ -69,7 +69,7 @@ test('decoding a truncated message throws LETO_DATA_DAMAGED', () => {
   );
 });
 
-test('arbitrary bytes either decode as messages or throw LETO_DATA_DAMAGED', () => {
+test('arbitrary bytes either decode as messages or throw LETO_DATA_DAMAGED', async () => {
   const noise = fc.oneof(
     fc.uint8Array({ maxLength: 80 }),
     fc
@@ -81,7 +81,7 @@ test('arbitrary bytes either decode as messages or throw LETO_DATA_DAMAGED', () 
       return frame;
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(noise, (bytes) => {
       try {
         for (const message of read(bytes)) assert.equal(message.to, receiver);

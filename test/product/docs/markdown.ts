@@ -8,7 +8,7 @@
  * - `<!-- continues -->`: TypeScript that continues the previous block;
  * - `<!-- not run: reason -->`: the block is not tested.
  */
-export type BlockUse =
+type BlockUse =
   | { readonly type: 'walk'; readonly name: string; readonly after: string | null }
   | { readonly type: 'firstSteps'; readonly name: string }
   | { readonly type: 'continues' }

@@ -33,7 +33,7 @@ async function startFor(t: TestContext, follower: FollowerMode) {
 /** Increments a counter until 100 writes are acknowledged, and kills the leader after the tenth. */
 async function countThroughFailover(client: Counter, killLeader: () => Promise<unknown>) {
   let uncertain = 0;
-  for (let acknowledged = 1; acknowledged <= 100; ) {
+  for (let acknowledged = 1; acknowledged <= 100;) {
     const count = await client.incr('count').catch(() => null);
     if (count === null) {
       uncertain += 1;

@@ -4,6 +4,8 @@ import assert from 'node:assert/strict';
 import KeyvRedis from '@keyv/redis';
 import { createCache } from 'cache-manager';
 import { Keyv } from 'keyv';
+import KeyvRedis5 from 'keyv-redis5';
+import { Keyv as Keyv5 } from 'keyv5';
 import { createStorage } from 'unstorage';
 import redisDriver from 'unstorage/drivers/redis';
 import { atEnd, type CleanupScope } from '../../helpers/resources.js';
@@ -36,7 +38,7 @@ export const keyv: Program = async (t, target) => {
   await users.set('short', 1, shortMs);
   await until(async () => !(await users.has('short')));
   const names: unknown[] = [];
-  for await (const [name] of users.iterator?.('users') ?? []) names.push(name);
+  for await (const [name] of users.iterator()) names.push(name);
   assert.deepEqual(names.sort(), ['alice', 'bob', 'carol']);
   assert.equal(await users.delete('bob'), true);
   await users.clear();
@@ -45,7 +47,10 @@ export const keyv: Program = async (t, target) => {
 };
 
 export const cacheManager: Program = async (t, target) => {
-  const cache = createCache({ stores: [openKeyv(t, target, 'pages')] });
+  // cache-manager is built on keyv 5, and takes no store of keyv 6.
+  const store = new Keyv5({ store: new KeyvRedis5(urlOf(target)), namespace: 'pages' });
+  atEnd(t, () => store.disconnect());
+  const cache = createCache({ stores: [store] });
   let renderCount = 0;
   const page = () =>
     cache.wrap('home', async () => {

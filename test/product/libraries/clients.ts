@@ -85,7 +85,7 @@ export const watch: Program = async (t, target) => {
   const depositCount = 10;
   const deposit = async () => {
     const client = connect(t, target);
-    for (let count = 0; count < depositCount; ) {
+    for (let count = 0; count < depositCount;) {
       await client.watch('account');
       const balance = Number(await client.get('account'));
       if (balance === depositCount) await target.killLeader();

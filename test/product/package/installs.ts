@@ -175,8 +175,7 @@ function testSource(kind: keyof typeof sources): void {
 
 /** Defines the tests for a major version of npm, or with null for the npm on the PATH. Call it once in a process. */
 export function testInstalls(npmVersion: number | null): void {
-  const isNodeTooOld = npmVersion !== null && Number.parseInt(process.versions.node, 10) < 22;
-  const skip = (isNodeTooOld && `npm ${npmVersion} needs Node 22`) || missing('git') || offline();
+  const skip = missing('git') || offline();
 
   describe('installing the package with npm', { skip }, () => {
     before(async () => {

@@ -5,12 +5,14 @@ import { test } from 'node:test';
 import { root } from '../style/source-files.js';
 import { execute } from './packed.js';
 
-/** Runs a script, and returns the CommonJS files that it has loaded from npm packages. */
+/** Runs a script, and returns the files that it has loaded from npm packages. */
 async function filesLoadedBy(script: string): Promise<string[]> {
-  const report = "process.on('exit', () => console.error(Object.keys(require.cache).join('\\n')))";
+  const report = `require('node:module').registerHooks({
+    load: (url, context, next) => (console.error(url), next(url, context)),
+  })`;
   const options = { cwd: root, env: { ...process.env, NODE_ENV: 'development' } };
-  const { stderr } = await execute(process.execPath, ['-e', `${script}; ${report}`], options);
-  return stderr.replaceAll('\\', '/').match(/(?<=node_modules\/).*/g) ?? [];
+  const { stderr } = await execute(process.execPath, ['-e', `${report}; ${script}`], options);
+  return stderr.match(/(?<=node_modules\/).*/g) ?? [];
 }
 
 function packagesOf(files: readonly string[]): string[] {

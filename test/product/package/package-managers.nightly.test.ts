@@ -122,8 +122,6 @@ async function installWith(t: TestContext, { name, version, add, exec }: Manager
   return shell;
 }
 
-const isNodeTooOld = Number.parseInt(process.versions.node, 10) < 22;
-
 describe('installing the package with pnpm, Yarn and Bun', { skip: offline() }, () => {
   before(async () => {
     [tarball] = await Promise.all([pack(folder), shareDownloads(npmCache)]);
@@ -131,10 +129,7 @@ describe('installing the package with pnpm, Yarn and Bun', { skip: offline() }, 
 
   for (const manager of nodeManagers) {
     const { name, version, run } = manager;
-    const skip = name === 'pnpm' && version === '11' && isNodeTooOld && 'pnpm 11 needs Node 22';
-    test(`after installing the tarball with ${name}@${version}, a failover script runs successfully`, {
-      skip,
-    }, async (t) => {
+    test(`after installing the tarball with ${name}@${version}, a failover script runs successfully`, async (t) => {
       const shell = await installWith(t, manager);
       assert.match((await shell(`${run} script.js`)).stdout, /^hello from Node$/m);
     });

@@ -30,7 +30,7 @@ test("the package's code and types resolve in every module resolution mode", asy
   const analysis = await checkPackage(createPackageFromTarballData(data));
   assert.ok(analysis.types);
   // Ignore the warning that `require` resolves to an ES module. The I/O-free entry points ship only as ES modules, and
-  // `require` can load those from Node 20.19 on.
+  // `require` can load those.
   const problems = analysis.problems.filter(({ kind }) => kind !== 'CJSResolvesToESM');
   assert.deepEqual(problems, []);
 });

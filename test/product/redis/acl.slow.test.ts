@@ -228,8 +228,7 @@ const dialogues: Readonly<Record<string, string>> = {
 
 for (const [when, dialogue] of Object.entries(dialogues)) {
   test(`replies match those of Redis for ${when}`, { skip }, async (t) => {
-    const peer = await redis;
-    assert.ok(peer);
+    const peer = (await redis) ?? assert.fail('Redis has not started');
     const ours = await RedisPeer.connect(t, (await startLeader(t)).port);
     await peer.ask([['auth', 'default', 'x'], ['flushall'], ['acl', 'deluser', 'ann', 'bob']]);
     const calls = dialogue.trim().split(/\n\s*/);

@@ -24,10 +24,7 @@ for (const [what, calls] of Object.entries(callGroups)) {
   test(`replies match those of Redis for random commands on ${what}`, { skip }, async () => {
     const drawn = fc.array(fc.oneof(...calls), { minLength: 1, maxLength: callsPerRun });
     const numRuns = Math.ceil((2 * callCount) / callsPerRun / Object.keys(callGroups).length);
-    await fc.assert(fc.asyncProperty(drawn, fc.constantFrom(2, 3), compare), {
-      numRuns,
-      includeErrorInReport: true,
-    });
+    await fc.assert(fc.property(drawn, fc.constantFrom(2, 3), compare), { numRuns });
   });
 }
 

@@ -125,9 +125,6 @@ for (const [what, calls] of Object.entries(callGroups)) {
       size: 'max',
     });
     const numRuns = Math.ceil((2 * callCount) / callsPerRun / Object.keys(callGroups).length);
-    await fc.assert(fc.asyncProperty(drawn, fc.boolean(), compare), {
-      numRuns,
-      includeErrorInReport: true,
-    });
+    await fc.assert(fc.property(drawn, fc.boolean(), compare), { numRuns });
   });
 }

@@ -5,8 +5,7 @@
 
 /** A simple reply as it was sent, or an aggregate with its items. */
 export type ReplyTree =
-  | { readonly line: string }
-  | { readonly header: string; readonly items: readonly ReplyTree[] };
+  { readonly line: string } | { readonly header: string; readonly items: readonly ReplyTree[] };
 
 const aggregateItems: Readonly<Record<string, number>> = { '*': 1, '~': 1, '>': 1, '%': 2 };
 

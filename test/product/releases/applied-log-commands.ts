@@ -53,7 +53,7 @@ const atLimits = [
 ];
 
 /** Returns the commands of each log, by the log's name. */
-export function commandsOfLogs(): Map<string, readonly Words[]> {
+export async function commandsOfLogs(): Promise<Map<string, readonly Words[]>> {
   const logs = new Map<string, readonly Words[]>();
   const others = {
     bitmapCalls,
@@ -64,12 +64,12 @@ export function commandsOfLogs(): Map<string, readonly Words[]> {
     streamGroupCalls,
   };
   for (const [name, calls] of Object.entries({ ...strings, ...collections, ...others })) {
-    const draw = (count: number) =>
-      fc
-        .sample(fc.oneof(...calls), { numRuns: count * calls.length, seed: count })
-        .map(({ words }) => words);
-    logs.set(name, draw(callsPerCommand));
-    logs.set(`${name} on large keys`, [...largeKeys, ...draw(callsPerCommand / 4)]);
+    const draw = async (count: number) => {
+      const options = { numRuns: count * calls.length, seed: count };
+      return (await fc.sample(fc.oneof(...calls), options)).map(({ words }) => words);
+    };
+    logs.set(name, await draw(callsPerCommand));
+    logs.set(`${name} on large keys`, [...largeKeys, ...(await draw(callsPerCommand / 4))]);
   }
   for (const file of probeFiles)
     logs.set(

@@ -69,6 +69,6 @@ export async function transpile(folder: string, subfolders: readonly string[]): 
     outdir: 'dist',
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
   });
 }

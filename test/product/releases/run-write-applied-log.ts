@@ -71,7 +71,7 @@ function applyAll(name: string, commands: readonly (readonly string[])[]): Appli
   return { name, entries, snapshot, ...(ruleSet > 1 && { digest: machine.digest() }) };
 }
 
-const logs = [...commandsOfLogs()]
+const logs = [...(await commandsOfLogs())]
   .map(([name, commands]) => applyAll(name, commands))
   .filter(({ entries }) => entries.length > 0);
 mkdirSync(join(fixtures, commit), { recursive: true });

@@ -10,7 +10,7 @@ test('the tests and the tools type-check', () => checkTypes('test'));
 
 test('every import follows the layer rules in layers.mjs', () =>
   runCheck(
-    'test/node_modules/dependency-cruiser/bin/dependency-cruise.mjs',
+    'test/node_modules/dependency-cruiser/bin/dependency-cruiser.mjs',
     ...['--config', 'test/product/style/layers.mjs', 'src', 'test', 'bin'],
   ));
 

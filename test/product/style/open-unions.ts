@@ -87,7 +87,7 @@ function isElse(node: ts.IfStatement): boolean {
 
 function elseIfsOf(first: ts.IfStatement): ts.Statement[] {
   const all: ts.Statement[] = [];
-  for (let next: ts.Statement | undefined = first; next; ) {
+  for (let next: ts.Statement | undefined = first; next;) {
     all.push(next);
     next = ts.isIfStatement(next) ? next.elseStatement : undefined;
   }

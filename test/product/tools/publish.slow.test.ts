@@ -180,7 +180,7 @@ test('if only npm test fails on a laptop, the publish tool names the tests, and 
     const { status, stdout } = publish({ ...results, input });
     assert.match(
       stdout,
-      /tests \(windows-latest, 22\) ended with "failure".*\n {2}a leader is elected \(test\/a\.test\.ts\)\n/,
+      /tests \(windows-latest\) ended with "failure".*\n {2}a leader is elected \(test\/a\.test\.ts\)\n/,
     );
     assert.deepEqual([status, exists('published')], input === 'yes\n' ? [0, true] : [1, false]);
   }

@@ -112,7 +112,7 @@ export function createRelease(t: CleanupScope) {
     const listedJobs = Object.entries(jobs).map(([key, conclusion]) => {
       return {
         databaseId: 8,
-        name: `${key} (windows-latest, 22)`,
+        name: `${key} (windows-latest)`,
         conclusion,
         url: 'https://course.example/jobs/8',
       };

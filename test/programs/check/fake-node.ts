@@ -46,7 +46,7 @@ export class FakeNode {
     this.#sockets.add(socket);
     socket.on('error', () => {});
     socket.on('close', () => this.#sockets.delete(socket));
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       for (const args of decoder.decode(chunk).requests) {
         this.commands.push([...args]);
         act(socket, react([...args]));

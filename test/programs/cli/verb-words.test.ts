@@ -247,13 +247,13 @@ const randomWords = fc.constantFrom(...intentVerbs).chain((verb) => {
   });
 });
 
-test("the CLI and the terminal UI's prompt parse random command lines the same way as the commander package", (t) => {
+test("the CLI and the terminal UI's prompt parse random command lines the same way as the commander package", async (t) => {
   // Most of these lines cause three errors, whose stacks would take longer than the parsing.
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;
   atEnd(t, () => Object.assign(Error, { stackTraceLimit }));
   const counts = { accepted: 0, refused: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(randomWords, ({ name, words }) => {
       const outcome = inShell([name, ...words]);
       assert.deepEqual(onLine([name, ...words].map(quoteWord).join(' ')), outcome);

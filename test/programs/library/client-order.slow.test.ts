@@ -77,12 +77,14 @@ const faults = {
   (cluster: Cluster, leader: string, follower: string) => Promise<unknown>
 >;
 
-const plans = fc.sample(
+const plans = await fc.sample(
   fc.record({
     order: fc.shuffledSubarray(Object.entries(faults), { minLength: Object.keys(faults).length }),
-    sends: fc.infiniteStream(fc.tuple(fc.constantFrom(...Object.entries(forms)), fc.nat(5))),
+    sends: fc.iterator(fc.tuple(fc.constantFrom(...Object.entries(forms)), fc.nat(5)), {
+      minLength: Number.POSITIVE_INFINITY,
+    }),
   }),
-  2 * followerModes.length,
+  { numRuns: 2 * followerModes.length },
 );
 
 /**
@@ -100,7 +102,7 @@ async function sendDuring(
   });
   const results = [];
   for (let n = 0; !isOver; n += 1) {
-    const [[name, form], pauseMs] = sends.next().value;
+    const [[name, form], pauseMs] = sends.next().value ?? assert.fail('the plan has ended');
     const describe = (values: unknown[]) => ({ form: name, n, read: Number(values.at(-1)) });
     results.push(form(client, n).then(describe, ({ message }: Error) => message));
     if (pauseMs > 0) await sleep(pauseMs);

@@ -172,7 +172,7 @@ function checkClaims(world: World): void {
   assert.equal(request?.reply?.type === 'simple', claim === 'go on', all);
 }
 
-test("the UI's event summaries make no false claims about a simulated cluster under random faults and membership changes", () => {
+test("the UI's event summaries make no false claims about a simulated cluster under random faults and membership changes", async () => {
   const verbs = [
     'kill',
     'restart',
@@ -206,7 +206,7 @@ test("the UI's event summaries make no false claims about a simulated cluster un
       checkClaims(world);
     }
   });
-  fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: 15 });
 });
 
 /** Returns the story of made-up events after n1 has won term 2. It says nothing about the present. */

@@ -18,7 +18,7 @@ export function checkScreen(screen: string, { columns, rows }: Size): void {
   assert.equal(Math.max(...grid.map(({ length }) => length)), columns, screen);
   assert.match(lines[rows - 1] ?? '', /^ .*(q quit|Enter )/, screen);
   for (const [top, cells] of grid.entries()) {
-    for (let left = 0; /[╭┏▶]/.test(cells[left] ?? ''); ) {
+    for (let left = 0; /[╭┏▶]/.test(cells[left] ?? '');) {
       const right = cells.findIndex((cell, at) => at > left && /[╮┓]/.test(cell));
       const sides = grid
         .slice(top + 1)

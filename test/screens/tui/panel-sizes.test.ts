@@ -147,7 +147,10 @@ const someScene: fc.Arbitrary<Scene> = fc
   .map(([view, ui]) => sceneOf(view, ui));
 
 /** Generating a scene costs more than drawing it, so all panels get the same ones. */
-const samples = fc.sample(fc.tuple(someScene, fc.integer({ min: 40, max: 140 }), fc.nat(50)), 100);
+const samples = await fc.sample(
+  fc.tuple(someScene, fc.integer({ min: 40, max: 140 }), fc.nat(50)),
+  { numRuns: 100 },
+);
 
 for (const name of panelNames.filter((one) => one !== 'nodes')) {
   test(`the ${name} panel stays within its size for any randomly generated cluster state`, () => {
@@ -205,22 +208,19 @@ const someScreen = fc.record({
 });
 
 test('at any size from 60x15 up, the screen fills the terminal, has intact borders and shows the focused panel', async () => {
-  const property = fc.asyncProperty(
-    someScreen,
-    async ({ view, size, earlierKeys, focus, isGuided }) => {
-      const keys = [...earlierKeys, String(panelNames.indexOf(focus) + 1)];
-      const guide = { ...noGuide, current: () => lesson };
-      const shown = await show(view, size, paintPlain, { keys, ...(isGuided && { guide }) });
-      try {
-        checkScreen(shown.screen(), size);
-        // Check that the focused panel is shown. The exception is the nodes panel during a lesson, because the lesson
-        // then chooses which panel to show.
-        if (!isGuided || focus !== 'nodes') assert.match(shown.screen(), focusedTitles[focus]);
-      } finally {
-        shown.close();
-      }
-    },
-  );
+  const property = fc.property(someScreen, async ({ view, size, earlierKeys, focus, isGuided }) => {
+    const keys = [...earlierKeys, String(panelNames.indexOf(focus) + 1)];
+    const guide = { ...noGuide, current: () => lesson };
+    const shown = await show(view, size, paintPlain, { keys, ...(isGuided && { guide }) });
+    try {
+      checkScreen(shown.screen(), size);
+      // Check that the focused panel is shown. The exception is the nodes panel during a lesson, because the lesson
+      // then chooses which panel to show.
+      if (!isGuided || focus !== 'nodes') assert.match(shown.screen(), focusedTitles[focus]);
+    } finally {
+      shown.close();
+    }
+  });
   // Do not shrink a failure, because that would draw thousands of screens.
   await fc.assert(property, { numRuns: 30, endOnFailure: true });
 });

@@ -42,10 +42,10 @@ test('pasted words do not trigger keyboard shortcuts, even in a terminal without
   assert.deepEqual(outcomeOf(['a\r'], true).done, []);
 });
 
-test('random pasted text does not accidentally kill a node or quit the UI', () => {
+test('random pasted text does not accidentally kill a node or quit the UI', async () => {
   const piece = fc.constantFrom(...'xLqdy:jk2/ \rac', 'kill n1', 'remove n2', 'quit');
   const text = fc.array(piece, { minLength: 2, maxLength: 5 }).map((all) => all.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.boolean(), (pasted, isGuided) => {
       fc.pre(!/^(?:[2jk]*[jk][xL]|:q\r)$/.test(pasted));
       const { done } = outcomeOf([pasted], isGuided);

@@ -85,7 +85,7 @@ function storedSecrets(dataDir: string): string[] {
   const files = readdirSync(dataDir, { recursive: true, withFileTypes: true });
   const texts = files
     .filter((file) => file.isFile() && isReadable(file.name))
-    .map((file) => readFileSync(join(file.parentPath ?? file.path, file.name), 'latin1'));
+    .map((file) => readFileSync(join(file.parentPath, file.name), 'latin1'));
   return [...new Set(texts.join('\n').match(/[0-9a-f]{64}/g))];
 }
 

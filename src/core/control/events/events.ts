@@ -11,8 +11,7 @@ import type { LinkChange, LinkFault } from './link-fault.js';
 
 /** Why a node cannot tell whether a write will be committed. */
 export type UncertainReason =
-  | { readonly type: 'leadershipLost' }
-  | { readonly type: 'noQuorum'; readonly waitedMs: number };
+  { readonly type: 'leadershipLost' } | { readonly type: 'noQuorum'; readonly waitedMs: number };
 
 /** An event that a node reports about itself. */
 export type NodeEvent =
@@ -95,7 +94,7 @@ export type LifeEvent =
 export type RawEvent = LifeEvent | NodeEvent;
 
 /** Why an event happened that Raft itself gives no reason for, such as a kill or a snapshot. */
-export type PlainReason =
+type PlainReason =
   /** A user, a program or a signal requested the change. */
   | { readonly type: 'requested' }
   /** Every node has applied the no-op entry with which the leader began its term. */

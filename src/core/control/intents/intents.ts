@@ -103,13 +103,7 @@ interface UndoIntent {
 
 /** A user action on a cluster, as plain data. Key presses, subcommands and library calls all produce one. */
 export type Intent =
-  | NodeIntent
-  | LinkIntent
-  | DiskIntent
-  | MemberIntent
-  | TimeIntent
-  | RecordIntent
-  | UndoIntent;
+  NodeIntent | LinkIntent | DiskIntent | MemberIntent | TimeIntent | RecordIntent | UndoIntent;
 
 export type TargetIntent = Extract<Intent, { readonly target: string }>;
 

@@ -32,7 +32,7 @@ export interface NodeReport extends NodeRow {
 }
 
 /** @internal A node's current time and its part in a leader's lease (dissertation 6.4.1), in virtual milliseconds. */
-export interface NodeClock {
+interface NodeClock {
   readonly nowMs: number;
   /** A leader's latest lease, or the time in which a follower refuses to vote. It may be over. */
   readonly span: { readonly startMs: number; readonly endMs: number } | null;

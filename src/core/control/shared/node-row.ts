@@ -28,7 +28,7 @@ export interface NodeRow {
   readonly logTerms: readonly TermRun[];
 }
 
-export interface VoteCount {
+interface VoteCount {
   readonly granted: number;
   /** The number of votes that make a majority. */
   readonly needed: number;

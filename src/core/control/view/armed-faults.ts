@@ -17,7 +17,7 @@ export interface ArmedFaults {
 
 export type ArmedDisk = { readonly node: NodeId } & DiskFault;
 
-export interface OpenRecording {
+interface OpenRecording {
   /** The absolute path of the file that the cluster is being recorded to. */
   readonly file: string;
   /** When the recording started, on the same clock as `NodeView.startedAtMs`. */

@@ -41,8 +41,7 @@ export function popCountOf([, count, ...rest]: Args): number | null {
  * `rest`; `at` is the index of the first. `true` stands for a flag, and `false` for an option that is not allowed.
  */
 type OptionReader =
-  | boolean
-  | ((next: () => ByteString, rest: () => ByteString[], at: number) => unknown);
+  boolean | ((next: () => ByteString, rest: () => ByteString[], at: number) => unknown);
 export type OptionReaders = Readonly<Record<string, OptionReader>>;
 
 type ValueOf<Reader> = Reader extends (...args: never) => infer Value ? Value : Reader & true;

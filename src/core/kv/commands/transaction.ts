@@ -187,7 +187,7 @@ function decode(
   }
   const commands: Command[] = [];
   let database = selected;
-  for (let at = commandsAt; at < args.length; ) {
+  for (let at = commandsAt; at < args.length;) {
     const end = at + 1 + countOf(args[at]);
     const [name = '', ...rest] = args.slice(at + 1, end);
     const chosen = name === selection ? findDatabase(rest.join(' ')) : null;

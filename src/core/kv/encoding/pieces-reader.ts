@@ -26,7 +26,7 @@ export class PiecesReader implements CommandReader {
 
   takeBytes(): ByteString {
     let bytes = '';
-    for (let missing = this.takeNumber(); missing > 0; ) {
+    for (let missing = this.takeNumber(); missing > 0;) {
       const piece = this.#currentPiece();
       const end = Math.min(piece.length, this.#at + missing);
       bytes += detachedSlice(piece, this.#at, end);

@@ -42,7 +42,7 @@ export class SnapshotFields {
 
   /** Consumes the next bytes of the snapshot. Yields completed fields as copies, so that `data` can be freed. */
   *take(data: ByteString): Generator<ByteString, undefined> {
-    for (let at = 0; at < data.length; ) {
+    for (let at = 0; at < data.length;) {
       if (this.#missingBytes === 0) {
         const isWhole = this.#takeLengthByte(data.charCodeAt(at));
         at += 1;

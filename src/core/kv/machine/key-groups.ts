@@ -35,7 +35,7 @@ export function groupOfPacked(frozen: FrozenKeys): GroupItem {
   const positions = frozen.positions();
   const pieces: ByteString[] = [];
   let length = 0;
-  for (let at = 0; at < positions.length; ) {
+  for (let at = 0; at < positions.length;) {
     const from = positions[at] as number;
     let to = from;
     for (; positions[at] === to && to - from < groupBytesTarget; at += 1)

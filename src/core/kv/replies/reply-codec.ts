@@ -99,7 +99,7 @@ function mapOf(content: ByteString): Reply | null {
 
 function arrayOf(content: ByteString, resp3?: Resp3Array): Reply | null {
   const items: Reply[] = [];
-  for (let at = 0; at < content.length; ) {
+  for (let at = 0; at < content.length;) {
     const start = content.indexOf(':', at) + 1;
     const end = start + Number(parseInt64(content.slice(at, start - 1)) ?? Number.NaN);
     const item = start > at && end <= content.length ? content.slice(start, end) : '';

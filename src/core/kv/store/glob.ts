@@ -76,7 +76,7 @@ function match(pattern: ByteString, text: ByteString, budget: Budget): boolean {
   let at = 0;
   let afterStar = -1;
   let retryFrom = 0;
-  for (let inText = 0; inText < text.length; ) {
+  for (let inText = 0; inText < text.length;) {
     budget.comparisonsLeft -= 1;
     if (budget.comparisonsLeft < 0) return false;
     if (pattern[at] === '*') {

@@ -94,7 +94,7 @@ function copyBytes(
  */
 export function keysOfRecords(records: ByteString): ByteString[] {
   const keys: ByteString[] = [];
-  for (let at = 0; at < records.length; ) {
+  for (let at = 0; at < records.length;) {
     const keyLength = records.charCodeAt(at);
     const valueLength = records.charCodeAt(at + 1 + keyLength);
     keys.push(records.slice(at + 1, at + 1 + keyLength));
@@ -108,7 +108,7 @@ export function keysOfRecords(records: ByteString): ByteString[] {
 /** Returns what the key-value pairs in `records` add to the store's checksum. `records` must be well-formed. */
 export function digestOfRecords(records: ByteString): number {
   let digest = 0;
-  for (let at = 0; at < records.length; ) {
+  for (let at = 0; at < records.length;) {
     const keyEnd = at + 1 + records.charCodeAt(at);
     const end = keyEnd + 1 + records.charCodeAt(keyEnd);
     const term = keyTerm(

@@ -11,7 +11,7 @@ export type Value = ByteString | Collection;
 /** What the store holds for a key: a bare string, or an immutable object with a value and an optional expiry. */
 export type StoredValue = ByteString | StoredObject;
 
-export interface StoredObject {
+interface StoredObject {
   readonly value: Value;
   readonly deadline: Deadline | null;
 }

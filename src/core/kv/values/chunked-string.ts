@@ -53,7 +53,7 @@ export class ChunkedString extends Collection {
   write(position: number, bytes: ByteString): void {
     this.#grow(position + bytes.length);
     this.#rest = null;
-    for (let written = 0; written < bytes.length; ) {
+    for (let written = 0; written < bytes.length;) {
       const number = Math.floor((position + written) / chunkBytes);
       const at = position + written - number * chunkBytes;
       // Copy instead of slicing. A V8 slice would keep all of `bytes` alive, including all-zero chunks, which do not

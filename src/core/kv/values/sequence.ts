@@ -206,7 +206,7 @@ export class Sequence<T> {
     const first = childAt(children, from);
     let { number, start } = first;
     let removed = 0;
-    for (let left = to - from; left > 0; ) {
+    for (let left = to - from; left > 0;) {
       const { size } = children[number + removed] as Node<T>;
       const at = Math.max(0, from - start);
       const count = Math.min(left, size - at);

@@ -45,8 +45,7 @@ export type MembershipRefusal =
 
 /** The index of the new configuration entry (or of the current one, if nothing changed), or a refusal. */
 export type ProposeChangeResult =
-  | { readonly index: LogIndex }
-  | { readonly refusal: MembershipRefusal };
+  { readonly index: LogIndex } | { readonly refusal: MembershipRefusal };
 
 /** Appends a configuration entry for the change, which takes effect immediately (4.1). */
 export function proposeChange(state: RaftState, change: MembershipChange): ProposeChangeResult {

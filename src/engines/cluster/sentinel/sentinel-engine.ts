@@ -3,7 +3,7 @@
  * (src/engines/keeper).
  */
 
-import { type ExecFileException, execFile } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { assert, assertPresent, badOption, unreachable } from '../../../core/base/index.js';
@@ -251,7 +251,9 @@ async function findRedisProgram(): Promise<string> {
   let found = '';
   for (const program of runsRedis ? programs : []) {
     const asked = promisify(execFile)(program, ['--version'], { timeout: versionMsMax });
-    const { stdout = '', stderr = '' } = await asked.catch((error: ExecFileException) => error);
+    const { stdout = '', stderr = '' } = await asked.catch(
+      (error: Partial<Awaited<typeof asked>>) => error,
+    );
     const [, version = ''] = /\bv=([\d.]+)/.exec(stdout) ?? [];
     if (Number.parseInt(version, 10) >= majorVersionMin) return program;
     if (version) found = `, but found ${program} ${version}`;

@@ -28,9 +28,8 @@ const closeMsMax = 2000;
 export class ControlSocket {
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
-  readonly #cluster: Promise<HostedCluster>;
+  readonly #cluster = Promise.withResolvers<HostedCluster>();
   readonly #onDown: () => void;
-  #resolveCluster: (cluster: HostedCluster) => void = () => {};
   #isUnreferenced = false;
   #stopListening: () => void = () => {};
   #onSent: ((line: SentLine) => void) | null = null;
@@ -38,9 +37,6 @@ export class ControlSocket {
   /** `onDown` is called when a client asks to stop the cluster. That client waits until `close` ends its connection. */
   constructor(onDown: () => void) {
     this.#onDown = onDown;
-    this.#cluster = new Promise((resolve) => {
-      this.#resolveCluster = resolve;
-    });
     this.#server = createServer();
     this.#server.maxConnections = connectionsMax;
   }
@@ -59,7 +55,7 @@ export class ControlSocket {
     // Load the JSON-RPC library now. An upgrade may replace the package's files before the first request arrives, and
     // `leto-cluster down` must still work then.
     loadJsonRpc();
-    this.#resolveCluster(cluster);
+    this.#cluster.resolve(cluster);
   }
 
   /** Stops listening, runs `cleanUp`, and only then ends the connections, so a client of `down` finds nothing left. */
@@ -95,7 +91,7 @@ export class ControlSocket {
     const connection = toMessageConnection(socket);
     const feed = new ControlFeed(connection, socket);
     this.#registerHandlers(connection, feed);
-    answerLibraryRequests(connection, feed, this.#cluster);
+    answerLibraryRequests(connection, feed, this.#cluster.promise);
     if (this.#isUnreferenced) socket.unref();
     socket.once('close', () => {
       this.#sockets.delete(socket);
@@ -150,7 +146,7 @@ export class ControlSocket {
 
   async #respond<T>(handle: (cluster: HostedCluster) => T | Promise<T>) {
     try {
-      return await handle(await this.#cluster);
+      return await handle(await this.#cluster.promise);
     } catch (error) {
       return toResponseError(error);
     }

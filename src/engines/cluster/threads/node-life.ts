@@ -81,8 +81,7 @@ export class NodeLife {
   /** Emits `paused <n>` and `resumed <n>` when the thread confirms the start and the end of pause number n. */
   readonly #pauseEvents = new EventEmitter();
   /** The worker, known once it has sent its thread id. Null if the task ended before that. */
-  readonly #thread: Promise<Worker | null>;
-  #resolveThread: (thread: Worker | null) => void = () => {};
+  readonly #thread = Promise.withResolvers<Worker | null>();
   #threadExit: Promise<unknown> = Promise.resolve();
   /** Removes our `exit` listener from the thread, which the pool reuses for other nodes. */
   #forgetThread: () => void = () => {};
@@ -105,9 +104,6 @@ export class NodeLife {
     this.#control = port1;
     this.#controlClosed = once(port1, 'close');
     this.#onMessage = onMessage;
-    this.#thread = new Promise((resolve) => {
-      this.#resolveThread = resolve;
-    });
     port1.on('message', (message: FromNode) => this.#handle(message));
     if (letProcessEnd) port1.unref();
     let isTaken = false;
@@ -138,6 +134,7 @@ export class NodeLife {
     pool.on('error', failToBegin);
     // Defer the start to a microtask. By then the MessagePorts to other starting nodes have been posted to this node,
     // so its first vote requests can reach them.
+    // @ts-expect-error Piscina takes the type of this list from the wrong overload of `postMessage`.
     const run = () => pool.run(task, { ...options, transferList: [control, disk] });
     this.death = this.#untilDead(Promise.resolve().then(run));
     void this.death.then(() => pool.off('error', failToBegin));
@@ -201,7 +198,7 @@ export class NodeLife {
    * that is still loading its modules is terminated only after its first message.
    */
   async kill(): Promise<void> {
-    await this.#thread;
+    await this.#thread.promise;
     this.#killedOrder ??= this.#counters.takeEvents(1);
     this.#abort.abort();
     await this.death;
@@ -308,7 +305,7 @@ export class NodeLife {
         this.#forgetThread = () => thread.off('exit', resolve);
       });
     }
-    this.#resolveThread(thread);
+    this.#thread.resolve(thread);
   }
 
   /** Handles the thread's unread messages. Piscina may report that the node ended before they are delivered. */
@@ -326,8 +323,8 @@ export class NodeLife {
     }
     this.#handleUnread();
     if (failure !== null) {
-      this.#resolveThread(null);
-      if (await this.#thread) await Promise.all([this.#threadExit, this.#controlClosed]);
+      this.#thread.resolve(null);
+      if (await this.#thread.promise) await Promise.all([this.#threadExit, this.#controlClosed]);
     }
     this.#forgetThread();
     this.#control.close();

@@ -88,10 +88,7 @@ export interface AppendEntriesReplyBody {
 
 /** A message of Figure 2. A node may add its own fields, which are delivered unchanged. */
 export type PaperBody =
-  | RequestVoteBody
-  | RequestVoteReplyBody
-  | AppendEntriesBody
-  | AppendEntriesReplyBody;
+  RequestVoteBody | RequestVoteReplyBody | AppendEntriesBody | AppendEntriesReplyBody;
 
 /** A message of a type that the node's author chose, such as PreVote. The lab relies on no field, not even `term`. */
 export interface CustomMessage {

@@ -87,7 +87,7 @@ export class RandomTrial {
   }
 
   *search(onRun?: RunListener): LabTask<LabTrace | null> {
-    for (let inputs = 0; inputs < inputsMax.newRuns; ) {
+    for (let inputs = 0; inputs < inputsMax.newRuns;) {
       const explorer = yield* this.#newRun();
       if (explorer.found) return explorer.found;
       const departures = departuresOf(explorer.run.records);
@@ -96,7 +96,7 @@ export class RandomTrial {
       inputs += explorer.inputs;
     }
     const suspects = [...this.#suspects.values()];
-    for (let inputs = 0; inputs < inputsMax.followUps && suspects.length > 0; ) {
+    for (let inputs = 0; inputs < inputsMax.followUps && suspects.length > 0;) {
       const explorer = yield* this.#followUp(this.#prng.pick(this.#prng.pick(suspects)));
       if (explorer.found) return explorer.found;
       inputs += explorer.inputs;

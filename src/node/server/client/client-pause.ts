@@ -132,12 +132,10 @@ export class ClientPause {
 
   /** Resolves at the end of the pause, or when the client leaves. */
   async #untilEnd(socket: Socket): Promise<void> {
-    let resume = () => {};
-    await new Promise<void>((resolve) => {
-      resume = resolve;
-      this.#waiting.add(resume);
-      socket.once('close', resume);
-    });
+    const { promise: resumed, resolve: resume } = Promise.withResolvers<void>();
+    this.#waiting.add(resume);
+    socket.once('close', resume);
+    await resumed;
     this.#waiting.delete(resume);
     socket.off('close', resume);
   }

@@ -118,7 +118,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#answers = new AnswerQueue(new LongCopies(handlers.runLong, proceed));
     const limits = client.isAuthenticated ? requestLimits : unauthenticatedLimits;
     this.#decoder = new RequestDecoder(limits);
-    socket.on('data', (chunk) => this.#read(chunk));
+    socket.on('data', (chunk: Buffer) => this.#read(chunk));
     socket.on('drain', proceed);
     socket.on('end', () => {
       this.hasEnded = true;

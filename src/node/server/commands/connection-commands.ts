@@ -128,7 +128,7 @@ function greet(context: CommandContext, [version, ...words]: Args): Reply {
 function runHelloWords(context: CommandContext, words: Args): Reply | null {
   let login: readonly [user: ByteString, password: ByteString] | null = null;
   let name: ByteString | null = null;
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const [word = '', first, second] = words.slice(at, at + 3);
     if (word.toLowerCase() === 'auth' && first !== undefined && second !== undefined) {
       login = [first, second];

@@ -122,7 +122,7 @@ export class Upstream implements TurnTaker {
     this.#expected = greetings.map(() => false);
     this.#handlers = handlers;
     this.#socket = dial(address, tls);
-    this.#socket.on('data', (chunk) => this.#read(chunk));
+    this.#socket.on('data', (chunk: Buffer) => this.#read(chunk));
     const input = new PacedInput(this.#socket, context.turns, decodedBytesMax);
     this.#socket.once('end', () => input.flush());
     this.#socket.on('drain', () => this.#unsent.length > 0 && this.#turns.serve(this));

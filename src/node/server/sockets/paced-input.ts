@@ -21,7 +21,7 @@ export class PacedInput implements TurnTaker {
     this.#pieceBytesMax = pieceBytesMax;
     this.#parsers = socket.listeners('data') as ((chunk: Buffer) => void)[];
     for (const parse of this.#parsers) socket.off('data', parse);
-    socket.on('data', (chunk) => this.#read(chunk));
+    socket.on('data', (chunk: Buffer) => this.#read(chunk));
   }
 
   takeSlice(): boolean {

@@ -109,7 +109,7 @@ export class BackupWriter {
 
   async #write(bytes: Buffer): Promise<void> {
     // Loop because a write may be partial, for example when the disk is nearly full.
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const write = () => this.#file.write(bytes, at, bytes.length - at, this.#position);
       const { bytesWritten } = await orUnwritable(this.#path, write);
       at += bytesWritten;

@@ -34,7 +34,7 @@ export class BlockingFile {
   /** Writes from `position` on. `sync` makes the bytes durable. */
   write(bytes: Uint8Array, position: number): void {
     // Loop because a write may be partial.
-    for (let at = 0; at < bytes.length; )
+    for (let at = 0; at < bytes.length;)
       at += writeSync(this.open(), bytes, at, bytes.length - at, position + at);
   }
 
@@ -44,7 +44,7 @@ export class BlockingFile {
 
   /** Fills `bytes` from `position`. If the file ends early, the rest of `bytes` is left unchanged. */
   read(bytes: Uint8Array, position: number): void {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const count = readSync(this.open(), bytes, at, bytes.length - at, position + at);
       if (count === 0) return;
       at += count;

@@ -25,8 +25,7 @@ export interface AppendChange {
 }
 
 export type DiskChange =
-  | AppendChange
-  | { readonly type: 'batch'; readonly operations: readonly BatchOperation[] };
+  AppendChange | { readonly type: 'batch'; readonly operations: readonly BatchOperation[] };
 
 /**
  * Reads and writes subject to the current fault. After a failed write, real or simulated, the disk's contents are

@@ -64,7 +64,7 @@ function* entriesIn(block: Buffer): Generator<[key: ByteString, value: Buffer]> 
   const restarts = block.readUInt32LE(block.length - 4);
   let key = '';
   const text = block.toString('latin1', 0, block.length - 4 - 4 * restarts);
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const reader = new ByteReader(text.slice(at));
     const [sharedBytes, keyBytes, valueBytes] = [reader.varint(), reader.varint(), reader.varint()];
     const valueAt = at + reader.at + keyBytes;

@@ -80,7 +80,7 @@ export function visitWrite(write: ByteString, onRecord: RecordVisitor): void {
 function* recordsIn(file: Buffer, searches: boolean): Generator<Fragment> {
   for (let block = 0; block < file.length; block += blockBytes) {
     const blockEnd = Math.min(block + blockBytes, file.length);
-    for (let at = block; at + headerBytes <= blockEnd; ) {
+    for (let at = block; at + headerBytes <= blockEnd;) {
       const record = recordAt(file, at, blockEnd);
       const [type, , end] = record;
       at = searches && type === broken ? at + 1 : end;

@@ -30,7 +30,7 @@ export interface EncodedRun {
 /** Splits entries into as few groups (runs) as the size limit allows, and encodes each group. */
 export function encodeRuns(writer: ByteWriter, entries: readonly Entry[]): EncodedRun[] {
   const runs: EncodedRun[] = [];
-  for (let from = 0; from < entries.length; ) {
+  for (let from = 0; from < entries.length;) {
     const to = endOfRun(entries, from);
     runs.push(encodeRun(writer, entries.slice(from, to)));
     from = to;

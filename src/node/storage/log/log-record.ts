@@ -43,7 +43,7 @@ export interface ChainEnd {
 }
 
 /** The location of a group of consecutive entries within a log record. */
-export interface RunPlace {
+interface RunPlace {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;
   readonly offset: number;

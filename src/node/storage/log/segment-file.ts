@@ -102,7 +102,7 @@ export async function preallocateSegment(
   const file = new BlockingFile(segmentPath(folder, number), 'w');
   try {
     const zeros = Buffer.alloc(zerosBytes);
-    for (let at = 0; at < bytes; ) {
+    for (let at = 0; at < bytes;) {
       await nextTurn();
       checkPlace?.();
       const end = Math.min(at + pieceBytes, bytes);

@@ -235,6 +235,6 @@ export class DiskServer {
   }
 }
 
-function reply(port: MessagePort, message: DiskReply | null, transferList?: ArrayBuffer[]): void {
-  port.postMessage(message, transferList);
+function reply(port: MessagePort, message: DiskReply | null, transfer: ArrayBuffer[] = []): void {
+  port.postMessage(message, transfer);
 }

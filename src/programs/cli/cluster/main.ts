@@ -30,7 +30,7 @@ export async function main(argv: readonly string[]): Promise<void> {
     reportOwnError(await withOtherClusters(error, argv.slice(2)));
     process.exitCode = exitCodeOf(error);
   } finally {
-    if (process.connected) process.disconnect();
+    if (process.connected) process.disconnect?.();
   }
 }
 

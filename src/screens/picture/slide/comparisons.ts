@@ -28,7 +28,7 @@ export interface Comparison {
   readonly verdict: Verdict | null;
 }
 
-export interface Verdict {
+interface Verdict {
   readonly isYes: boolean;
   /** Such as `✗ rejects`. */
   readonly text: string;

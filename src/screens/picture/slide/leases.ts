@@ -3,7 +3,7 @@
 import type { ClusterView, NodeId } from '../../../core/control/index.js';
 
 /** A leader's `lease`, or a follower's `promise` not to vote. Times are in the cluster's milliseconds. */
-export interface LeaseSpan {
+interface LeaseSpan {
   readonly node: NodeId;
   readonly kind: 'lease' | 'promise';
   readonly term: number;

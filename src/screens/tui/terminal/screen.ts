@@ -68,7 +68,7 @@ export function renderOn(frames: FrameStream, app: ReactNode): Instance {
  * Nothing is written once the screen is restored.
  *
  * ink's `incrementalRendering` option is no substitute: it draws nothing when `CI` is set, and it places lines relative
- * to the cursor, which leaves stale rows in ink 6.8.
+ * to the cursor, which can leave stale rows.
  */
 export class FrameStream extends Writable {
   readonly #stdout: NodeJS.WriteStream;

@@ -19,7 +19,7 @@ import type { ClientMode } from './client-rows.js';
 export const tableFaults = ['kill', 'pause', 'isolate', 'dead follower'] as const;
 export type TableFault = (typeof tableFaults)[number];
 
-export interface FaultyServers {
+interface FaultyServers {
   /** The ports that clients connect to. See `ClientTask`. */
   readonly ports: readonly number[];
   /** Injects the fault, and resolves with the master's port once the fault has taken effect. The fault is never undone. */

@@ -71,7 +71,7 @@ export async function runTrials(
 
 async function untilWorking(clients: readonly RunningClient[]): Promise<void> {
   const failing = () => clients.filter(({ goodRounds }) => goodRounds < goodRoundsMin);
-  for (const endMs = performance.now() + startMsMax; failing().length > 0; ) {
+  for (const endMs = performance.now() + startMsMax; failing().length > 0;) {
     await delay(pollIntervalMs);
     if (performance.now() < endMs) continue;
     const reasons = failing().map(({ row, lastFailure }) => ({ ...row, lastFailure }));
@@ -82,7 +82,7 @@ async function untilWorking(clients: readonly RunningClient[]): Promise<void> {
 /** Resolves with true when the client works again, and its writes reach the master. */
 async function recovers(client: RunningClient, master: Redis, msMax: number): Promise<boolean> {
   client.goodRounds = 0;
-  for (const endMs = performance.now() + msMax; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + msMax; performance.now() < endMs;) {
     await delay(pollIntervalMs);
     if (client.goodRounds < goodRoundsMin) continue;
     if (await master.sismember(client.key, client.acknowledged.at(-1) ?? '')) return true;

@@ -35,7 +35,7 @@ interface Step {
 function readSteps([, ...words]: Args, isReadOnly: boolean): Step[] {
   const steps: Step[] = [];
   let overflow: Overflow = 'wrap';
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const [kind, type, offset, operand] = [
       words[at]?.toLowerCase(),
       ...words.slice(at + 1, at + 4),

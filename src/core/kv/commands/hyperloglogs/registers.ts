@@ -84,7 +84,7 @@ function encodeDense(registers: Uint8Array): ByteString {
 
 function encodeSparse(registers: Uint8Array): ByteString | null {
   const bytes: number[] = [];
-  for (let at = 0; at < registerCount; ) {
+  for (let at = 0; at < registerCount;) {
     const value = registers[at] as number;
     let end = at + 1;
     while (end < registerCount && registers[end] === value) end += 1;

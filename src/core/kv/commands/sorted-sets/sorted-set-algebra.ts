@@ -43,8 +43,10 @@ interface Source {
 const aggregates: ReadonlyMap<string, Aggregate> = new Map([
   // As in Redis, +inf plus -inf is 0 instead of NaN.
   ['sum', (a, b) => (Number.isNaN(a + b) ? 0 : a + b)],
+  // biome-ignore-start lint/complexity/useMathMinMax: as in Redis, the first of 0 and -0 wins
   ['min', (a, b) => (b < a ? b : a)],
   ['max', (a, b) => (b > a ? b : a)],
+  // biome-ignore-end lint/complexity/useMathMinMax: see above
 ] as const);
 
 function readCombination([keyCount, ...rest]: Args, form: Form, rules: RuleSet): Combination {

@@ -111,7 +111,7 @@ function runXadd(store: Store, args: Args, nowMs: number): Reply {
 
 function readTrimming(args: Args, rules: RuleSet): Trimming {
   const reader = new TrimmingReader(rules);
-  for (let at = 1; at < args.length; ) at += reader.take(args, at) || refuseSyntax();
+  for (let at = 1; at < args.length;) at += reader.take(args, at) || refuseSyntax();
   return (
     reader.finish() ??
     refuseCommand('ERR syntax error, XTRIM must be called with a trimming strategy')

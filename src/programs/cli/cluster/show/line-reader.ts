@@ -26,7 +26,7 @@ export function* readLines(
   const mark = encodeAs(lineEnd, encoding);
   let rest = Buffer.alloc(0);
   let offset = from;
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const chunk = Buffer.alloc(Math.min(chunkBytes, to - at));
     const count = readSync(descriptor, chunk, 0, chunk.length, at);
     if (count === 0) break;

@@ -10,13 +10,7 @@ import { variables } from '../variables.js';
  * makes no claim about commitment, as on a disk or in a message.
  */
 export type CellState =
-  | 'committed'
-  | 'uncommitted'
-  | 'mixed'
-  | 'in-snapshot'
-  | 'deleted'
-  | 'wrong'
-  | 'plain';
+  'committed' | 'uncommitted' | 'mixed' | 'in-snapshot' | 'deleted' | 'wrong' | 'plain';
 
 export function commitState(
   { showsCommitment }: Pick<Slide, 'showsCommitment'>,

@@ -2,7 +2,7 @@
 
 import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.js';
 
-export interface ShownKey {
+interface ShownKey {
   readonly key: string;
   /** The key's value on this node, or null if the node does not have the key. */
   readonly value: string | null;
