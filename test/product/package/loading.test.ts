@@ -19,12 +19,12 @@ function packagesOf(files: readonly string[]): string[] {
   return [...new Set(files.map((file) => file.replace(/\/.*/, '')))].sort();
 }
 
-test("`leto-cluster --help` loads only the commander package, and selects React's production build", async () => {
+test("`leto-cluster --help` loads only commander and valibot, and selects React's production build", async () => {
   const files = await filesLoadedBy(`
     process.argv = ['node', 'leto-cluster', '--help'];
     import('./bin/leto-cluster.js');
     process.once('beforeExit', () => require('react'))`);
-  assert.deepEqual(packagesOf(files), ['commander', 'react']);
+  assert.deepEqual(packagesOf(files), ['commander', 'react', 'valibot']);
   assert.ok(files.includes('react/cjs/react.production.js'));
 });
 
