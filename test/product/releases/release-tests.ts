@@ -94,6 +94,10 @@ async function prepare(scope: CleanupScope, release: Release): Promise<string> {
     cpSync(join(root, name), join(folder, name), { recursive: true });
   symlinkSync(join(root, 'dist/app'), join(folder, 'dist/app'), 'junction');
   symlinkSync(join(root, 'test/node_modules'), join(folder, 'node_modules'), 'junction');
+  // The releases' tests are written for fast-check 4, whose functions do not all return promises.
+  mkdirSync(join(folder, 'dist/node_modules'));
+  const fastCheck = join(root, 'test/node_modules/fast-check4');
+  symlinkSync(fastCheck, join(folder, 'dist/node_modules/fast-check'), 'junction');
   const entry = libraryEntries.find((name) => existsSync(join(folder, `${name}.ts`)));
   useCurrent(folder, `dist/${entry}.js`, 'dist/app/library/index.cjs');
   // Some tests build a still earlier release, which only works from the root of the repository.
