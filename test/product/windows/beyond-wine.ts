@@ -1,7 +1,7 @@
-/** The quick tests that Wine 8 cannot run, by reason and file. On GitHub, the workflow `laptops` runs them on Windows. */
+/** The quick tests that Wine 10 cannot run, by reason and file. On GitHub, the workflow `laptops` runs them on Windows. */
 
 export const beyondWine: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
-  'Programs built with current Go or Rust need bcryptprimitives.dll, which Wine lacks': {
+  'node_modules comes from Linux, so it lacks the Windows builds of Biome, tsc and esbuild': {
     'product/style/lint.test.ts': ['all code is formatted and passes the linter'],
     'product/style/types.test.ts': [
       'the source type-checks',
@@ -36,14 +36,6 @@ export const beyondWine: Readonly<Record<string, Readonly<Record<string, readonl
     ],
     'node/platform/delete-at-exit.test.ts': [
       'deleteAtExit deletes files and folders on exit without following symlinks',
-    ],
-  },
-  'fetch turns on TCP keep-alive before it connects, which fails under Wine': {
-    'node/server/http-followers.test.ts': [
-      'an HTTP write is readable on every node after a follower redirects it to the leader',
-    ],
-    'programs/cli/exercise-verb.test.ts': [
-      '--out writes the page with the table but keeps an existing file, and --port serves it',
     ],
   },
 };

@@ -1,6 +1,6 @@
 /**
  * `npm run tool -- windows:test [names]`: runs the quick tier with a Windows build of Node under Wine. The build is this
- * clone's, because the build tools do not start under Wine.
+ * clone's, because the build tools in node_modules are those for Linux.
  */
 
 import { readFileSync } from 'node:fs';
@@ -13,15 +13,13 @@ import { beyondWine } from './beyond-wine.js';
 import { runNode, runWithCleanups } from './machine.js';
 import { startWine } from './wine.js';
 
-/** The oldest version that the workflow `laptops` runs. */
-const nodeVersion = '22';
 const testsMsMax = 60 * 60_000;
 
 await runWithCleanups(async (cleanups, signal) => {
   const filters = titlesToLeaveOut().map(
     (title) => `--test-skip-pattern=^${title.replace(/[^\w ]/g, '\\$&')}$`,
   );
-  const machine = await startWine(cleanups, temporaryFolder(cleanups, 'windows'), nodeVersion);
+  const machine = await startWine(cleanups, temporaryFolder(cleanups, 'windows'));
   const project = join(machine.drive, 'project');
   await copyWorkingTree(project);
   await cp(join(root, 'node_modules'), join(project, 'node_modules'), {

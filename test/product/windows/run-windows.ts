@@ -16,8 +16,6 @@ import { root } from '../style/source-files.js';
 import { runNode, runWithCleanups } from './machine.js';
 import { startWine } from './wine.js';
 
-/** The oldest version that the package supports. Its libuv is also the strictest about deleting open files. */
-const nodeVersion = '20';
 const checksMsMax = 15 * 60_000;
 const portsOfChecks = 60;
 /** Users' paths have spaces and accents. */
@@ -31,7 +29,7 @@ await runWithCleanups(async (cleanups, signal) => {
   const folder = temporaryFolder(cleanups, 'windows', parent);
   const machine = isNative
     ? { drive: folder, node: [process.execPath] as const, env: process.env }
-    : await startWine(cleanups, folder, nodeVersion);
+    : await startWine(cleanups, folder);
   const project = join(machine.drive, projectName);
   await install(await pack(folder), project);
   const env = { FIRST_PORT: String(await reservePorts(portsOfChecks)) };

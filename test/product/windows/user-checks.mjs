@@ -6,7 +6,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { get } from 'node:http';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -147,9 +146,7 @@ test('the web page is served, and its WebSocket can kill a node', async (t) => {
   const user = new User(t);
   const output = await user.verb('up', '-d', '--port', 0, '--web', takePorts(1));
   const { origin, hash } = new URL(/page: (\S+)/.exec(output)[1]);
-  // `fetch` sets a socket option that Wine lacks.
-  const [response] = await once(get(origin, { agent: false }), 'response');
-  assert.match(await text(response), /<title>Raft</);
+  assert.match(await (await fetch(origin)).text(), /<title>Raft</);
   const socket = new WebSocket(origin.replace('http', 'ws'), { origin });
   t.after(() => socket.terminate());
   await once(socket, 'open');
@@ -200,10 +197,7 @@ test('lab check grades a node started by a wrapper script, saves its failure, an
 
   const hangs = `import fs from 'node:fs'; fs.writeFileSync('pid', String(process.pid)); console.log('hello'); for (;;);`;
   writeFileSync(inHome('raft.mjs'), hangs);
-  // Under Wine, start the lab's node directly instead of through its wrapper script, because Wine 8's taskkill cannot
-  // kill a process tree.
-  const direct = ['lab', 'check', '--', process.execPath, 'raft.mjs'];
-  const stuck = await user.run('leto-cluster', ...(process.env.WINEPREFIX ? direct : words));
+  const stuck = await user.run('leto-cluster', ...words);
   assert.match(stuck.output, /print to stderr/);
   const pid = Number(readFileSync(inHome('pid'), 'utf8'));
   await until('the node to end', () => assert.throws(() => process.kill(pid, 0)) ?? true);
