@@ -185,7 +185,7 @@ function kill({ pid }: ChildProcess): void {
   if (pid === undefined) return;
   try {
     if (!isWindows) process.kill(-pid, 'SIGKILL');
-    // Wine's taskkill cannot kill a tree. The descendants then end with their owner, in lifeline.cjs.
+    // If taskkill fails, the descendants end with their owner, in lifeline.cjs.
     else if (spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']).status !== 0)
       process.kill(pid, 'SIGKILL');
   } catch {
