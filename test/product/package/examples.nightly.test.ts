@@ -86,7 +86,7 @@ describe('the example projects, installed with the packed package', { skip: offl
     for (const { name, assertionResults } of testResults)
       assert.match(
         String(assertionResults[0].failureMessages),
-        /^AssertionError|Matcher did not succeed|instead of resolving/,
+        /^AssertionError|^Error: expected |instead of resolving/,
         name,
       );
   });
