@@ -54,7 +54,7 @@ for (const [version, commit, name = 'figure-8'] of [
   [5, '79c388d'],
   [6, '566485c', 'lost-entry'],
   [6, '351d965'],
-  [6, 'dc7abf5'],
+  [6, '03b5fc3'],
 ] as const) {
   test(`an old lesson file still runs to completion (format version ${version}, from Git commit ${commit})`, async ({
     signal,

@@ -12,7 +12,7 @@ export type Release =
   | '1bd065a7'
   | '79c388d6'
   | '351d9650'
-  | 'dc7abf5d';
+  | '03b5fc3e';
 
 type Edit = readonly [before: string, after: string];
 
@@ -146,7 +146,7 @@ const harmless: readonly Difference[] = [
     reason: "The engine `sentinel` refused `failover: 'fast'`, and now ignores it.",
     edit: ["    [{ failover: 'fast' }, '`failover`'],\n", ''],
   },
-  ...(['79c388d6', '351d9650', 'dc7abf5d'] as const).map(
+  ...(['79c388d6', '351d9650', '03b5fc3e'] as const).map(
     (release): Difference => ({
       release,
       reason:
@@ -267,7 +267,7 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
   '1bd065a7': [...suggestions, goSuggestion],
   '79c388d6': [],
   '351d9650': [],
-  dc7abf5d: [],
+  '03b5fc3e': [],
 };
 
 export function editsFor(release: Release): Edit[] {

@@ -136,8 +136,8 @@ for (const [cluster, client] of [
   [null, '79c388d'],
   ['351d965', null],
   [null, '351d965'],
-  ['dc7abf5', null],
-  [null, 'dc7abf5'],
+  ['03b5fc3', null],
+  [null, '03b5fc3'],
 ] as const) {
   test(`the CLI of ${client ? `release ${client}` : 'this build'} controls a cluster started by ${cluster ? `release ${cluster}` : 'this build'}`, async (t) => {
     const pair = await upWith(t, cluster, client);

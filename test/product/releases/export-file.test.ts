@@ -34,7 +34,7 @@ for (const commit of [
   '1bd065a',
   '79c388d',
   '351d965',
-  'dc7abf5',
+  '03b5fc3',
 ]) {
   test(`ExportReader reads every command of an export written by commit ${commit}`, async (t) => {
     const text = exportOf(commit);

@@ -9,7 +9,7 @@ const fixtures = new URL('../../../../test/product/releases/fixtures/', import.m
  * The commit of the latest release. The quick tests open the data written by this commit, and the slow tests open the
  * data of all other commits.
  */
-export const latestRelease = 'dc7abf5';
+export const latestRelease = '03b5fc3';
 
 export function fixtureBytes(commit: string, name: string): Buffer {
   const bytes = readFileSync(new URL(`${commit}/${name}`, fixtures));

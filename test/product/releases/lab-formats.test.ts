@@ -36,7 +36,7 @@ const failures = [
   fixtureText('1bd065a', 'failure.html.gz'),
   fixtureText('79c388d', 'failure.html.gz'),
   fixtureText('351d965', 'failure.html.gz'),
-  fixtureText('dc7abf5', 'failure.html.gz'),
+  fixtureText('03b5fc3', 'failure.html.gz'),
 ];
 
 test('lab challenge solutions that earlier releases encoded in URLs still load and win', () => {

@@ -90,20 +90,26 @@ async function prepare(scope: CleanupScope, release: Release): Promise<string> {
   await checkOut(release, folder);
   applyDifferences(folder, release);
   await transpile(folder, ['src', 'test']);
+  keepFastCheck4(folder);
   for (const name of ['bin', 'package.json'])
     cpSync(join(root, name), join(folder, name), { recursive: true });
   symlinkSync(join(root, 'dist/app'), join(folder, 'dist/app'), 'junction');
   symlinkSync(join(root, 'test/node_modules'), join(folder, 'node_modules'), 'junction');
-  // The releases' tests are written for fast-check 4, whose functions do not all return promises.
-  mkdirSync(join(folder, 'dist/node_modules'));
-  const fastCheck = join(root, 'test/node_modules/fast-check4');
-  symlinkSync(fastCheck, join(folder, 'dist/node_modules/fast-check'), 'junction');
   const entry = libraryEntries.find((name) => existsSync(join(folder, `${name}.ts`)));
   useCurrent(folder, `dist/${entry}.js`, 'dist/app/library/index.cjs');
   // Some tests build a still earlier release, which only works from the root of the repository.
   const builder = 'dist/test/product/releases/release-build.js';
   if (existsSync(join(folder, builder))) useCurrent(folder, builder, builder);
   return folder;
+}
+
+/** Gives fast-check 4 to a release whose tests were written for it, and so do not await its functions. */
+function keepFastCheck4(folder: string): void {
+  const { devDependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  if (!devDependencies['fast-check'].startsWith('^4.')) return;
+  mkdirSync(join(folder, 'dist/node_modules'));
+  const fastCheck = join(root, 'test/node_modules/fast-check4');
+  symlinkSync(fastCheck, join(folder, 'dist/node_modules/fast-check'), 'junction');
 }
 
 /** Replaces a module of the checkout in `folder` with one of the current build. */

@@ -87,7 +87,7 @@ for (const commit of [
   '1bd065a',
   '79c388d',
   '351d965',
-  'dc7abf5',
+  '03b5fc3',
 ]) {
   test(`a rolling upgrade from release ${commit} under load, with one rollback, loses no acknowledged write`, async (t) => {
     const secret = join(temporaryFolder(t), 'secret');

@@ -2,4 +2,4 @@
 
 import { testRelease } from './release-tests.js';
 
-await testRelease('dc7abf5d');
+await testRelease('03b5fc3e');
