@@ -181,7 +181,9 @@ const libraryEntry = {
     {
       name: 'exports of the bundle',
       setup: ({ onResolve }) =>
-        onResolve({ filter: /\.js$/ }, () => ({ path: './library.cjs', external: true })),
+        onResolve({ filter: /\.ts$/ }, ({ kind }) =>
+          kind === 'entry-point' ? null : { path: './library.cjs', external: true },
+        ),
     },
   ],
 };

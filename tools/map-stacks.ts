@@ -6,7 +6,7 @@
  * maps at the start of every thread, and does not see code that is loaded with V8's code cache.
  */
 
-import { withSourcePlaces } from './source-places.js';
+import { withSourcePlaces } from './source-places.ts';
 
 const format = Error.prepareStackTrace;
 

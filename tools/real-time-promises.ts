@@ -3,7 +3,7 @@
  * only what the library uses: the build fails on an import of anything else.
  */
 
-import { setTimeout as setRealTimeout } from './real-time.js';
+import { setTimeout as setRealTimeout } from './real-time.ts';
 
 export function setTimeout<T>(ms: number, value?: T, { ref = true } = {}): Promise<T | undefined> {
   return new Promise((resolve) => {

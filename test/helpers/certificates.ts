@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { promisify } from 'node:util';
-import type { TlsSettings } from '../../src/core/control/index.js';
+import type { TlsSettings } from '../../src/core/control/index.ts';
 
 const run = promisify(execFile);
 

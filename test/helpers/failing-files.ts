@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { mock } from 'node:test';
-import { atEnd, type CleanupScope } from './resources.js';
+import { atEnd, type CleanupScope } from './resources.ts';
 
 interface Failure {
   /** The function's name: in node:fs if it ends in Sync, otherwise in node:fs/promises. */

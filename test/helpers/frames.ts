@@ -9,14 +9,14 @@ import type {
   ClusterView,
   NodeReport,
   NodeView,
-} from '../../src/core/control/index.js';
+} from '../../src/core/control/index.ts';
 import {
   isFold,
   type LogCell,
   type LogGrid,
   type LogRow,
   logGrid,
-} from '../../src/screens/picture/index.js';
+} from '../../src/screens/picture/index.ts';
 
 interface Running extends NodeView {
   readonly report: NodeReport;

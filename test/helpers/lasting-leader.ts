@@ -1,8 +1,8 @@
 /** Waits for the leader of a cluster, and checks that an action does not cause an election. */
 
-import { leaderOf } from '../../src/core/control/index.js';
-import type { LocalCluster } from '../../src/engines/cluster/index.js';
-import { countRetry } from './retries.js';
+import { leaderOf } from '../../src/core/control/index.ts';
+import type { LocalCluster } from '../../src/engines/cluster/index.ts';
+import { countRetry } from './retries.ts';
 
 const waitTimeoutMs = 60_000;
 const attemptsMax = 5;

@@ -8,13 +8,13 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Redis } from 'ioredis';
-import { type ClientAccess, openClient } from './load.js';
-import { reservePorts } from './ports.js';
-import { atEnd, type CleanupScope, temporaryFolder } from './resources.js';
-import { retryUntil } from './retries.js';
-import { steadyLetoFlags } from './timing.js';
+import { type ClientAccess, openClient } from './load.ts';
+import { reservePorts } from './ports.ts';
+import { atEnd, type CleanupScope, temporaryFolder } from './resources.ts';
+import { retryUntil } from './retries.ts';
+import { steadyLetoFlags } from './timing.ts';
 
-const letoFile = fileURLToPath(new URL('../../../bin/leto.js', import.meta.url));
+const letoFile = fileURLToPath(new URL('../../bin/leto.js', import.meta.url));
 /** How long a test waits for something before it fails instead of hanging. */
 const waitTimeoutMs = 60_000;
 /**

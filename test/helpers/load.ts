@@ -2,10 +2,10 @@
 
 import type { ConnectionOptions } from 'node:tls';
 import { Redis } from 'ioredis';
-import { leaderOf } from '../../src/core/control/index.js';
-import type { LocalCluster } from '../../src/engines/cluster/index.js';
-import { type CleanupScope, endWithTest } from './resources.js';
-import { retryUntil } from './retries.js';
+import { leaderOf } from '../../src/core/control/index.ts';
+import type { LocalCluster } from '../../src/engines/cluster/index.ts';
+import { type CleanupScope, endWithTest } from './resources.ts';
+import { retryUntil } from './retries.ts';
 
 /** The writes that were acknowledged, and how many others were refused or are uncertain. */
 export interface Tally {

@@ -3,7 +3,7 @@
  * speed.
  */
 
-import { countRetry } from './retries.js';
+import { countRetry } from './retries.ts';
 
 const attemptsMax = 5;
 

@@ -3,10 +3,10 @@
  * cluster leaves that with its first write. So a test runs the latest rule set unless it names an older one.
  */
 
-import { allRuleSets, StateMachine } from '../../src/core/kv/index.js';
-import { Sessions } from '../../src/core/kv/machine/sessions.js';
-import { findRuleSet, type RuleSet } from '../../src/core/kv/rule-sets.js';
-import { Keyspace } from '../../src/core/kv/store/keyspace.js';
+import { allRuleSets, StateMachine } from '../../src/core/kv/index.ts';
+import { Sessions } from '../../src/core/kv/machine/sessions.ts';
+import { findRuleSet, type RuleSet } from '../../src/core/kv/rule-sets.ts';
+import { Keyspace } from '../../src/core/kv/store/keyspace.ts';
 
 interface MachineSetup {
   /** The rule sets that the machine supports. Reads outside the log always use the last of them. */

@@ -5,10 +5,10 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { shortPause } from './load.js';
-import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from './resources.js';
+import { shortPause } from './load.ts';
+import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from './resources.ts';
 
-export const programFile = fileURLToPath(new URL('../../../bin/leto-cluster.js', import.meta.url));
+export const programFile = fileURLToPath(new URL('../../bin/leto-cluster.js', import.meta.url));
 
 interface Outcome {
   readonly code: number | null;

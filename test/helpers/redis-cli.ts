@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import type { TlsSettings } from '../../src/core/control/index.js';
+import type { TlsSettings } from '../../src/core/control/index.ts';
 
 const run = promisify(execFile);
 

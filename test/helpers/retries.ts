@@ -1,7 +1,7 @@
 /** Tests report each retry, because a retry can hide a bug in the product. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Message } from '../runner/reporter.js';
+import type { Message } from '../runner/reporter.ts';
 
 /** How long a step is retried before the test fails. */
 const retryMsMax = 60_000;

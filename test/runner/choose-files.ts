@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { isAbsolute, posix, relative } from 'node:path';
 import { distance } from 'fastest-levenshtein';
-import { filesIn } from '../product/style/source-files.js';
+import { filesIn } from '../product/style/source-files.ts';
 
 /** A file's name determines its tier: `a.test.ts`, `a.slow.test.ts` or `a.nightly.test.ts`. */
 export const tiers = ['quick', 'slow', 'nightly'] as const;

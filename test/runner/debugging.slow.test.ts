@@ -11,9 +11,9 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { WebSocket } from 'ws';
-import { endWithTest } from '../helpers/resources.js';
-import { root } from '../product/style/source-files.js';
-import { project, start } from './small-project.js';
+import { endWithTest } from '../helpers/resources.ts';
+import { root } from '../product/style/source-files.ts';
+import { project, start } from './small-project.ts';
 
 const options = { timeout: 180_000 };
 const election = 'src/core/raft/election.ts';

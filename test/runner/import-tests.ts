@@ -2,10 +2,10 @@
 
 import { after, test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { trackHandles } from './open-handles.js';
-import { endTitle, loadTitle, type Message, nextFileTitle } from './reporter.js';
+import { trackHandles } from './open-handles.ts';
+import { endTitle, loadTitle, type Message, nextFileTitle } from './reporter.ts';
 
-const lifeline = new URL('../../../test/runner/lifeline.cjs', import.meta.url);
+const lifeline = new URL('lifeline.cjs', import.meta.url);
 await import(lifeline.href);
 process.env.TEST_OWNER_PID = String(process.pid);
 process.env.NODE_OPTIONS += ` --require ${JSON.stringify(fileURLToPath(lifeline))}`;

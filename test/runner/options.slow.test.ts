@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { root } from '../product/style/source-files.js';
-import { passes, project, start } from './small-project.js';
+import { root } from '../product/style/source-files.ts';
+import { passes, project, start } from './small-project.ts';
 
 const animals = {
   'raft/a': "test('a cat', () => {}); test('a dog', () => { throw new Error('barks'); });",
@@ -73,11 +73,11 @@ test('--watch rebuilds and reruns after each change, including after a syntax er
     write('test/raft/a.test.ts', `import { test } from 'node:test';\n${code}`);
   write(
     'tools/transpile.mjs',
-    `import '${new URL('../../../tools/transpile.mjs', import.meta.url)}';`,
+    `import '${new URL('../../tools/transpile.mjs', import.meta.url)}';`,
   );
   write('tools/bundle.mjs', "console.log('bundled');");
   mkdirSync(join(folder, 'test/runner'));
-  write('test/runner/run-tests.ts', `import '${new URL('run-tests.js', import.meta.url)}';`);
+  write('test/runner/run-tests.ts', `import '${new URL('run-tests.ts', import.meta.url)}';`);
   writeTest('const =');
   const run = start(t, folder, ['test', '--watch'], {}, join(root, 'tools/run.mjs'));
   await run.printed(/Expected identifier.*Waiting for changes/s);

@@ -3,8 +3,8 @@
 import { url as inspectorUrl } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError } from 'commander';
-import { type Tier, tiers } from './choose-files.js';
-import { loadTitle, nextFileTitle } from './reporter.js';
+import { type Tier, tiers } from './choose-files.ts';
+import { loadTitle, nextFileTitle } from './reporter.ts';
 
 export interface Options {
   readonly names: string[];
@@ -24,7 +24,7 @@ export interface Options {
 
 const defaultAddress = '127.0.0.1:9229';
 const inspectFlag = /^--inspect(-brk|-wait|-thread)?$/;
-const breakpoints = fileURLToPath(new URL('../../../test/runner/breakpoints.cjs', import.meta.url));
+const breakpoints = fileURLToPath(new URL('breakpoints.cjs', import.meta.url));
 
 const examples = `
 Examples:

@@ -5,13 +5,14 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { isCpuBound, tierOf } from './choose-files.js';
-import type { OpenHandle } from './open-handles.js';
-import { FileRun, type Report } from './report.js';
-import type { Message } from './reporter.js';
+import { isCpuBound, tierOf } from './choose-files.ts';
+import type { OpenHandle } from './open-handles.ts';
+import { FileRun, type Report } from './report.ts';
+import type { Message } from './reporter.ts';
 
-const entry = fileURLToPath(new URL('import-tests.js', import.meta.url));
-const reporter = new URL('reporter.js', import.meta.url).href;
+const entry = fileURLToPath(new URL('import-tests.ts', import.meta.url));
+const compileCache = fileURLToPath(new URL('../../dist/compile-cache', import.meta.url));
+const reporter = new URL('reporter.ts', import.meta.url).href;
 
 /**
  * With these flags, allocation-heavy code needs about 25% less CPU time. They would distort memory
@@ -131,7 +132,7 @@ export function killAll(): void {
 }
 
 function startTests(files: readonly string[], rules: FileRules): ChildProcess {
-  const compiled = files.map((file) => resolve('dist/test', file.replace(/ts$/, 'js')));
+  const paths = files.map((file) => resolve('test', file));
   const isQuick = files.every((file) => tierOf(file) === 'quick');
   const flags = [
     `--test-reporter=${reporter}`,
@@ -140,7 +141,7 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
     ...(rules.nodeFlags ?? []),
   ];
   const env = { ...process.env, ...rules.env };
-  return start(process.execPath, [...flags, entry, ...compiled], {
+  return start(process.execPath, [...flags, entry, ...paths], {
     stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     env: {
       ...env,
@@ -149,6 +150,8 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
       // Every Node process would parse these certificates as it starts, and quick tests reach no other host.
       ...(isQuick && { NODE_EXTRA_CA_CERTS: undefined }),
       NODE_TEST_CONTEXT: undefined,
+      // Without this cache, every process would strip the types of every file again.
+      NODE_COMPILE_CACHE: compileCache,
       TEST_EXIT_MS_MAX: rules.exitMsMax?.toString(),
       TEST_OWNER_PID: String(process.pid),
     },

@@ -1,7 +1,7 @@
 /** What the runner prints: failures and the tests' output immediately, a line for each finished file, and a summary. */
 
-import { withSourcePlaces } from '../../tools/source-places.js';
-import type { Result } from './reporter.js';
+import { withSourcePlaces } from '../../tools/source-places.ts';
+import type { Result } from './reporter.ts';
 
 const slowestCount = 10;
 

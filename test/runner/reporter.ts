@@ -2,7 +2,7 @@
 
 import type { TestEvent } from 'node:test/reporters';
 import { inspect } from 'node:util';
-import type { OpenHandle } from './open-handles.js';
+import type { OpenHandle } from './open-handles.ts';
 
 export type Result =
   | { readonly type: 'passed'; readonly title: string }

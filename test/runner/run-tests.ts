@@ -4,10 +4,10 @@ import { spawnSync } from 'node:child_process';
 import { rm } from 'node:fs/promises';
 import { availableParallelism, constants } from 'node:os';
 import { resolve } from 'node:path';
-import { allFiles, chooseFiles, groupsOf, isPure, tierOf, UnknownName } from './choose-files.js';
-import { type Options, parseOptions } from './options.js';
-import { type FileRules, killAll, runFiles, runScript } from './processes.js';
-import { Report } from './report.js';
+import { allFiles, chooseFiles, groupsOf, isPure, tierOf, UnknownName } from './choose-files.ts';
+import { type Options, parseOptions } from './options.ts';
+import { type FileRules, killAll, runFiles, runScript } from './processes.ts';
+import { Report } from './report.ts';
 
 /**
  * The number of concurrent processes. It keeps all cores busy while some tests wait. With more,

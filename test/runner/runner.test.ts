@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import { atEnd, endWithTest } from '../helpers/resources.js';
-import { chooseFiles } from './choose-files.js';
-import { type FileRules, runFiles } from './processes.js';
-import { FileRun, Report } from './report.js';
-import { passes, project, start } from './small-project.js';
+import { atEnd, endWithTest } from '../helpers/resources.ts';
+import { chooseFiles } from './choose-files.ts';
+import { type FileRules, runFiles } from './processes.ts';
+import { FileRun, Report } from './report.ts';
+import { passes, project, start } from './small-project.ts';
 
 test('chooseFiles finds test files by folder or by full or partial path, and suggests the nearest name for a typo', () => {
   const all = [
@@ -113,7 +113,7 @@ test('a skipped quick test always counts as a failure, and a skipped slow test d
 });
 
 test('the summary counts the retries of each file by their reason', async (t) => {
-  const helper = new URL('../helpers/retries.js', import.meta.url).href;
+  const helper = new URL('../helpers/retries.ts', import.meta.url).href;
   const retrying = (...reasons: string[]) => `import { countRetry } from '${helper}';
     test('passes', () => ${JSON.stringify(reasons)}.forEach(countRetry));`;
   const files = { 'e2e/a': retrying('no leader', 'busy', 'no leader'), 'e2e/b': retrying('busy') };

@@ -6,9 +6,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { endWithTest, temporaryFolder } from '../helpers/resources.js';
+import { endWithTest, temporaryFolder } from '../helpers/resources.ts';
 
-const runner = fileURLToPath(new URL('run-tests.js', import.meta.url));
+const runner = fileURLToPath(new URL('run-tests.ts', import.meta.url));
 export const passes = "test('passes', () => {});";
 
 /**
@@ -24,8 +24,7 @@ export function project(t: TestContext, files: Record<string, string>, install =
   write('package.json', JSON.stringify({ type: 'module' }));
   write('tools/install.mjs', install);
   for (const [name, code] of Object.entries(files)) {
-    write(`test/${name}.test.ts`, '');
-    write(`dist/test/${name}.test.js`, `import { describe, test } from 'node:test';\n${code}`);
+    write(`test/${name}.test.ts`, `import { describe, test } from 'node:test';\n${code}`);
   }
   return folder;
 }

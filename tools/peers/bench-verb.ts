@@ -4,10 +4,10 @@
  */
 
 import { once } from 'node:events';
-import { programFile } from '../../test/helpers/program.js';
-import { missing } from '../../test/helpers/tools.js';
-import { launch } from './processes.js';
-import { startRedis } from './servers.js';
+import { programFile } from '../../test/helpers/program.ts';
+import { missing } from '../../test/helpers/tools.ts';
+import { launch } from './processes.ts';
+import { startRedis } from './servers.ts';
 
 export function hasBenchFlag(args: readonly string[]): boolean {
   return args.some((arg) => /^--(save|json|name|no-color)(=|$)/.test(arg));

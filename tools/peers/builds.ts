@@ -3,7 +3,7 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { programFile } from '../../test/helpers/program.js';
+import { programFile } from '../../test/helpers/program.ts';
 
 export interface Build {
   /** The heading of the build's column. */

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ReplicatedStore } from './replicated-store.js';
+import type { ReplicatedStore } from './replicated-store.ts';
 
 /**
  * A follower keeps a request waiting while its leader is dead, so the client times out early and

@@ -6,15 +6,15 @@
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { reservePorts } from '../../test/helpers/ports.js';
-import { thisBuild } from './builds.js';
-import { endProcess, launch, newFolder, removeFolder } from './processes.js';
-import type { FreshJob } from './run-fresh.js';
-import type { PeerSettings } from './settings.js';
-import { comparison, inRounds, namesOf } from './tables.js';
-import { endedChildrenCpuMs } from './usage.js';
+import { reservePorts } from '../../test/helpers/ports.ts';
+import { thisBuild } from './builds.ts';
+import { endProcess, launch, newFolder, removeFolder } from './processes.ts';
+import type { FreshJob } from './run-fresh.ts';
+import type { PeerSettings } from './settings.ts';
+import { comparison, inRounds, namesOf } from './tables.ts';
+import { endedChildrenCpuMs } from './usage.ts';
 
-const script = fileURLToPath(new URL('run-fresh.js', import.meta.url));
+const script = fileURLToPath(new URL('run-fresh.ts', import.meta.url));
 const jobMsMax = 60_000;
 
 type Work = Pick<FreshJob, 'task' | 'system' | 'flush'>;

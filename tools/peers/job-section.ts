@@ -3,13 +3,13 @@
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { endProcess, launch } from './processes.js';
-import type { JobRun } from './run-jobs.js';
-import { givenServers, type OwnServer, ownSystems, type RespServer } from './servers.js';
-import type { PeerSettings } from './settings.js';
-import { comparison, inRounds, namesOf } from './tables.js';
+import { endProcess, launch } from './processes.ts';
+import type { JobRun } from './run-jobs.ts';
+import { givenServers, type OwnServer, ownSystems, type RespServer } from './servers.ts';
+import type { PeerSettings } from './settings.ts';
+import { comparison, inRounds, namesOf } from './tables.ts';
 
-const script = fileURLToPath(new URL('run-jobs.js', import.meta.url));
+const script = fileURLToPath(new URL('run-jobs.ts', import.meta.url));
 const runMsMax = 120_000;
 
 /** Resolves with the jobs per second. BullMQ runs in a new process, so that it is equally cold for every server. */

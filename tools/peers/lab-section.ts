@@ -2,11 +2,11 @@
 
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { missing } from '../../test/helpers/tools.js';
-import type { Build } from './builds.js';
-import { launch, newFolder, removeFolder } from './processes.js';
-import type { PeerSettings } from './settings.js';
-import { comparison, type FigureRow, inRounds, namesOf } from './tables.js';
+import { missing } from '../../test/helpers/tools.ts';
+import type { Build } from './builds.ts';
+import { launch, newFolder, removeFolder } from './processes.ts';
+import type { PeerSettings } from './settings.ts';
+import { comparison, type FigureRow, inRounds, namesOf } from './tables.ts';
 
 const checkSecondsMax = 600;
 const javaScript = { lang: 'js', interpreter: process.execPath, file: 'raft.mjs' };

@@ -5,8 +5,8 @@
 
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { integerIn } from '../../src/node/client/index.js';
-import { type Build, thisBuild } from './builds.js';
+import { integerIn } from '../../src/node/client/index.ts';
+import { type Build, thisBuild } from './builds.ts';
 import {
   givenServers,
   type OwnServer,
@@ -14,9 +14,9 @@ import {
   type RespServer,
   startOurs,
   startRedis,
-} from './servers.js';
-import type { PeerSettings } from './settings.js';
-import { comparison, type FigureRow, formatFigure, inRounds, namesOf, orderIn } from './tables.js';
+} from './servers.ts';
+import type { PeerSettings } from './settings.ts';
+import { comparison, type FigureRow, formatFigure, inRounds, namesOf, orderIn } from './tables.ts';
 
 /** Finding a server's leader with `leader()` writes one extra key, which must be subtracted from key counts. */
 const probeKeys = 1;

@@ -8,9 +8,9 @@
 import { randomFillSync } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { percentile } from '../../src/core/base/index.js';
-import type { Address } from '../../src/core/control/index.js';
-import type { BenchCell } from '../../src/programs/check/index.js';
+import { percentile } from '../../src/core/base/index.ts';
+import type { Address } from '../../src/core/control/index.ts';
+import type { BenchCell } from '../../src/programs/check/index.ts';
 
 /**
  * A load ends after `seconds`, or after about `count` commands. With `count`, keys are used in

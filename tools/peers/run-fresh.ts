@@ -4,9 +4,9 @@
  * user would.
  */
 
-import type * as Library from '../../src/programs/library/index.js';
-import type { ReplicatedStore } from './replicated-store.js';
-import { memoryMiB, processTree } from './usage.js';
+import type * as Library from '../../src/programs/library/index.ts';
+import type { ReplicatedStore } from './replicated-store.ts';
+import { memoryMiB, processTree } from './usage.ts';
 
 export interface FreshJob {
   readonly task: keyof typeof tasks;
@@ -36,7 +36,7 @@ function optionsOf({ system, nodes, transport, flush = false }: FreshJob): Libra
 }
 
 async function startStore(): Promise<ReplicatedStore> {
-  if (job.system === 'etcd') return (await import('./etcd.js')).startEtcd(job.folder, job.port);
+  if (job.system === 'etcd') return (await import('./etcd.ts')).startEtcd(job.folder, job.port);
   const cluster = await (await importLibrary()).startCluster(optionsOf(job));
   const client = cluster.client();
   return {
@@ -66,7 +66,7 @@ async function start(): Promise<object> {
 }
 
 async function floor(): Promise<object> {
-  const { startBareThreads } = await import('./bare-threads.js');
+  const { startBareThreads } = await import('./bare-threads.ts');
   return timeStart(() => startBareThreads(job.nodes, job.folder));
 }
 

@@ -1,7 +1,7 @@
 /** Runs the BullMQ load once, and prints its jobs per second. job-section.ts starts it, with a JobRun as JSON. */
 
-import type { Address } from '../../src/core/control/index.js';
-import { jobCountDefault, runJobLoad } from '../../test/product/libraries/job-load.js';
+import type { Address } from '../../src/core/control/index.ts';
+import { jobCountDefault, runJobLoad } from '../../test/product/libraries/job-load.ts';
 
 export interface JobRun {
   readonly address: Address;

@@ -5,13 +5,13 @@
 
 import { spawnSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';
-import { hasBenchFlag, runBenchVerb } from './bench-verb.js';
-import { failoverSection, startSection, testSection } from './fresh-sections.js';
-import { jobSection } from './job-section.js';
-import { labSection } from './lab-section.js';
-import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.js';
-import { givenServers } from './servers.js';
-import { type PeerSettings, readPeerSettings } from './settings.js';
+import { hasBenchFlag, runBenchVerb } from './bench-verb.ts';
+import { failoverSection, startSection, testSection } from './fresh-sections.ts';
+import { jobSection } from './job-section.ts';
+import { labSection } from './lab-section.ts';
+import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.ts';
+import { givenServers } from './servers.ts';
+import { type PeerSettings, readPeerSettings } from './settings.ts';
 
 const sections = {
   start: ['Start', startSection],

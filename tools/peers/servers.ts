@@ -5,14 +5,14 @@
 
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Address } from '../../src/core/control/index.js';
-import { ClientConnection, type RespReply } from '../../src/node/client/index.js';
-import { reservePorts } from '../../test/helpers/ports.js';
-import type { Build } from './builds.js';
-import { type Load, type LoadFigures, sendLoad } from './load.js';
-import { endProcess, launch, newFolder, removeFolder } from './processes.js';
-import type { PeerSettings } from './settings.js';
-import { cpuMs, memoryMiB } from './usage.js';
+import type { Address } from '../../src/core/control/index.ts';
+import { ClientConnection, type RespReply } from '../../src/node/client/index.ts';
+import { reservePorts } from '../../test/helpers/ports.ts';
+import type { Build } from './builds.ts';
+import { type Load, type LoadFigures, sendLoad } from './load.ts';
+import { endProcess, launch, newFolder, removeFolder } from './processes.ts';
+import type { PeerSettings } from './settings.ts';
+import { cpuMs, memoryMiB } from './usage.ts';
 
 const writableMsMax = 60_000;
 const retryMs = 5;
@@ -27,10 +27,13 @@ async function askAt(address: Address, words: string[], signal?: AbortSignal): P
 }
 
 export class RespServer {
-  constructor(
-    readonly name: string,
-    private readonly nodes: readonly Address[],
-  ) {}
+  readonly name: string;
+  private readonly nodes: readonly Address[];
+
+  constructor(name: string, nodes: readonly Address[]) {
+    this.name = name;
+    this.nodes = nodes;
+  }
 
   /**
    * Writes the key `bench:probe` to every node, and resolves with the first node that acknowledges
@@ -85,16 +88,15 @@ export class RespServer {
 
 /** A server that this run has started. */
 export class OwnServer extends RespServer {
+  private readonly folder: string;
+  private readonly command: readonly string[];
   #process: ChildProcess;
 
-  constructor(
-    name: string,
-    ports: readonly number[],
-    private readonly folder: string,
-    private readonly command: readonly string[],
-  ) {
+  constructor(name: string, ports: readonly number[], folder: string, command: readonly string[]) {
     const nodes = ports.map((port) => ({ host: '127.0.0.1', port }));
     super(name, nodes);
+    this.folder = folder;
+    this.command = command;
     this.#process = launch(command, 'ignore');
   }
 

@@ -1,10 +1,10 @@
 /** The flags of `bench:peers`. */
 
 import { Command, InvalidArgumentError, Option } from 'commander';
-import type { Address } from '../../src/core/control/index.js';
-import { missing } from '../../test/helpers/tools.js';
-import { type Build, buildIn, thisBuild } from './builds.js';
-import { keysMax } from './load.js';
+import type { Address } from '../../src/core/control/index.ts';
+import { missing } from '../../test/helpers/tools.ts';
+import { type Build, buildIn, thisBuild } from './builds.ts';
+import { keysMax } from './load.ts';
 
 export interface PeerSettings {
   readonly only?: readonly string[];

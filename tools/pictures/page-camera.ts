@@ -2,12 +2,12 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import sharp from 'sharp';
-import { challengesDocument } from '../../src/lab/page/index.js';
-import { readWorldLessonTexts } from '../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { DocumentServer, pageDocument } from '../../src/screens/web/index.js';
-import { type CleanupScope, endWithTest } from '../../test/helpers/resources.js';
-import { newPage, openBrowser, type Page } from '../../test/screens/web/browser.js';
-import type { PageScene } from './page-scenes.js';
+import { challengesDocument } from '../../src/lab/page/index.ts';
+import { readWorldLessonTexts } from '../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { DocumentServer, pageDocument } from '../../src/screens/web/index.ts';
+import { type CleanupScope, endWithTest } from '../../test/helpers/resources.ts';
+import { newPage, openBrowser, type Page } from '../../test/screens/web/browser.ts';
+import type { PageScene } from './page-scenes.ts';
 
 const sizes = {
   picture: { width: 1280, height: 720 },

@@ -4,9 +4,9 @@
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { createWorld, type World } from '../../src/engines/world/index.js';
-import { toWorldLink } from '../../src/screens/web/page/sources/world-link.js';
-import type { Page } from '../../test/screens/web/browser.js';
+import { createWorld, type World } from '../../src/engines/world/index.ts';
+import { toWorldLink } from '../../src/screens/web/page/sources/world-link.ts';
+import type { Page } from '../../test/screens/web/browser.ts';
 
 export interface PageScene {
   /** A GIF shows all of `play`, and a PNG shows only the final state. */

@@ -1,11 +1,11 @@
 /** Runs the real program in tmux, and records its screen while a scene plays. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Status, toStatus } from '../../src/core/control/index.js';
-import { ControlClient } from '../../src/engines/cluster/index.js';
-import { Program, programFile } from '../../test/helpers/program.js';
-import { type CleanupScope, endWithTest } from '../../test/helpers/resources.js';
-import { Terminal } from '../../test/product/e2e/terminal.js';
+import { type Status, toStatus } from '../../src/core/control/index.ts';
+import { ControlClient } from '../../src/engines/cluster/index.ts';
+import { Program, programFile } from '../../test/helpers/program.ts';
+import { type CleanupScope, endWithTest } from '../../test/helpers/resources.ts';
+import { Terminal } from '../../test/product/e2e/terminal.ts';
 
 export interface Scene {
   /** A GIF shows the whole recording, and a PNG its last frame. */

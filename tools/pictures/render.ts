@@ -2,9 +2,9 @@
 
 import { createRequire } from 'node:module';
 import sharp from 'sharp';
-import type { CleanupScope } from '../../test/helpers/resources.js';
-import { newPage, openBrowser, type Page } from '../../test/screens/web/browser.js';
-import type { Frame, Scene } from './recorder.js';
+import type { CleanupScope } from '../../test/helpers/resources.ts';
+import { newPage, openBrowser, type Page } from '../../test/screens/web/browser.ts';
+import type { Frame, Scene } from './recorder.ts';
 
 const { resolve } = createRequire(import.meta.url);
 

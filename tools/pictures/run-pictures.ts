@@ -1,13 +1,13 @@
 /** Retakes the pictures in docs/images: `npm run tool -- pictures [terminal.gif ...]`. */
 
 import { writeFileSync } from 'node:fs';
-import { type CleanupScope, Cleanups } from '../../test/helpers/resources.js';
-import { missing } from '../../test/helpers/tools.js';
-import { takePagePicture } from './page-camera.js';
-import { type PageScene, pageScenes } from './page-scenes.js';
-import { Recorder, type Scene } from './recorder.js';
-import { render } from './render.js';
-import { scenes as terminalScenes } from './scenes.js';
+import { type CleanupScope, Cleanups } from '../../test/helpers/resources.ts';
+import { missing } from '../../test/helpers/tools.ts';
+import { takePagePicture } from './page-camera.ts';
+import { type PageScene, pageScenes } from './page-scenes.ts';
+import { Recorder, type Scene } from './recorder.ts';
+import { render } from './render.ts';
+import { scenes as terminalScenes } from './scenes.ts';
 
 const pictureBytesMax = 1_000_000;
 const scenes = [...terminalScenes, ...pageScenes];

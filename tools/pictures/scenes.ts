@@ -1,7 +1,7 @@
 /** Defines each picture of the terminal UI. */
 
-import type { Status } from '../../src/core/control/index.js';
-import type { Recorder, Scene } from './recorder.js';
+import type { Status } from '../../src/core/control/index.ts';
+import type { Recorder, Scene } from './recorder.ts';
 
 /** With the default timeouts, a failover is too fast for a viewer to follow. */
 const slowElections = '--election-timeout 1200-2000';

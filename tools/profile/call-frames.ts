@@ -2,7 +2,7 @@
 
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { sourceMapOf } from '../source-places.js';
+import { sourceMapOf } from '../source-places.ts';
 
 /** A call frame as V8 reports it. Lines and columns are zero-based. */
 export interface CallFrame {
@@ -12,7 +12,7 @@ export interface CallFrame {
   readonly columnNumber: number;
 }
 
-const root = fileURLToPath(new URL('../../..', import.meta.url));
+const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
  * Returns the file and line, such as `src/core/raft/log.ts:12`, or an empty string for native code.

@@ -3,7 +3,7 @@
  */
 
 import type { HeapProfiler, Profiler } from 'node:inspector';
-import { type CallFrame, placeOf } from './call-frames.js';
+import { type CallFrame, placeOf } from './call-frames.ts';
 
 /**
  * A function on one call path. `self` is in milliseconds for a CPU profile, and in bytes for an

@@ -4,12 +4,12 @@
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { ClientConnection } from '../../src/node/client/index.js';
-import { type BenchCell, type CellResult, runCell } from '../../src/programs/check/bench-cell.js';
-import type { CleanupScope } from '../../test/helpers/resources.js';
-import { type JobLoad, runJobLoad } from '../../test/product/libraries/job-load.js';
-import type { ProfiledProcess, ThreadResults } from './profiled-process.js';
-import { beginSyscalls, type Syscalls } from './syscalls.js';
+import { ClientConnection } from '../../src/node/client/index.ts';
+import { type BenchCell, type CellResult, runCell } from '../../src/programs/check/bench-cell.ts';
+import type { CleanupScope } from '../../test/helpers/resources.ts';
+import { type JobLoad, runJobLoad } from '../../test/product/libraries/job-load.ts';
+import type { ProfiledProcess, ThreadResults } from './profiled-process.ts';
+import { beginSyscalls, type Syscalls } from './syscalls.ts';
 
 /**
  * The load continues this long after a measurement ends, so that it covers the whole measurement.

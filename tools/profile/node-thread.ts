@@ -3,10 +3,10 @@
  * cluster's supervisor loads this file by URL.
  */
 
-import { type NodeTask, runNode as runRealNode } from '../../src/node/runtime/worker.js';
-import { thread } from './probe.js';
+import { type NodeTask, runNode as runRealNode } from '../../src/node/runtime/worker.ts';
+import { thread } from './probe.ts';
 
-export { loadNode } from '../../src/node/runtime/worker.js';
+export { loadNode } from '../../src/node/runtime/worker.ts';
 
 export async function runNode(task: NodeTask): Promise<void> {
   thread.name = task.settings.id;

@@ -17,7 +17,7 @@ import {
   parentPort,
   workerData,
 } from 'node:worker_threads';
-import type { DiskThreadCommand } from '../../src/node/storage/thread/disk-messages.js';
+import type { DiskThreadCommand } from '../../src/node/storage/thread/disk-messages.ts';
 
 export const channelName = 'leto-profile';
 

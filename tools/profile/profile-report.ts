@@ -1,9 +1,9 @@
 /** Formats a profile as text: each thread's cost per command, and the most expensive functions. */
 
-import { alignColumns } from '../../src/programs/cli/cluster/verbs/status-table.js';
-import { partOf, placeOf } from './call-frames.js';
-import { allocationTree, type CallNode, costsOf, timeTree, totalOf } from './call-tree.js';
-import type { ProfileRun } from './measure.js';
+import { alignColumns } from '../../src/programs/cli/cluster/verbs/status-table.ts';
+import { partOf, placeOf } from './call-frames.ts';
+import { allocationTree, type CallNode, costsOf, timeTree, totalOf } from './call-tree.ts';
+import type { ProfileRun } from './measure.ts';
 
 const functionsShown = 25;
 const allocationsShown = 15;

@@ -4,12 +4,12 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Address, TransportKind } from '../../src/core/control/index.js';
-import { Inserter } from '../../src/programs/check/inserter.js';
-import { reservePorts } from '../../test/helpers/ports.js';
-import { type CleanupScope, endWithTest, temporaryFolder } from '../../test/helpers/resources.js';
-import type { Measurement, ProbeReply, ProbeRequest, Results } from './probe.js';
-import type { ServerOptions, ServerReady } from './server.js';
+import type { Address, TransportKind } from '../../src/core/control/index.ts';
+import { Inserter } from '../../src/programs/check/inserter.ts';
+import { reservePorts } from '../../test/helpers/ports.ts';
+import { type CleanupScope, endWithTest, temporaryFolder } from '../../test/helpers/resources.ts';
+import type { Measurement, ProbeReply, ProbeRequest, Results } from './probe.ts';
+import type { ServerOptions, ServerReady } from './server.ts';
 
 interface ProcessOptions {
   /** True to profile a single `leto` process instead of a cluster. */
@@ -21,8 +21,8 @@ interface ProcessOptions {
 /** The results of a measurement, keyed by thread name: `n1`, `n1-disk` or `supervisor`. */
 export type ThreadResults<M extends Measurement> = ReadonlyMap<string, Results[M]>;
 
-const probe = new URL('./probe.js', import.meta.url).href;
-const server = fileURLToPath(new URL('./server.js', import.meta.url));
+const probe = new URL('./probe.ts', import.meta.url).href;
+const server = fileURLToPath(new URL('./server.ts', import.meta.url));
 
 export class ProfiledProcess {
   readonly leader: string;

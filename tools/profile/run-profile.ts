@@ -7,14 +7,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { TransportKind } from '../../src/core/control/index.js';
-import type { BenchCell } from '../../src/programs/check/bench-cell.js';
-import { Cleanups } from '../../test/helpers/resources.js';
-import { jobCountDefault } from '../../test/product/libraries/job-load.js';
-import { type ProfileLoad, type ProfileRun, Profiler } from './measure.js';
-import { profileText } from './profile-report.js';
-import { ProfiledProcess } from './profiled-process.js';
-import { whyNoSyscalls } from './syscalls.js';
+import type { TransportKind } from '../../src/core/control/index.ts';
+import type { BenchCell } from '../../src/programs/check/bench-cell.ts';
+import { Cleanups } from '../../test/helpers/resources.ts';
+import { jobCountDefault } from '../../test/product/libraries/job-load.ts';
+import { type ProfileLoad, type ProfileRun, Profiler } from './measure.ts';
+import { profileText } from './profile-report.ts';
+import { ProfiledProcess } from './profiled-process.ts';
+import { whyNoSyscalls } from './syscalls.ts';
 
 const { values } = parseArgs({
   options: {

@@ -4,10 +4,10 @@
  */
 
 import { BroadcastChannel } from 'node:worker_threads';
-import type { TransportKind } from '../../src/core/control/index.js';
-import { LocalCluster } from '../../src/engines/cluster/local-cluster.js';
-import { runLeto } from '../../src/programs/cli/index.js';
-import { channelName, type ProbeReply, type ProbeRequest, thread } from './probe.js';
+import type { TransportKind } from '../../src/core/control/index.ts';
+import { LocalCluster } from '../../src/engines/cluster/local-cluster.ts';
+import { runLeto } from '../../src/programs/cli/index.ts';
+import { channelName, type ProbeReply, type ProbeRequest, thread } from './probe.ts';
 
 /** The process's options, passed as one JSON argument. */
 export type ServerOptions =
@@ -24,8 +24,8 @@ export interface ServerReady {
 }
 
 const threads = {
-  node: new URL('./node-thread.js', import.meta.url),
-  disk: new URL('../../src/node/storage/disk-worker.js', import.meta.url),
+  node: new URL('./node-thread.ts', import.meta.url),
+  disk: new URL('../../src/node/storage/disk-worker.ts', import.meta.url),
 };
 
 /**

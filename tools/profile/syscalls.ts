@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { type CleanupScope, endWithTest } from '../../test/helpers/resources.js';
+import { type CleanupScope, endWithTest } from '../../test/helpers/resources.ts';
 
 /** The number of calls by name. */
 export type Syscalls = ReadonlyMap<string, number>;

@@ -1,10 +1,10 @@
 /** Generates the page of Redis and Raft commands from the definitions that COMMAND and RAFT HELP use. */
 
-import { assertPresent } from '../../src/core/base/index.js';
-import { categoriesOf, type Usage } from '../../src/core/kv/index.js';
-import { raftSubcommands } from '../../src/node/server/commands/raft-commands.js';
-import { commandTable } from '../../src/node/server/commands/server-commands.js';
-import { codeBlock, plain, table } from './markdown.js';
+import { assertPresent } from '../../src/core/base/index.ts';
+import { categoriesOf, type Usage } from '../../src/core/kv/index.ts';
+import { raftSubcommands } from '../../src/node/server/commands/raft-commands.ts';
+import { commandTable } from '../../src/node/server/commands/server-commands.ts';
+import { codeBlock, plain, table } from './markdown.ts';
 
 const commands = [...commandTable.listed()].sort((a, b) => (a.name < b.name ? -1 : 1));
 

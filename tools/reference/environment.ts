@@ -1,6 +1,6 @@
 /** Generates the page of environment variables. test/product/docs/reference.test.ts fails if the code reads an unlisted one. */
 
-import { table } from './markdown.js';
+import { table } from './markdown.ts';
 
 /** A table row: the environment variables that share one purpose, and a description of what they do. */
 type Row = readonly [names: readonly string[], description: string];

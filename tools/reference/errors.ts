@@ -1,12 +1,11 @@
 /** Generates the page of error codes from the comments on `ErrorCode`. */
 
 import { readFileSync } from 'node:fs';
-import { ErrorCode, LetoError } from '../../src/core/base/index.js';
-import { exitCodeOf } from '../../src/programs/cli/shell/exit-codes.js';
-import { table } from './markdown.js';
+import { ErrorCode, LetoError } from '../../src/core/base/index.ts';
+import { exitCodeOf } from '../../src/programs/cli/shell/exit-codes.ts';
+import { table } from './markdown.ts';
 
-/** This file runs from dist/tools/reference. */
-const source = new URL('../../../src/core/base/errors.ts', import.meta.url);
+const source = new URL('../../src/core/base/errors.ts', import.meta.url);
 
 /** A regular expression is enough here. Loading the TypeScript compiler would add a second to the quick tests. */
 const commentedCode = /\/\*\*((?:(?!\*\/).)*)\*\/\s+(LETO_\w+):/gs;

@@ -1,8 +1,8 @@
 /** Generates the section on exit codes, with the error codes that lead to each. */
 
-import { exitCodes } from '../../src/programs/cli/shell/exit-codes.js';
-import { errorExplanations } from './errors.js';
-import { table } from './markdown.js';
+import { exitCodes } from '../../src/programs/cli/shell/exit-codes.ts';
+import { errorExplanations } from './errors.ts';
+import { table } from './markdown.ts';
 
 const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
   done: 'Success. A cluster or node in the foreground also exits with 0 when a signal, `q` or `down` stops it.',

@@ -1,7 +1,7 @@
 /** Generates docs/reference/keys.md from the table of key bindings that the terminal UI and the web page share. */
 
-import { type KeyBinding, keyBindings, keyTopicTitles } from '../../src/core/control/index.js';
-import { sentence, table } from './markdown.js';
+import { type KeyBinding, keyBindings, keyTopicTitles } from '../../src/core/control/index.ts';
+import { sentence, table } from './markdown.ts';
 
 function keysTable(bindings: readonly KeyBinding[]): string {
   const rows = bindings.map(({ keys, only, help, detail = help }) => [

@@ -1,7 +1,7 @@
 /** Generates the page of the flags of `leto` from the table that its parser and its help use. */
 
-import { type Flag, flags } from '../../src/programs/cli/leto/flags.js';
-import { sentence, table } from './markdown.js';
+import { type Flag, flags } from '../../src/programs/cli/leto/flags.ts';
+import { sentence, table } from './markdown.ts';
 
 export function letoFlagsPage(): string {
   const rows = flags.map(({ name, argument, defaultValue, help }: Flag) => [

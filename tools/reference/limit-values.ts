@@ -3,94 +3,94 @@
  * where it is enforced, so moving one changes only its line here.
  */
 
-export { commandBytesMax, shownLimits, valueBytesMax } from '../../src/core/base/index.js';
-export { eventsKeptMax } from '../../src/core/control/events/events.js';
+export { commandBytesMax, shownLimits, valueBytesMax } from '../../src/core/base/index.ts';
+export { eventsKeptMax } from '../../src/core/control/events/events.ts';
 export {
   adminMsMax,
   linesKeptMax,
   memoryBudget,
   nodesMax,
   planCluster,
-} from '../../src/core/control/index.js';
-export { faultsKeptMax } from '../../src/core/control/planner/fault-history.js';
-export { ledgerEntriesMin } from '../../src/core/control/shared/mark-ring.js';
-export { sendLimits } from '../../src/core/control/verbs/send-line.js';
-export { watchedBytesMax } from '../../src/core/kv/commands/fingerprint.js';
-export { keysComparedMax } from '../../src/core/kv/commands/keys/database-commands.js';
-export { nameBytesMax as groupNameBytesMax } from '../../src/core/kv/commands/streams/group-commands.js';
-export { cellsMax as lcsCellsMax } from '../../src/core/kv/commands/strings/lcs-command.js';
-export { excessBytesMax } from '../../src/core/kv/costs/growth.js';
+} from '../../src/core/control/index.ts';
+export { faultsKeptMax } from '../../src/core/control/planner/fault-history.ts';
+export { ledgerEntriesMin } from '../../src/core/control/shared/mark-ring.ts';
+export { sendLimits } from '../../src/core/control/verbs/send-line.ts';
+export { watchedBytesMax } from '../../src/core/kv/commands/fingerprint.ts';
+export { keysComparedMax } from '../../src/core/kv/commands/keys/database-commands.ts';
+export { nameBytesMax as groupNameBytesMax } from '../../src/core/kv/commands/streams/group-commands.ts';
+export { cellsMax as lcsCellsMax } from '../../src/core/kv/commands/strings/lcs-command.ts';
+export { excessBytesMax } from '../../src/core/kv/costs/growth.ts';
 export {
   allRuleSets,
   databaseCount,
   sessionIdBytesMax,
   transactionWordsMax,
-} from '../../src/core/kv/index.js';
+} from '../../src/core/kv/index.ts';
 export {
   keptReplyBytesMax,
   sessionsMax,
   sessionTtlMs,
-} from '../../src/core/kv/machine/sessions.js';
+} from '../../src/core/kv/machine/sessions.ts';
 export {
   functionsMax,
   librariesMax,
   libraryBytesMax,
-} from '../../src/core/kv/store/function-libraries.js';
-export { scriptBytesMax, scriptsMax } from '../../src/core/kv/store/script-cache.js';
-export { userBytesMax, usersMax } from '../../src/core/kv/store/users.js';
-export { nativeDepthMax, turnoverMax } from '../../src/core/lua/meter.js';
-export { membersMax } from '../../src/core/raft/index.js';
-export { defaultReplicaOptions } from '../../src/core/replica/index.js';
-export { primaryWaitMsMax } from '../../src/engines/cluster/primary/relay-server.js';
-export { recordingLimits } from '../../src/engines/recording/format.js';
-export { recordingInMemoryBytesMax } from '../../src/engines/recording/index.js';
+} from '../../src/core/kv/store/function-libraries.ts';
+export { scriptBytesMax, scriptsMax } from '../../src/core/kv/store/script-cache.ts';
+export { userBytesMax, usersMax } from '../../src/core/kv/store/users.ts';
+export { nativeDepthMax, turnoverMax } from '../../src/core/lua/meter.ts';
+export { membersMax } from '../../src/core/raft/index.ts';
+export { defaultReplicaOptions } from '../../src/core/replica/index.ts';
+export { primaryWaitMsMax } from '../../src/engines/cluster/primary/relay-server.ts';
+export { recordingLimits } from '../../src/engines/recording/format.ts';
+export { recordingInMemoryBytesMax } from '../../src/engines/recording/index.ts';
 export {
   changesQueuedCharsMax,
   messagesQueuedCharsMax,
-} from '../../src/engines/recording/recorder.js';
-export { recipeShape } from '../../src/engines/world/check-recipe.js';
-export { actsMax } from '../../src/engines/world/index.js';
-export { advanceMsMax, replayMsMax } from '../../src/engines/world/world.js';
-export { tableLimits } from '../../src/lab/harness/exercise/index.js';
-export { challengeStepsMax } from '../../src/lab/harness/index.js';
-export { typedFileBytesMax } from '../../src/node/platform/index.js';
-export { socketPathBytesMax } from '../../src/node/platform/local-socket.js';
-export { requestLimits, unauthenticatedLimits } from '../../src/node/resp/index.js';
-export { lineBytesMax } from '../../src/node/resp/lines.js';
-export { replyBytesMax } from '../../src/node/resp/reply-limits.js';
+} from '../../src/engines/recording/recorder.ts';
+export { recipeShape } from '../../src/engines/world/check-recipe.ts';
+export { actsMax } from '../../src/engines/world/index.ts';
+export { advanceMsMax, replayMsMax } from '../../src/engines/world/world.ts';
+export { tableLimits } from '../../src/lab/harness/exercise/index.ts';
+export { challengeStepsMax } from '../../src/lab/harness/index.ts';
+export { typedFileBytesMax } from '../../src/node/platform/index.ts';
+export { socketPathBytesMax } from '../../src/node/platform/local-socket.ts';
+export { requestLimits, unauthenticatedLimits } from '../../src/node/resp/index.ts';
+export { lineBytesMax } from '../../src/node/resp/lines.ts';
+export { replyBytesMax } from '../../src/node/resp/reply-limits.ts';
 export {
   triesMax as wrongPasswordsMax,
   tryIntervalMs as passwordIntervalMs,
-} from '../../src/node/server/access/password-guesses.js';
-export { pipelineMax } from '../../src/node/server/client/answer-queue.js';
-export { pushedBytesMax } from '../../src/node/server/client/connection.js';
-export { electionGraceMs } from '../../src/node/server/client/demoted-primary.js';
-export { transactionBytesMax } from '../../src/node/server/client/transaction-queue.js';
-export { httpLimits } from '../../src/node/server/http/http-server.js';
-export { subscriptionsMax } from '../../src/node/server/pubsub/subscriptions.js';
-export { clientsMax } from '../../src/node/server/server-limits.js';
-export { smallBytesMax as smallClientBytesMax } from '../../src/node/server/sockets/client-memory.js';
+} from '../../src/node/server/access/password-guesses.ts';
+export { pipelineMax } from '../../src/node/server/client/answer-queue.ts';
+export { pushedBytesMax } from '../../src/node/server/client/connection.ts';
+export { electionGraceMs } from '../../src/node/server/client/demoted-primary.ts';
+export { transactionBytesMax } from '../../src/node/server/client/transaction-queue.ts';
+export { httpLimits } from '../../src/node/server/http/http-server.ts';
+export { subscriptionsMax } from '../../src/node/server/pubsub/subscriptions.ts';
+export { clientsMax } from '../../src/node/server/server-limits.ts';
+export { smallBytesMax as smallClientBytesMax } from '../../src/node/server/sockets/client-memory.ts';
 export {
   helloTimeoutMs,
   pendingHandshakesMax,
-} from '../../src/node/transport/tcp-pending-handshakes.js';
-export { operationsMax } from '../../src/programs/check/history-recorder.js';
-export { configurationsMax, judgeMsMax } from '../../src/programs/cli/cluster/measure/check.js';
-export { figuresBytesMax } from '../../src/programs/cli/cluster/measure/saved-figures.js';
-export { ownLessonsMax } from '../../src/programs/cli/cluster/show/world-lessons.js';
-export { logBytesMax as backgroundLogBytesMax } from '../../src/programs/cli/cluster/up/background-log.js';
-export { configLineCharsMax } from '../../src/programs/cli/leto/config-file.js';
-export { joinMsMax } from '../../src/programs/cli/leto/leto-node.js';
-export { staticMembersMax } from '../../src/programs/cli/leto/static-members.js';
-export { pemBytesMax } from '../../src/programs/cli/shell/tls-files.js';
-export { unreadEventsMax } from '../../src/programs/library/event-stream.js';
-export { votersMax } from '../../src/screens/lesson/class-votes.js';
-export { lessonLimits } from '../../src/screens/lesson/lesson-limits.js';
-export { linkLimits } from '../../src/screens/picture/link-fields.js';
-export { eventsListedMax } from '../../src/screens/report/report-page.js';
-export { viewerRequestsMax, viewerWindowMs } from '../../src/screens/web/classroom.js';
-export { recordingBytesMax } from '../../src/screens/web/index.js';
+} from '../../src/node/transport/tcp-pending-handshakes.ts';
+export { operationsMax } from '../../src/programs/check/history-recorder.ts';
+export { configurationsMax, judgeMsMax } from '../../src/programs/cli/cluster/measure/check.ts';
+export { figuresBytesMax } from '../../src/programs/cli/cluster/measure/saved-figures.ts';
+export { ownLessonsMax } from '../../src/programs/cli/cluster/show/world-lessons.ts';
+export { logBytesMax as backgroundLogBytesMax } from '../../src/programs/cli/cluster/up/background-log.ts';
+export { configLineCharsMax } from '../../src/programs/cli/leto/config-file.ts';
+export { joinMsMax } from '../../src/programs/cli/leto/leto-node.ts';
+export { staticMembersMax } from '../../src/programs/cli/leto/static-members.ts';
+export { pemBytesMax } from '../../src/programs/cli/shell/tls-files.ts';
+export { unreadEventsMax } from '../../src/programs/library/event-stream.ts';
+export { votersMax } from '../../src/screens/lesson/class-votes.ts';
+export { lessonLimits } from '../../src/screens/lesson/lesson-limits.ts';
+export { linkLimits } from '../../src/screens/picture/link-fields.ts';
+export { eventsListedMax } from '../../src/screens/report/report-page.ts';
+export { viewerRequestsMax, viewerWindowMs } from '../../src/screens/web/classroom.ts';
+export { recordingBytesMax } from '../../src/screens/web/index.ts';
 export {
   connectionsMax as pageConnectionsMax,
   messageBytesMax as pageMessageBytesMax,
-} from '../../src/screens/web/web-server.js';
+} from '../../src/screens/web/web-server.ts';

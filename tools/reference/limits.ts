@@ -1,8 +1,8 @@
 /** Generates the page of the limits that a user can reach. The values come from the code, through limit-values.ts. */
 
-import { assertPresent, type ShapeLimits } from '../../src/core/base/index.js';
-import * as limits from './limit-values.js';
-import { table } from './markdown.js';
+import { assertPresent, type ShapeLimits } from '../../src/core/base/index.ts';
+import * as limits from './limit-values.ts';
+import { table } from './markdown.ts';
 
 const logTable = limits.tableLimits;
 

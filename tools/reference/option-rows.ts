@@ -1,7 +1,7 @@
 /** Turns the options in the help of `leto-cluster` into table cells. */
 
 import type { Command, Option } from 'commander';
-import { sentence } from './markdown.js';
+import { sentence } from './markdown.ts';
 
 /** Returns the options that the help of a verb lists, except those that every verb takes. */
 export function ownOptionsOf(verb: Command): Option[] {

@@ -1,13 +1,13 @@
 /** The pages of docs/reference that are generated from the code. `npm run docs` writes them. */
 
-import { commandsPage } from './commands.js';
-import { environmentPage } from './environment.js';
-import { errorsPage } from './errors.js';
-import { keysPage } from './keys.js';
-import { letoFlagsPage } from './leto-flags.js';
-import { limitsPage } from './limits.js';
-import { upOptionsPage } from './up-options.js';
-import { verbsPage } from './verbs.js';
+import { commandsPage } from './commands.ts';
+import { environmentPage } from './environment.ts';
+import { errorsPage } from './errors.ts';
+import { keysPage } from './keys.ts';
+import { letoFlagsPage } from './leto-flags.ts';
+import { limitsPage } from './limits.ts';
+import { upOptionsPage } from './up-options.ts';
+import { verbsPage } from './verbs.ts';
 
 /** Maps the name of each page to a function that returns the page's Markdown. */
 const generators: Readonly<Record<string, () => string | Promise<string>>> = {

@@ -1,6 +1,6 @@
 /** Generates the table of the fields of `status --json`. A test compares it with the fields that are promised. */
 
-import { table } from './markdown.js';
+import { table } from './markdown.ts';
 
 const ofCluster = [
   ['`cluster`, `speed`', "The cluster's name, and the speed of its clock, where 1 is real time."],

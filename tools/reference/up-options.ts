@@ -8,10 +8,10 @@ import {
   addUpOptions,
   flagsByOption,
   type UpFlags,
-} from '../../src/programs/cli/cluster/up/up-options.js';
-import { addGlobalOptions } from '../../src/programs/cli/cluster/verbs/verb.js';
-import { table } from './markdown.js';
-import { optionCells } from './option-rows.js';
+} from '../../src/programs/cli/cluster/up/up-options.ts';
+import { addGlobalOptions } from '../../src/programs/cli/cluster/verbs/verb.ts';
+import { table } from './markdown.ts';
+import { optionCells } from './option-rows.ts';
 
 /** Maps each flag that names a file to the `startCluster` option that takes the file's contents. */
 const fileOptions: Partial<Record<keyof UpFlags, string>> = {

@@ -1,15 +1,15 @@
 /** Generates the page that lists the subcommands of `leto-cluster`, from their definitions and their help. */
 
 import type { Command } from 'commander';
-import { assertPresent } from '../../src/core/base/index.js';
-import { usageOfVerb, type Verb, verbGroups, verbs } from '../../src/core/control/index.js';
-import { buildProgram } from '../../src/programs/cli/cluster/program.js';
-import { verbDetails } from '../../src/programs/cli/cluster/verb-details.js';
-import { exitCodesSection } from './exit-codes.js';
-import { codeBlock, plain, sentence, table } from './markdown.js';
-import { optionCells, ownOptionsOf, withoutDefault } from './option-rows.js';
-import { statusFieldsTable } from './status-fields.js';
-import { valuesSection } from './values.js';
+import { assertPresent } from '../../src/core/base/index.ts';
+import { usageOfVerb, type Verb, verbGroups, verbs } from '../../src/core/control/index.ts';
+import { buildProgram } from '../../src/programs/cli/cluster/program.ts';
+import { verbDetails } from '../../src/programs/cli/cluster/verb-details.ts';
+import { exitCodesSection } from './exit-codes.ts';
+import { codeBlock, plain, sentence, table } from './markdown.ts';
+import { optionCells, ownOptionsOf, withoutDefault } from './option-rows.ts';
+import { statusFieldsTable } from './status-fields.ts';
+import { valuesSection } from './values.ts';
 
 export function verbsPage(): string {
   const program = buildProgram([]);

@@ -1,8 +1,8 @@
 /** Waits for GitHub to test a commit on macOS and Windows, which no test on the maintainer's machine can do. */
 
 import { createInterface } from 'node:readline';
-import { outputOf, tryOutputOf } from './commands.js';
-import { onHold, type Workflow, waitForRun } from './workflows.js';
+import { outputOf, tryOutputOf } from './commands.ts';
+import { onHold, type Workflow, waitForRun } from './workflows.ts';
 
 interface Job {
   readonly databaseId: number;

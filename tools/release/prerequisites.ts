@@ -1,7 +1,7 @@
 /** Checks the programs, the clone and the accounts that a publication needs, before it changes anything. */
 
 import { existsSync } from 'node:fs';
-import { lookUp, outputOf, ReleaseError, tryOutputOf } from './commands.js';
+import { lookUp, outputOf, ReleaseError, tryOutputOf } from './commands.ts';
 
 /** The first version whose `gh run list` has `--commit`. */
 const ghVersionMin = '2.40';

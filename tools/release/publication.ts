@@ -5,8 +5,8 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ReleaseError } from './commands.js';
-import { type Rewrite, rewritesFor } from './rewrites.js';
+import { ReleaseError } from './commands.ts';
+import { type Rewrite, rewritesFor } from './rewrites.ts';
 
 /** Returns the address at which GitHub Pages serves a repository. A custom domain redirects from there. */
 export function siteOf(repository: string): URL {

@@ -9,12 +9,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { lookUp, outputOf, ReleaseError, run, runTool } from './commands.js';
-import { waitForLaptops } from './laptops.js';
-import { checkAccounts, checkClone, checkGh, checkOnMain } from './prerequisites.js';
-import { publishedFiles, siteOf } from './publication.js';
-import { packAndCheck, readManifest } from './tarball.js';
-import { onHold, runsOf, waitForRun } from './workflows.js';
+import { lookUp, outputOf, ReleaseError, run, runTool } from './commands.ts';
+import { waitForLaptops } from './laptops.ts';
+import { checkAccounts, checkClone, checkGh, checkOnMain } from './prerequisites.ts';
+import { publishedFiles, siteOf } from './publication.ts';
+import { packAndCheck, readManifest } from './tarball.ts';
+import { onHold, runsOf, waitForRun } from './workflows.ts';
 
 const { name, version } = readManifest();
 const tag = `v${version}`;

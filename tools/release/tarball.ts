@@ -3,7 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { outputOf, ReleaseError, run } from './commands.js';
+import { outputOf, ReleaseError, run } from './commands.ts';
 
 interface Manifest {
   readonly name: string;

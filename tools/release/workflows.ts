@@ -1,6 +1,6 @@
 /** Waits for a run of a workflow on GitHub. */
 
-import { ReleaseError, tryOutputOf } from './commands.js';
+import { ReleaseError, tryOutputOf } from './commands.ts';
 
 const pollIntervalSeconds = 30;
 /** GitHub usually lists a run within seconds of the push. This also bounds an outage during the run. */

@@ -15,8 +15,8 @@ import {
   TSConfigReader,
 } from 'typedoc';
 import { MarkdownTheme, MarkdownThemeContext } from 'typedoc-plugin-markdown';
-import { projectFolder } from './documents.js';
-import type { SitePage } from './site-page.js';
+import { projectFolder } from './documents.ts';
+import type { SitePage } from './site-page.ts';
 
 /** The entry points that package.json exports, as file names in src/programs/library. */
 const entries = ['index', 'raft', 'replica', 'world', 'lab'];

@@ -6,11 +6,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, extname, join, normalize, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { codeBlock } from '../reference/markdown.js';
-import type { SitePage } from './site-page.js';
+import { codeBlock } from '../reference/markdown.ts';
+import type { SitePage } from './site-page.ts';
 
 /** The project's root folder, with a trailing slash. */
-export const projectFolder = fileURLToPath(new URL('../../../', import.meta.url));
+export const projectFolder = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
  * The site paths of files and folders whose site path cannot be derived from their location in docs. The first segment

@@ -1,7 +1,7 @@
 /** The site's home page. */
 
-import { readProjectFile } from './documents.js';
-import type { SitePage } from './site-page.js';
+import { readProjectFile } from './documents.ts';
+import type { SitePage } from './site-page.ts';
 
 interface Feature {
   readonly title: string;

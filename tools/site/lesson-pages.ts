@@ -6,11 +6,11 @@
 import {
   readLessons,
   readLessonTexts,
-} from '../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { type Lesson, needsRedis } from '../../src/screens/lesson/index.js';
-import { readLessonDocument, type Section } from '../../src/screens/lesson/lesson-document.js';
-import { codeBlock } from '../reference/markdown.js';
-import type { SitePage } from './site-page.js';
+} from '../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { type Lesson, needsRedis } from '../../src/screens/lesson/index.ts';
+import { readLessonDocument, type Section } from '../../src/screens/lesson/lesson-document.ts';
+import { codeBlock } from '../reference/markdown.ts';
+import type { SitePage } from './site-page.ts';
 
 /** The pages of all lessons, in teaching order. */
 export function lessonPages(): readonly SitePage[] {

@@ -5,9 +5,9 @@ import {
   challengesFile,
   exerciseDocument,
   exerciseFile,
-} from '../../src/lab/page/index.js';
-import { readWorldLessonTexts } from '../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { manualUrlName, type PageDocument, pageDocument } from '../../src/screens/web/index.js';
+} from '../../src/lab/page/index.ts';
+import { readWorldLessonTexts } from '../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { manualUrlName, type PageDocument, pageDocument } from '../../src/screens/web/index.ts';
 
 interface PlayablePage {
   /** The file's name in the top folder of the site. */

@@ -1,11 +1,11 @@
 /** All pages of the site, and its sidebar. */
 
-import { Api } from './api-pages.js';
-import { documentFiles, documentPage, placeOf, sourceFilesOf, sourcePage } from './documents.js';
-import { homePage } from './home-page.js';
-import { lessonPages } from './lesson-pages.js';
-import { playablePages } from './playable-pages.js';
-import type { SitePage } from './site-page.js';
+import { Api } from './api-pages.ts';
+import { documentFiles, documentPage, placeOf, sourceFilesOf, sourcePage } from './documents.ts';
+import { homePage } from './home-page.ts';
+import { lessonPages } from './lesson-pages.ts';
+import { playablePages } from './playable-pages.ts';
+import type { SitePage } from './site-page.ts';
 
 /**
  * The sidebar's groups, keyed by the folder of their pages. A new page does not need an entry here.

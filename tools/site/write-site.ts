@@ -2,9 +2,9 @@
 
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { placeOf, projectFolder } from './documents.js';
-import { htmlOf, playablePages } from './playable-pages.js';
-import { buildSite } from './site.js';
+import { placeOf, projectFolder } from './documents.ts';
+import { htmlOf, playablePages } from './playable-pages.ts';
+import { buildSite } from './site.ts';
 
 const folder = join(projectFolder, 'dist/site/pages');
 

@@ -6,14 +6,14 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { Prng } from '../../src/core/base/prng.js';
-import type { Status } from '../../src/core/control/index.js';
-import { keyBindings } from '../../src/core/control/index.js';
-import { reservePorts } from '../../test/helpers/ports.js';
-import { Program, programFile } from '../../test/helpers/program.js';
-import { Cleanups } from '../../test/helpers/resources.js';
-import { allServing, noPrompt } from '../../test/product/e2e/screen-patterns.js';
-import { Terminal } from '../../test/product/e2e/terminal.js';
+import { Prng } from '../../src/core/base/prng.ts';
+import type { Status } from '../../src/core/control/index.ts';
+import { keyBindings } from '../../src/core/control/index.ts';
+import { reservePorts } from '../../test/helpers/ports.ts';
+import { Program, programFile } from '../../test/helpers/program.ts';
+import { Cleanups } from '../../test/helpers/resources.ts';
+import { allServing, noPrompt } from '../../test/product/e2e/screen-patterns.ts';
+import { Terminal } from '../../test/product/e2e/terminal.ts';
 
 interface MonkeyOptions {
   readonly minutes: number;

@@ -3,14 +3,14 @@
  * once all faults are repaired, the page must match the cluster's status.
  */
 
-import { Prng } from '../../src/core/base/prng.js';
-import type { Intent } from '../../src/core/control/index.js';
-import { LocalCluster } from '../../src/engines/cluster/index.js';
-import { withClient } from '../../src/programs/cli/cluster/show/web-page.js';
-import { WebServer } from '../../src/screens/web/index.js';
-import { shortPause } from '../../test/helpers/load.js';
-import { Cleanups, endWithTest } from '../../test/helpers/resources.js';
-import { type Locator, openBrowser, type Page } from '../../test/screens/web/browser.js';
+import { Prng } from '../../src/core/base/prng.ts';
+import type { Intent } from '../../src/core/control/index.ts';
+import { LocalCluster } from '../../src/engines/cluster/index.ts';
+import { withClient } from '../../src/programs/cli/cluster/show/web-page.ts';
+import { WebServer } from '../../src/screens/web/index.ts';
+import { shortPause } from '../../test/helpers/load.ts';
+import { Cleanups, endWithTest } from '../../test/helpers/resources.ts';
+import { type Locator, openBrowser, type Page } from '../../test/screens/web/browser.ts';
 
 interface PageMonkeyOptions {
   readonly minutes: number;

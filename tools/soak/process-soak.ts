@@ -3,11 +3,11 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { Prng } from '../../src/core/base/prng.js';
-import { LetoNodes, type LetoProcess, until } from '../../test/helpers/leto.js';
-import { missingOn, WriteLoad } from '../../test/helpers/load.js';
-import type { CleanupScope } from '../../test/helpers/resources.js';
-import type { SoakOptions, SoakResult } from './soak.js';
+import { Prng } from '../../src/core/base/prng.ts';
+import { LetoNodes, type LetoProcess, until } from '../../test/helpers/leto.ts';
+import { missingOn, WriteLoad } from '../../test/helpers/load.ts';
+import type { CleanupScope } from '../../test/helpers/resources.ts';
+import type { SoakOptions, SoakResult } from './soak.ts';
 
 /**
  * The longest random pause before a kill. A process needs most of this time to start, so about half of the kills hit it

@@ -6,9 +6,9 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { startCluster } from '../../src/programs/library/index.js';
-import { Cleanups, endWithTest } from '../../test/helpers/resources.js';
-import { Shop } from '../../test/product/libraries/application.js';
+import { startCluster } from '../../src/programs/library/index.ts';
+import { Cleanups, endWithTest } from '../../test/helpers/resources.ts';
+import { Shop } from '../../test/product/libraries/application.ts';
 
 const { values } = parseArgs({
   options: {

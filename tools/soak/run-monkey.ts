@@ -4,7 +4,7 @@
  */
 
 import { parseArgs } from 'node:util';
-import { runMonkey } from './monkey.js';
+import { runMonkey } from './monkey.ts';
 
 const { values } = parseArgs({
   options: {

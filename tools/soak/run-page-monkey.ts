@@ -4,7 +4,7 @@
  */
 
 import { parseArgs } from 'node:util';
-import { runPageMonkey } from './page-monkey.js';
+import { runPageMonkey } from './page-monkey.ts';
 
 const { values } = parseArgs({
   options: {

@@ -4,10 +4,10 @@
  */
 
 import { parseArgs } from 'node:util';
-import type { TransportKind } from '../../src/core/control/index.js';
-import { Cleanups } from '../../test/helpers/resources.js';
-import { soakProcesses } from './process-soak.js';
-import { type SoakOptions, type SoakResult, soak } from './soak.js';
+import type { TransportKind } from '../../src/core/control/index.ts';
+import { Cleanups } from '../../test/helpers/resources.ts';
+import { soakProcesses } from './process-soak.ts';
+import { type SoakOptions, type SoakResult, soak } from './soak.ts';
 
 const { values } = parseArgs({
   options: {

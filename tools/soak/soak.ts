@@ -1,11 +1,11 @@
 /** The soak test for nodes in threads. process-soak.ts has the one for `leto` processes. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { Prng } from '../../src/core/base/prng.js';
-import { isReady, type TransportKind } from '../../src/core/control/index.js';
-import { LocalCluster } from '../../src/engines/cluster/index.js';
-import { leaderIn, missingOn, type Tally, WriteLoad } from '../../test/helpers/load.js';
-import { clusterPorts } from '../../test/helpers/ports.js';
+import { Prng } from '../../src/core/base/prng.ts';
+import { isReady, type TransportKind } from '../../src/core/control/index.ts';
+import { LocalCluster } from '../../src/engines/cluster/index.ts';
+import { leaderIn, missingOn, type Tally, WriteLoad } from '../../test/helpers/load.ts';
+import { clusterPorts } from '../../test/helpers/ports.ts';
 
 export interface SoakOptions {
   readonly kills: number;

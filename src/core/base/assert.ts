@@ -3,7 +3,7 @@
  * switches over a union, see unreachable.ts.
  */
 
-import { LetoError } from './errors.js';
+import { LetoError } from './errors.ts';
 
 /**
  * Throws when `condition` is falsy. The message ends with `values`, which are passed separately so

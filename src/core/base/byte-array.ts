@@ -1,6 +1,6 @@
 /** Mutable byte arrays outside V8's heap that work in both Node and browsers. Byte strings are in bytes.ts. */
 
-import type { ByteString } from './bytes.js';
+import type { ByteString } from './bytes.ts';
 
 /** A Uint8Array created by `newByteArray`, which in Node is always a Buffer. */
 export type ByteArray = Uint8Array & { readonly brand: 'ByteArray' };

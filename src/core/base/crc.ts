@@ -1,7 +1,7 @@
 /** CRC-32C, the checksum of records on disk and frames on the wire. */
 
-import { copyInto, newByteArray } from './byte-array.js';
-import type { ByteString } from './bytes.js';
+import { copyInto, newByteArray } from './byte-array.ts';
+import type { ByteString } from './bytes.ts';
 
 /** The eight lookup tables of the slicing-by-8 algorithm (eight bytes per step), concatenated. */
 const tables = makeTables();

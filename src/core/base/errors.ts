@@ -3,7 +3,7 @@
  * data, because structured cloning drops `code`. The comments on the codes become docs/reference/errors.md.
  */
 
-import { shortMessage } from './shown-text.js';
+import { shortMessage } from './shown-text.ts';
 
 /**
  * All error codes, to compare `error.code` with. The comment on each code says what happened and what to do;
@@ -126,14 +126,13 @@ export interface ErrorData {
 
 /** An error with a code. Its message says what is wrong and what the user can do about it. */
 export class LetoError extends Error {
+  readonly code: ErrorCode;
   override readonly name = 'LetoError';
 
-  constructor(
-    readonly code: ErrorCode,
-    message: string,
-  ) {
+  constructor(code: ErrorCode, message: string) {
     // Truncate, because a message may quote user input of any length.
     super(shortMessage(message));
+    this.code = code;
   }
 }
 

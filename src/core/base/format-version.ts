@@ -1,6 +1,6 @@
 /** Rejects data written in a newer format than this build reads. See docs/reference/formats.md for the versions. */
 
-import { LetoError } from './errors.js';
+import { LetoError } from './errors.ts';
 
 /**
  * Checks a format version. Call it before any other validation, because a newer format may look corrupt. `what` names

@@ -1,8 +1,8 @@
 /** The public interface of base: small general-purpose tools that every other folder may use. */
-export { assert, assertPresent } from './assert.js';
-export { type ByteArray, copyInto, newByteArray, sliceOf } from './byte-array.js';
-export { type ByteString, escapeByte, printable } from './bytes.js';
-export { crc32c, crc32cOfString } from './crc.js';
+export { assert, assertPresent } from './assert.ts';
+export { type ByteArray, copyInto, newByteArray, sliceOf } from './byte-array.ts';
+export { type ByteString, escapeByte, printable } from './bytes.ts';
+export { crc32c, crc32cOfString } from './crc.ts';
 export {
   badOption,
   ErrorCode,
@@ -12,17 +12,17 @@ export {
   MistakeList,
   thrownMessage,
   toErrorData,
-} from './errors.js';
-export { Fifo } from './fifo.js';
-export { checkFormatVersion } from './format-version.js';
-export { isWithin } from './is-within.js';
-export { joinNames } from './join-names.js';
-export { jsonFields } from './json-fields.js';
-export { decodeNumber, encodeNumber, numberBytesMax } from './leb128.js';
-export { commandBytesMax, valueBytesMax } from './limits.js';
-export { Listeners } from './listeners.js';
-export { percentile } from './percentile.js';
-export { Prng } from './prng.js';
+} from './errors.ts';
+export { Fifo } from './fifo.ts';
+export { checkFormatVersion } from './format-version.ts';
+export { isWithin } from './is-within.ts';
+export { joinNames } from './join-names.ts';
+export { jsonFields } from './json-fields.ts';
+export { decodeNumber, encodeNumber, numberBytesMax } from './leb128.ts';
+export { commandBytesMax, valueBytesMax } from './limits.ts';
+export { Listeners } from './listeners.ts';
+export { percentile } from './percentile.ts';
+export { Prng } from './prng.ts';
 export {
   arrayReply,
   bulkReply,
@@ -38,9 +38,9 @@ export {
   type Resp3Array,
   syntaxErrorReply,
   type Wait,
-} from './reply.js';
-export { excessIn, type ShapeLimits } from './shape-limits.js';
-export { newSharedMemory, type SharedMemory } from './shared-memory.js';
+} from './reply.ts';
+export { excessIn, type ShapeLimits } from './shape-limits.ts';
+export { newSharedMemory, type SharedMemory } from './shared-memory.ts';
 export {
   shortened,
   shortMessage,
@@ -48,8 +48,8 @@ export {
   withEscapedControls,
   withoutControls,
   withVisibleControls,
-} from './shown-text.js';
-export { splitWords } from './split-words.js';
+} from './shown-text.ts';
+export { splitWords } from './split-words.ts';
 export {
   decodeAs,
   decodeText,
@@ -58,6 +58,6 @@ export {
   type TextEncoding,
   textFormOf,
   textHeadBytes,
-} from './text-encoding.js';
-export { unreachable } from './unreachable.js';
-export { fromUtf8, toUtf8 } from './utf8.js';
+} from './text-encoding.ts';
+export { unreachable } from './unreachable.ts';
+export { fromUtf8, toUtf8 } from './utf8.ts';

@@ -1,6 +1,6 @@
 /** LEB128, the variable-length encoding of the numbers in entries, snapshots, log records and messages. */
 
-import type { ByteString } from './bytes.js';
+import type { ByteString } from './bytes.ts';
 
 /** Encodes an integer from 0 to 2^53 - 1 as LEB128: seven bits a byte, the lowest first; the top bit means "more". */
 export function encodeNumber(value: number): ByteString {

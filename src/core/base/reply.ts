@@ -1,6 +1,6 @@
 /** The types and constructors of Redis command replies. src/node/resp encodes them as RESP. */
 
-import type { ByteString } from './bytes.js';
+import type { ByteString } from './bytes.ts';
 
 /** The reply of a command, independent of the protocol version. */
 export type Reply =

@@ -3,7 +3,7 @@
  * share it. The array form of RESP is parsed in src/node/resp.
  */
 
-import type { ByteString } from './bytes.js';
+import type { ByteString } from './bytes.ts';
 
 const hexPair = /^[0-9a-f]{2}$/i;
 

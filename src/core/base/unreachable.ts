@@ -1,6 +1,6 @@
 /** The exhaustiveness check for unions. For other impossible states see assert.ts. */
 
-import { LetoError } from './errors.js';
+import { LetoError } from './errors.ts';
 
 /**
  * Ends a switch or a chain of ifs over a union. The call compiles only while every variant is

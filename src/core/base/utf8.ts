@@ -3,7 +3,7 @@
  * language itself is available, as in a `vm` context.
  */
 
-import type { ByteString } from './bytes.js';
+import type { ByteString } from './bytes.ts';
 
 const loneSurrogate = /\p{Surrogate}/gu;
 

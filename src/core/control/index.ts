@@ -8,10 +8,10 @@ export {
   type NodeId,
   nodeId,
   type ReadMode,
-} from '../raft/index.js';
-export { describeEvent, toClusterEvent } from './events/describe-event.js';
-export { logEndsText } from './events/describe-reason.js';
-export { type DiskFault, describeDisk } from './events/disk-fault.js';
+} from '../raft/index.ts';
+export { describeEvent, toClusterEvent } from './events/describe-event.ts';
+export { logEndsText } from './events/describe-reason.ts';
+export { type DiskFault, describeDisk } from './events/disk-fault.ts';
 export {
   type ClusterEvent,
   isEndOfCluster,
@@ -20,16 +20,16 @@ export {
   type NodeEvent,
   type Observation,
   type RawEvent,
-} from './events/events.js';
-export { type HeldEvent, heldName, heldShownMax } from './events/held-event.js';
+} from './events/events.ts';
+export { type HeldEvent, heldName, heldShownMax } from './events/held-event.ts';
 export {
   describeFault,
   describeLink,
   diffLinks,
   type FaultyLink,
   type LinkFault,
-} from './events/link-fault.js';
-export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
+} from './events/link-fault.ts';
+export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.ts';
 export {
   isHeartbeat,
   isYes,
@@ -37,15 +37,15 @@ export {
   type MessageFields,
   type MessageNote,
   type TrafficReport,
-} from './events/message-note.js';
+} from './events/message-note.ts';
 export {
   endOverrideCommand,
   findPasswordOverride,
   type PasswordOverride,
   passwordOverrideWarning,
-} from './events/password-override.js';
-export { predictEvent } from './events/predict-event.js';
-export { checkDiskIntent, checkTimeIntent } from './intents/check-intent.js';
+} from './events/password-override.ts';
+export { predictEvent } from './events/predict-event.ts';
+export { checkDiskIntent, checkTimeIntent } from './intents/check-intent.ts';
 export {
   defaultClusterName,
   type HeldIntent,
@@ -54,7 +54,7 @@ export {
   type MemberIntent,
   type NodeIntent,
   type TimeIntent,
-} from './intents/intents.js';
+} from './intents/intents.ts';
 export {
   type DirectAction,
   isDirectAction,
@@ -62,7 +62,7 @@ export {
   type KeyOutcome,
   keyOutcomeOf,
   nodeToRestart,
-} from './keys/key-intents.js';
+} from './keys/key-intents.ts';
 export {
   actionOf,
   type KeyAction,
@@ -75,8 +75,8 @@ export {
   keyTip,
   keyTopicTitles,
   lessonActionOf,
-} from './keys/key-table.js';
-export { AlignmentTrigger, canReachPeers } from './planner/alignment-trigger.js';
+} from './keys/key-table.ts';
+export { AlignmentTrigger, canReachPeers } from './planner/alignment-trigger.ts';
 export {
   diskEvent,
   type EngineBoard,
@@ -84,11 +84,11 @@ export {
   publishLinks,
   publishRemoval,
   publishSpeed,
-} from './planner/engine-board.js';
-export { type Fault, faultsKeptMax } from './planner/fault-history.js';
-export { faultyLinksWith, type LinkSetting } from './planner/link-changes.js';
-export type { NodeOrder, Order } from './planner/order.js';
-export { type IntentPlan, Planner } from './planner/planner.js';
+} from './planner/engine-board.ts';
+export { type Fault, faultsKeptMax } from './planner/fault-history.ts';
+export { faultyLinksWith, type LinkSetting } from './planner/link-changes.ts';
+export type { NodeOrder, Order } from './planner/order.ts';
+export { type IntentPlan, Planner } from './planner/planner.ts';
 export {
   adminError,
   adminLateError,
@@ -102,13 +102,13 @@ export {
   nothingHeldError,
   stateError,
   timerError,
-} from './planner/refusals.js';
+} from './planner/refusals.ts';
 export {
   mayLeaveNodesOpen,
   resolveTarget,
   type StateLookup,
-} from './planner/targets.js';
-export { diskErrorTexts, diskFailedError } from './protocol/disk-error.js';
+} from './planner/targets.ts';
+export { diskErrorTexts, diskFailedError } from './protocol/disk-error.ts';
 export type {
   FromKeeper,
   KeeperNews,
@@ -116,30 +116,30 @@ export type {
   KeeperPlan,
   KeeperReply,
   ToKeeper,
-} from './protocol/keeper-messages.js';
-export { redisSocketName } from './protocol/keeper-messages.js';
-export type { FromNode, NodePorts, ToNode } from './protocol/messages.js';
+} from './protocol/keeper-messages.ts';
+export { redisSocketName } from './protocol/keeper-messages.ts';
+export type { FromNode, NodePorts, ToNode } from './protocol/messages.ts';
 export {
   isTransient,
   noLeaderText,
   nothingNewText,
   notLeaderText,
   readonlyText,
-} from './protocol/refusal-texts.js';
+} from './protocol/refusal-texts.ts';
 export type {
   ForcedEvent,
   HeldMessage,
   MessageCounts,
   StepReport,
-} from './protocol/step-report.js';
-export { formatAddress, isLoopback, isWildcard, parseAddress, portMax } from './setup/address.js';
-export { type EngineName, engineNames } from './setup/engines.js';
+} from './protocol/step-report.ts';
+export { formatAddress, isLoopback, isWildcard, parseAddress, portMax } from './setup/address.ts';
+export { type EngineName, engineNames } from './setup/engines.ts';
 export {
   checkKeyspaceEvents,
   hasOnlyEventLetters,
   keyspaceEventLetters,
-} from './setup/keyspace-events.js';
-export { type MemoryBudget, memoryBudget } from './setup/memory-budget.js';
+} from './setup/keyspace-events.ts';
+export { type MemoryBudget, memoryBudget } from './setup/memory-budget.ts';
 export {
   type Address,
   type FollowerMode,
@@ -149,7 +149,7 @@ export {
   type TlsSettings,
   type TransportKind,
   transportKinds,
-} from './setup/node-settings.js';
+} from './setup/node-settings.ts';
 export {
   type ClientAccess,
   type ClusterOptions,
@@ -166,26 +166,26 @@ export {
   planCluster,
   raftPortOffset,
   usualMasterName,
-} from './setup/options.js';
-export { type PresetName, presetNames } from './setup/presets.js';
-export { type ClockMemory, ClusterClock } from './shared/cluster-clock.js';
-export { ClusterCounters, type CountersMemory } from './shared/cluster-counters.js';
-export { ClusterRows, type RowsMemory } from './shared/cluster-rows.js';
-export { ConnectionMarks } from './shared/connection-marks.js';
-export { ringEntriesMax } from './shared/entry-ring.js';
-export { Ledger, type LedgerMemory, type ReplyKind } from './shared/ledger.js';
-export { ledgerEntriesMin, type MarkKind } from './shared/mark-ring.js';
-export { nodeBits } from './shared/node-bits.js';
+} from './setup/options.ts';
+export { type PresetName, presetNames } from './setup/presets.ts';
+export { type ClockMemory, ClusterClock } from './shared/cluster-clock.ts';
+export { ClusterCounters, type CountersMemory } from './shared/cluster-counters.ts';
+export { ClusterRows, type RowsMemory } from './shared/cluster-rows.ts';
+export { ConnectionMarks } from './shared/connection-marks.ts';
+export { ringEntriesMax } from './shared/entry-ring.ts';
+export { Ledger, type LedgerMemory, type ReplyKind } from './shared/ledger.ts';
+export { ledgerEntriesMin, type MarkKind } from './shared/mark-ring.ts';
+export { nodeBits } from './shared/node-bits.ts';
 export {
   type ElectionTimer,
   isTimerFull,
   type NodeReport,
   type PeerReport,
   withRow,
-} from './shared/node-report.js';
-export { type NodeRow, type TermRun, termRunsMax } from './shared/node-row.js';
-export { checkDashes } from './values/dashes.js';
-export { matchName } from './values/names.js';
+} from './shared/node-report.ts';
+export { type NodeRow, type TermRun, termRunsMax } from './shared/node-row.ts';
+export { checkDashes } from './values/dashes.ts';
+export { matchName } from './values/names.ts';
 export {
   anyNumber,
   durationInMs,
@@ -196,16 +196,16 @@ export {
   sizeWarning,
   wholeDuration,
   withUnitsJoined,
-} from './values/quantities.js';
-export { hiddenText, publicWordCount, withoutOldSecrets } from './values/secrets.js';
-export { presetSpeeds, speedText } from './values/speeds.js';
-export { refusalOf, type ValueKind } from './values/value-kind.js';
-export { completeWith, verbCompletions } from './verbs/complete-verb.js';
-export { nearestWord } from './verbs/did-you-mean.js';
-export { isOption, oneOf, type VerbField } from './verbs/fields.js';
-export { quoteWord } from './verbs/quoting.js';
-export { parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.js';
-export { checkAmounts, expandWord, readSendLine, writeSendLine } from './verbs/send-line.js';
+} from './values/quantities.ts';
+export { hiddenText, publicWordCount, withoutOldSecrets } from './values/secrets.ts';
+export { presetSpeeds, speedText } from './values/speeds.ts';
+export { refusalOf, type ValueKind } from './values/value-kind.ts';
+export { completeWith, verbCompletions } from './verbs/complete-verb.ts';
+export { nearestWord } from './verbs/did-you-mean.ts';
+export { isOption, oneOf, type VerbField } from './verbs/fields.ts';
+export { quoteWord } from './verbs/quoting.ts';
+export { parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.ts';
+export { checkAmounts, expandWord, readSendLine, writeSendLine } from './verbs/send-line.ts';
 export {
   type ClientLine,
   clientLineText,
@@ -213,26 +213,26 @@ export {
   readClientLine,
   shownClientLine,
   typedVerb,
-} from './verbs/typed-line.js';
-export { type IntentVerb, type Verb, verbGroups } from './verbs/verb-forms.js';
-export { nodeNamesOf, withNodesReplaced } from './verbs/verb-nodes.js';
-export { intentVerbs, type ShellVerbName, sharedOptions, verbs } from './verbs/verb-table.js';
+} from './verbs/typed-line.ts';
+export { type IntentVerb, type Verb, verbGroups } from './verbs/verb-forms.ts';
+export { nodeNamesOf, withNodesReplaced } from './verbs/verb-nodes.ts';
+export { intentVerbs, type ShellVerbName, sharedOptions, verbs } from './verbs/verb-table.ts';
 export {
   commandLineFor,
   commandLineOf,
   shownCommand,
   usageOfVerb,
   verbLineOf,
-} from './verbs/write-verb.js';
-export { type ArmedFaults, disksWith, noArmedFaults } from './view/armed-faults.js';
-export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view/client-side.js';
-export { clockText } from './view/clock-text.js';
-export type { ClusterHandle, HostedCluster, WatchLevel } from './view/cluster-handle.js';
-export { isCutFrom, isIsolated, isLinkCut } from './view/cut-links.js';
-export { armedFaultTexts, diskFaultsOf } from './view/fault-texts.js';
-export { entryHistoryInView } from './view/history-in-view.js';
-export { newClusterView, newNodeView } from './view/new-view.js';
-export { resolveNode, resolveNodeOrLeader } from './view/node-names.js';
+} from './verbs/write-verb.ts';
+export { type ArmedFaults, disksWith, noArmedFaults } from './view/armed-faults.ts';
+export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view/client-side.ts';
+export { clockText } from './view/clock-text.ts';
+export type { ClusterHandle, HostedCluster, WatchLevel } from './view/cluster-handle.ts';
+export { isCutFrom, isIsolated, isLinkCut } from './view/cut-links.ts';
+export { armedFaultTexts, diskFaultsOf } from './view/fault-texts.ts';
+export { entryHistoryInView } from './view/history-in-view.ts';
+export { newClusterView, newNodeView } from './view/new-view.ts';
+export { resolveNode, resolveNodeOrLeader } from './view/node-names.ts';
 export {
   type Answers,
   type AnswerTo,
@@ -247,9 +247,9 @@ export {
   type NodeAnswer,
   type NodeQuestion,
   type Question,
-} from './view/questions.js';
-export { describeLeader, leadershipOf, serviceOf, shownProblemOf } from './view/service.js';
-export { isAboutSituation, situationOf } from './view/situation.js';
+} from './view/questions.ts';
+export { describeLeader, leadershipOf, serviceOf, shownProblemOf } from './view/service.ts';
+export { isAboutSituation, situationOf } from './view/situation.ts';
 export {
   emptyReport,
   type NodeStatus,
@@ -257,7 +257,7 @@ export {
   supportOf,
   toNodeStatus,
   toStatus,
-} from './view/status.js';
+} from './view/status.ts';
 export {
   type Capability,
   checkSupported,
@@ -265,7 +265,7 @@ export {
   isSupported,
   type Supporting,
   unsupportedText,
-} from './view/support.js';
+} from './view/support.ts';
 export {
   type Act,
   type ClusterView,
@@ -283,6 +283,6 @@ export {
   type Telemetry,
   termOf,
   whyNotReady,
-} from './view/view.js';
-export { type Biography, type EntryBiography, entryHistoryOf } from './why/entry-history.js';
-export { nodeAccountOf } from './why/node-account.js';
+} from './view/view.ts';
+export { type Biography, type EntryBiography, entryHistoryOf } from './why/entry-history.ts';
+export { nodeAccountOf } from './why/node-account.ts';

@@ -1,6 +1,6 @@
 /** The public interface of kv, the replicated state machine: a Redis-like key-value store. */
 
-export { databaseCount, findDatabase } from './arguments/database-number.js';
+export { databaseCount, findDatabase } from './arguments/database-number.ts';
 export {
   type AccessFacts,
   allKeys,
@@ -13,14 +13,14 @@ export {
   mayGrowMemory,
   type SubcommandSpec,
   type Usage,
-} from './command-spec/command.js';
-export type { WatchedKey } from './commands/fingerprint.js';
-export { timeReply } from './commands/scripts/plain-commands.js';
-export { argCountsOf, containerFields } from './commands/subcommands.js';
-export { allCommands, findCommand, joinCommands } from './commands/table.js';
-export { transactionSpecs, transactionWords, transactionWordsMax } from './commands/transaction.js';
-export { categoriesOf, isCategory } from './commands/users/categories.js';
-export { commandRuleProblem } from './commands/users/command-rules.js';
+} from './command-spec/command.ts';
+export type { WatchedKey } from './commands/fingerprint.ts';
+export { timeReply } from './commands/scripts/plain-commands.ts';
+export { argCountsOf, containerFields } from './commands/subcommands.ts';
+export { allCommands, findCommand, joinCommands } from './commands/table.ts';
+export { transactionSpecs, transactionWords, transactionWordsMax } from './commands/transaction.ts';
+export { categoriesOf, isCategory } from './commands/users/categories.ts';
+export { commandRuleProblem } from './commands/users/command-rules.ts';
 export {
   firstKeyOf,
   hasMovableKeys,
@@ -28,21 +28,21 @@ export {
   keyAfterSubcommand,
   keysOf,
   onlyKeys,
-} from './commands/users/key-access.js';
+} from './commands/users/key-access.ts';
 export {
   type Denial,
   denialOf,
   type JudgedCommand,
   mayUseChannel,
-} from './commands/users/permissions.js';
+} from './commands/users/permissions.ts';
 export {
   behalfCommands,
   changesUsers,
   onBehalfOf,
   scriptOwnerOf,
-} from './commands/users/user-commands.js';
-export { argsAfterWait, mayWait } from './commands/waiting.js';
-export { isScript, mayMultiply, outOfMemoryText } from './costs/growth.js';
+} from './commands/users/user-commands.ts';
+export { argsAfterWait, mayWait } from './commands/waiting.ts';
+export { isScript, mayMultiply, outOfMemoryText } from './costs/growth.ts';
 export {
   type CommandMetadata,
   type CommandStart,
@@ -54,31 +54,31 @@ export {
   encodeInPieces,
   encodeTime,
   peekCommand,
-} from './machine/codec.js';
-export { CommandParts, CommandSplitter, decodePart, encodePart } from './machine/command-parts.js';
-export { entryFailure } from './machine/entry-failure.js';
-export { type SessionSerial, sessionIdBytesMax } from './machine/sessions.js';
-export { StateMachine } from './machine/state-machine.js';
-export { StateMachineRestorer } from './machine/state-machine-restorer.js';
-export type { StateMachineSnapshot } from './machine/state-machine-snapshot.js';
-export { UsersPreview } from './machine/users-preview.js';
-export { parseInt64 } from './numbers/integers.js';
-export { unknownCommand, wrongArity } from './replies/command-errors.js';
-export { refusalIn } from './replies/refusal.js';
-export { fieldsReply, helpReply, simpleReply } from './replies/reply-forms.js';
-export { allRuleSets, firstRuleSet } from './rule-sets.js';
+} from './machine/codec.ts';
+export { CommandParts, CommandSplitter, decodePart, encodePart } from './machine/command-parts.ts';
+export { entryFailure } from './machine/entry-failure.ts';
+export { type SessionSerial, sessionIdBytesMax } from './machine/sessions.ts';
+export { StateMachine } from './machine/state-machine.ts';
+export { StateMachineRestorer } from './machine/state-machine-restorer.ts';
+export type { StateMachineSnapshot } from './machine/state-machine-snapshot.ts';
+export { UsersPreview } from './machine/users-preview.ts';
+export { parseInt64 } from './numbers/integers.ts';
+export { unknownCommand, wrongArity } from './replies/command-errors.ts';
+export { refusalIn } from './replies/refusal.ts';
+export { fieldsReply, helpReply, simpleReply } from './replies/reply-forms.ts';
+export { allRuleSets, firstRuleSet } from './rule-sets.ts';
 export {
   configuredPasswordRule,
   defaultUserName,
   initialDefaultUser,
   restoringRules,
   usesConfiguredPassword,
-} from './store/default-user.js';
-export { matchesGlob, patternFinder } from './store/glob.js';
-export { type KeyEvent, type KeyEventKind, KeyEvents } from './store/key-events.js';
-export type { Keyspace } from './store/keyspace.js';
-export type { ScriptRefusal } from './store/script-cache.js';
-export type { Store } from './store/store.js';
-export { countWords, describeUser, mayDoAll, type Selector, type User } from './store/user.js';
-export { Users } from './store/users.js';
-export { flatten, longCopyBytesMin, longCopyUs } from './values/ropes.js';
+} from './store/default-user.ts';
+export { matchesGlob, patternFinder } from './store/glob.ts';
+export { type KeyEvent, type KeyEventKind, KeyEvents } from './store/key-events.ts';
+export type { Keyspace } from './store/keyspace.ts';
+export type { ScriptRefusal } from './store/script-cache.ts';
+export type { Store } from './store/store.ts';
+export { countWords, describeUser, mayDoAll, type Selector, type User } from './store/user.ts';
+export { Users } from './store/users.ts';
+export { flatten, longCopyBytesMin, longCopyUs } from './values/ropes.ts';

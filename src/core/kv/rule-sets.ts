@@ -7,8 +7,8 @@
  * fails if an old rule set changes. core/replica/rule-set-agreement.ts decides when a cluster switches to a new one.
  */
 
-import { defaultLimits, type ScriptLimits } from '../lua/index.js';
-import { newerVersion } from './encoding/newer-version.js';
+import { defaultLimits, type ScriptLimits } from '../lua/index.ts';
+import { newerVersion } from './encoding/newer-version.ts';
 
 export type RedisVersion = '7.0.0' | '7.2.0';
 

@@ -3,8 +3,8 @@
  * still holds the written value. src/programs/check/expiry-times.ts computes when an expiry is due.
  */
 
-import { isNoOp } from './model.js';
-import type { Operation } from './operation.js';
+import { isNoOp } from './model.ts';
+import type { Operation } from './operation.ts';
 
 /** Returns a synthetic `expire` operation for each write that set a TTL, or may have done so. */
 export function expiriesOf(operations: readonly Operation[]): Operation[] {

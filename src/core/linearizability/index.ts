@@ -1,4 +1,4 @@
 /** The public interface of linearizability: operation histories and the checker. */
 
-export { type HistoryVerdict, judge } from './judge.js';
-export type { Expiry, Operation, OperationKind } from './operation.js';
+export { type HistoryVerdict, judge } from './judge.ts';
+export type { Expiry, Operation, OperationKind } from './operation.ts';

@@ -3,11 +3,11 @@
  * small counterexample.
  */
 
-import type { ByteString } from '../base/index.js';
-import { expiriesOf, withoutExpiries } from './expiries.js';
-import type { Operation } from './operation.js';
-import { type SearchBounds, search } from './search.js';
-import { smallestViolation } from './smallest.js';
+import type { ByteString } from '../base/index.ts';
+import { expiriesOf, withoutExpiries } from './expiries.ts';
+import type { Operation } from './operation.ts';
+import { type SearchBounds, search } from './search.ts';
+import { smallestViolation } from './smallest.ts';
 
 export type HistoryVerdict =
   | { readonly type: 'linearizable' }

@@ -3,20 +3,23 @@
  * (search.ts) tries one of a group instead of all.
  */
 
-import type { ByteString } from '../base/index.js';
-import type { Operation } from './operation.js';
+import type { ByteString } from '../base/index.ts';
+import type { Operation } from './operation.ts';
 
 /** An operation that the checker may linearize or leave out, such as a timed-out write. Its reply is not checked. */
 export class MaybeApplied {
+  /** Operations with the same observable effect form a group. This is the one that represents the group. */
+  readonly operation: Operation;
+  readonly startNs: number;
+  /** The latest time at which the operation may take effect. Infinity when its outcome is unknown. */
+  readonly endNs: number;
   isUsed = false;
 
-  constructor(
-    /** Operations with the same observable effect form a group. This is the one that represents the group. */
-    readonly operation: Operation,
-    readonly startNs: number,
-    /** The latest time at which the operation may take effect. Infinity when its outcome is unknown. */
-    readonly endNs: number,
-  ) {}
+  constructor(operation: Operation, startNs: number, endNs: number) {
+    this.operation = operation;
+    this.startNs = startNs;
+    this.endNs = endNs;
+  }
 }
 
 /**

@@ -3,8 +3,8 @@
  * independently of the real store (src/core/kv), so that the two do not share bugs.
  */
 
-import { assertPresent, type ByteString, unreachable } from '../base/index.js';
-import type { Operation } from './operation.js';
+import { assertPresent, type ByteString, unreachable } from '../base/index.ts';
+import type { Operation } from './operation.ts';
 
 /** The value of a key; null when it is absent. */
 export type KeyState = ByteString | null;

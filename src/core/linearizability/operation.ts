@@ -1,6 +1,6 @@
 /** Types for the recorded client operations (a history) that the linearizability checker takes as input. */
 
-import type { ByteString } from '../base/index.js';
+import type { ByteString } from '../base/index.ts';
 
 export type OperationKind = 'get' | 'set' | 'cas' | 'del' | 'incr' | 'append';
 

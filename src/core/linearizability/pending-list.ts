@@ -3,18 +3,20 @@
  * sorted by start time.
  */
 
-import type { Operation } from './operation.js';
+import type { Operation } from './operation.ts';
 
 /** A linked-list node for a completed operation that the search has yet to linearize. */
 export class PendingOperation {
+  readonly operation: Operation;
+  /** The operation's zero-based position in start-time order. */
+  readonly rank: number;
   before: PendingOperation | null = null;
   after: PendingOperation | null = null;
 
-  constructor(
-    readonly operation: Operation,
-    /** The operation's zero-based position in start-time order. */
-    readonly rank: number,
-  ) {}
+  constructor(operation: Operation, rank: number) {
+    this.operation = operation;
+    this.rank = rank;
+  }
 }
 
 /** A linked list of the operations not yet linearized. Removals (`lift`) must be undone in reverse order. */

@@ -3,10 +3,10 @@
  * the memoisation of Lowe ("Testing for linearizability", 2017). judge.ts calls it for each key.
  */
 
-import { groupMaybeApplied, MaybeApplied, type MaybeAppliedGroup } from './maybe-applied.js';
-import { apply, type Effect, isNoOp, type KeyState } from './model.js';
-import type { Operation } from './operation.js';
-import { PendingList, PendingOperation } from './pending-list.js';
+import { groupMaybeApplied, MaybeApplied, type MaybeAppliedGroup } from './maybe-applied.ts';
+import { apply, type Effect, isNoOp, type KeyState } from './model.ts';
+import type { Operation } from './operation.ts';
+import { PendingList, PendingOperation } from './pending-list.ts';
 
 type SearchVerdict = 'linearizable' | 'NOT linearizable' | 'unknown';
 

@@ -1,7 +1,7 @@
 /** Shrinks a linearizability violation to a small counterexample for the report. */
 
-import type { Operation } from './operation.js';
-import { search } from './search.js';
+import type { Operation } from './operation.ts';
+import { search } from './search.ts';
 
 /**
  * How many search states one attempt to remove operations from a counterexample may explore before they are kept.

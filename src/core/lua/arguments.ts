@@ -1,10 +1,10 @@
 /** Checks the arguments of library functions, with the messages of Lua 5.1. Positions count from 1. */
 
-import type { ByteString } from '../base/index.js';
-import type { Interpreter } from './interpreter.js';
-import type { LuaError } from './lua-error.js';
-import { toNumber, toText } from './operators.js';
-import { Table } from './table.js';
+import type { ByteString } from '../base/index.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { LuaError } from './lua-error.ts';
+import { toNumber, toText } from './operators.ts';
+import { Table } from './table.ts';
 import {
   isFunction,
   type LuaFunction,
@@ -12,13 +12,17 @@ import {
   type LuaValue,
   luaTypeOf,
   type Values,
-} from './values.js';
+} from './values.ts';
 
 /** The result of casting an out-of-range double to a 64-bit C integer. */
 const integerMin = -(2 ** 63);
 
 export class ArgumentReader {
-  constructor(readonly interpreter: Interpreter) {}
+  readonly interpreter: Interpreter;
+
+  constructor(interpreter: Interpreter) {
+    this.interpreter = interpreter;
+  }
 
   text(args: Values, at: number): ByteString {
     const value = args[at - 1];

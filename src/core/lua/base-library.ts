@@ -1,14 +1,14 @@
 /** The global functions of Lua that Redis offers. Those that load code are in load-library.ts. */
 
-import type { ByteString } from '../base/index.js';
-import type { ArgumentReader } from './arguments.js';
-import type { Interpreter } from './interpreter.js';
-import { LuaError } from './lua-error.js';
-import type { Meter } from './meter.js';
-import { trimSpaces } from './numbers.js';
-import { isSame, rawSet, toNumber, toText } from './operators.js';
-import { Table } from './table.js';
-import { isTrue, type LuaTable, type LuaValue, luaTypeOf } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import type { ArgumentReader } from './arguments.ts';
+import type { Interpreter } from './interpreter.ts';
+import { LuaError } from './lua-error.ts';
+import type { Meter } from './meter.ts';
+import { trimSpaces } from './numbers.ts';
+import { isSame, rawSet, toNumber, toText } from './operators.ts';
+import { Table } from './table.ts';
+import { isTrue, type LuaTable, type LuaValue, luaTypeOf } from './values.ts';
 
 /** The functions of a library by name. */
 export type Library = Readonly<Record<string, (args: LuaValue[]) => LuaValue[]>>;

@@ -1,6 +1,6 @@
 /** Converts floats and integers to and from big-endian bytes. */
 
-import type { ByteString } from '../base/index.js';
+import type { ByteString } from '../base/index.ts';
 
 const view = new DataView(new ArrayBuffer(8));
 

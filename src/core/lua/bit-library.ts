@@ -1,8 +1,8 @@
 /** The library `bit`, which works on 32-bit integers. */
 
-import type { ArgumentReader } from './arguments.js';
-import type { Library } from './base-library.js';
-import type { LuaValue } from './values.js';
+import type { ArgumentReader } from './arguments.ts';
+import type { Library } from './base-library.ts';
+import type { LuaValue } from './values.ts';
 
 /** Adding and then subtracting this constant rounds a double to the nearest integer, with ties to even. */
 const roundingShift = 2 ** 52 + 2 ** 51;

@@ -1,12 +1,12 @@
 /** Turns a script into the instructions that the interpreter runs. Expressions are in expression-compiler.ts. */
 
-import { type ByteString, unreachable } from '../base/index.js';
-import { type CompilerContext, ExpressionCompiler, Label, localOf } from './expression-compiler.js';
-import { otherFrame } from './interpreter.js';
-import { setIndex, toNumber } from './operators.js';
-import { parse } from './parser.js';
-import { type Read, type ReadList, readAfter, type Save } from './reads.js';
-import type { Variable } from './scope.js';
+import { type ByteString, unreachable } from '../base/index.ts';
+import { type CompilerContext, ExpressionCompiler, Label, localOf } from './expression-compiler.ts';
+import { otherFrame } from './interpreter.ts';
+import { setIndex, toNumber } from './operators.ts';
+import { parse } from './parser.ts';
+import { type Read, type ReadList, readAfter, type Save } from './reads.ts';
+import type { Variable } from './scope.ts';
 import {
   type Block,
   type Expression,
@@ -14,7 +14,7 @@ import {
   isMultiple,
   type Statement,
   type Target,
-} from './syntax.js';
+} from './syntax.ts';
 import {
   type Instruction,
   isTrue,
@@ -22,7 +22,7 @@ import {
   type Prototype,
   type Registers,
   SharedCell,
-} from './values.js';
+} from './values.ts';
 import {
   assignment,
   beginVariable,
@@ -30,7 +30,7 @@ import {
   declaration,
   type Write,
   writeVariable,
-} from './variables.js';
+} from './variables.ts';
 
 /**
  * Compiles Lua source to its main function.

@@ -12,31 +12,31 @@
  * that compiler could let a client run arbitrary code.
  */
 
-import type { ByteString } from '../base/index.js';
-import { ArgumentReader } from './arguments.js';
-import { baseLibrary, type Library } from './base-library.js';
-import { bitLibrary } from './bit-library.js';
-import { compile } from './compiler.js';
-import type { CompilerHost } from './expression-compiler.js';
-import { Interpreter } from './interpreter.js';
-import { JsonDecoder } from './json-decoder.js';
-import { JsonEncoder } from './json-encoder.js';
-import { defaultJsonOptions, jsonSettings } from './json-options.js';
+import type { ByteString } from '../base/index.ts';
+import { ArgumentReader } from './arguments.ts';
+import { baseLibrary, type Library } from './base-library.ts';
+import { bitLibrary } from './bit-library.ts';
+import { compile } from './compiler.ts';
+import type { CompilerHost } from './expression-compiler.ts';
+import { Interpreter } from './interpreter.ts';
+import { JsonDecoder } from './json-decoder.ts';
+import { JsonEncoder } from './json-encoder.ts';
+import { defaultJsonOptions, jsonSettings } from './json-options.ts';
 import {
   compiledBytesPerByte,
   compileStepsPerByte,
   coroutineLibrary,
   loadFunctions,
-} from './load-library.js';
-import { mathLibrary } from './math-library.js';
-import { defaultLimits, type ScriptLimits } from './meter.js';
-import { msgpackLibrary } from './msgpack-library.js';
-import { Random } from './random.js';
-import { stringLibrary } from './string-library.js';
-import { structLibrary } from './struct-library.js';
-import { Table } from './table.js';
-import { tableLibrary } from './table-library.js';
-import { ceilLog2 } from './table-places.js';
+} from './load-library.ts';
+import { mathLibrary } from './math-library.ts';
+import { defaultLimits, type ScriptLimits } from './meter.ts';
+import { msgpackLibrary } from './msgpack-library.ts';
+import { Random } from './random.ts';
+import { stringLibrary } from './string-library.ts';
+import { structLibrary } from './struct-library.ts';
+import { Table } from './table.ts';
+import { tableLibrary } from './table-library.ts';
+import { ceilLog2 } from './table-places.ts';
 import {
   Chunk,
   Closure,
@@ -45,7 +45,7 @@ import {
   nullPointer,
   type Prototype,
   SharedCell,
-} from './values.js';
+} from './values.ts';
 
 interface RunOptions {
   /** The contents of the globals KEYS and ARGV. If omitted, the global is undefined. */

@@ -14,8 +14,8 @@ import {
   pi,
   sineAndCosine,
   squareRoot,
-} from './fixed-point.js';
-import type { Meter } from './meter.js';
+} from './fixed-point.ts';
+import type { Meter } from './meter.ts';
 
 const precision = 192n;
 const one = 1n << precision;

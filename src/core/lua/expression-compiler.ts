@@ -4,10 +4,10 @@
  * use the JS stack. Evaluation order matches Lua 5.1.
  */
 
-import { type ByteString, unreachable } from '../base/index.js';
-import { type Interpreter, otherFrame, varargRegister } from './interpreter.js';
-import { nameOf } from './operand-names.js';
-import { getIndex, rawSet } from './operators.js';
+import { type ByteString, unreachable } from '../base/index.ts';
+import { type Interpreter, otherFrame, varargRegister } from './interpreter.ts';
+import { nameOf } from './operand-names.ts';
+import { getIndex, rawSet } from './operators.ts';
 import {
   type Read,
   type ReadList,
@@ -22,8 +22,8 @@ import {
   readUnary,
   readVarargs,
   type Save,
-} from './reads.js';
-import type { Variable } from './scope.js';
+} from './reads.ts';
+import type { Variable } from './scope.ts';
 import {
   type Expression,
   essenceOf,
@@ -32,7 +32,7 @@ import {
   leftOf,
   type TableField,
   withoutParentheses,
-} from './syntax.js';
+} from './syntax.ts';
 import {
   type Chunk,
   Closure,
@@ -43,8 +43,8 @@ import {
   type Prototype,
   type SharedCell,
   type Site,
-} from './values.js';
-import { cellAt, cellsFor } from './variables.js';
+} from './values.ts';
+import { cellAt, cellsFor } from './variables.ts';
 
 /** A table constructor stores its array items in batches of this size, as in Lua 5.1. */
 const itemsPerBatch = 50;
@@ -86,6 +86,8 @@ export interface CompilerContext extends CompilerHost {
 }
 
 export abstract class ExpressionCompiler {
+  protected readonly context: CompilerContext;
+  protected readonly body: FunctionBody;
   protected readonly code: Instruction[] = [];
   protected readonly sites: Site[] = [];
   protected readonly interpreter: Interpreter;
@@ -97,10 +99,9 @@ export abstract class ExpressionCompiler {
   /** What `registerCount` would be without `save`. */
   #unsavedRegisterCount: number;
 
-  constructor(
-    protected readonly context: CompilerContext,
-    protected readonly body: FunctionBody,
-  ) {
+  constructor(context: CompilerContext, body: FunctionBody) {
+    this.context = context;
+    this.body = body;
     this.interpreter = context.interpreter;
     this.freeRegister = body.scope.registerCount;
     this.registerCount = this.freeRegister;

@@ -1,7 +1,7 @@
 /** Parses Lua expressions. The subclass in parser.ts parses statements, including those in function bodies. */
 
-import type { ByteString } from '../base/index.js';
-import { FunctionScope } from './scope.js';
+import type { ByteString } from '../base/index.ts';
+import { FunctionScope } from './scope.ts';
 import {
   type BinaryOperator,
   type Block,
@@ -10,8 +10,8 @@ import {
   type FunctionBody,
   type TableField,
   type UnaryOperator,
-} from './syntax.js';
-import type { TokenReader } from './token-reader.js';
+} from './syntax.ts';
+import type { TokenReader } from './token-reader.ts';
 
 /** How strongly binary operators bind to the left and to the right. */
 const priorities: Readonly<Record<string, readonly [left: number, right: number]>> = {
@@ -37,10 +37,13 @@ const unaryOperators = new Set(['-', 'not', '#']);
 const callStarts = new Set(['(', '{', '<string>']);
 
 export abstract class ExpressionParser {
-  constructor(
-    protected readonly tokens: TokenReader,
-    protected scope: FunctionScope,
-  ) {}
+  protected readonly tokens: TokenReader;
+  protected scope: FunctionScope;
+
+  constructor(tokens: TokenReader, scope: FunctionScope) {
+    this.tokens = tokens;
+    this.scope = scope;
+  }
 
   protected abstract block(): Block;
 

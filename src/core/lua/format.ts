@@ -1,11 +1,11 @@
 /** `string.format`, with C's rules for flags, width and precision. */
 
-import type { ByteString } from '../base/index.js';
-import { type ArgumentReader, toInteger } from './arguments.js';
-import type { Interpreter } from './interpreter.js';
-import { formatFixed, formatGeneral, formatScientific } from './numbers.js';
-import { convertPieces, copyPart, TextBuilder } from './texts.js';
-import type { LuaValue } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import { type ArgumentReader, toInteger } from './arguments.ts';
+import type { Interpreter } from './interpreter.ts';
+import { formatFixed, formatGeneral, formatScientific } from './numbers.ts';
+import { convertPieces, copyPart, TextBuilder } from './texts.ts';
+import type { LuaValue } from './values.ts';
 
 const flagsMax = 5;
 const specificationCharsMax = 32;

@@ -4,11 +4,11 @@
  * JS stack, up to `nativeDepthMax` levels.
  */
 
-import type { ByteString } from '../base/index.js';
-import { countLiveBytes } from './live-memory.js';
-import { LuaError, type SourcePlace } from './lua-error.js';
-import { Meter, nativeDepthMax, type ScriptLimits, unwindingSteps } from './meter.js';
-import { Table } from './table.js';
+import type { ByteString } from '../base/index.ts';
+import { countLiveBytes } from './live-memory.ts';
+import { LuaError, type SourcePlace } from './lua-error.ts';
+import { Meter, nativeDepthMax, type ScriptLimits, unwindingSteps } from './meter.ts';
+import { Table } from './table.ts';
 import {
   Closure,
   Coroutine,
@@ -24,7 +24,7 @@ import {
   type Registers,
   type Site,
   type Values,
-} from './values.js';
+} from './values.ts';
 
 /** The maximum depth of the Lua call stack, as in Lua 5.1. */
 const callDepthMax = 16_384;

@@ -1,11 +1,11 @@
 /** Implements `cjson.decode`, including lua-cjson's error messages and its extensions to JSON. */
 
-import type { ByteString } from '../base/index.js';
-import type { Interpreter } from './interpreter.js';
-import type { JsonOptions } from './json-options.js';
-import { parseNumber } from './numbers.js';
-import { ownCopy } from './texts.js';
-import { type LuaTable, type LuaValue, nullPointer } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { JsonOptions } from './json-options.ts';
+import { parseNumber } from './numbers.ts';
+import { ownCopy } from './texts.ts';
+import { type LuaTable, type LuaValue, nullPointer } from './values.ts';
 
 interface Token {
   readonly type: string;

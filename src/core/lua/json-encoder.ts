@@ -1,12 +1,12 @@
 /** Implements `cjson.encode`. It uses an explicit stack, so deep nesting cannot overflow the JS stack. */
 
-import type { ByteString } from '../base/index.js';
-import type { Interpreter } from './interpreter.js';
-import type { JsonOptions } from './json-options.js';
-import { formatGeneral } from './numbers.js';
-import { Table } from './table.js';
-import { convertPieces, TextBuilder } from './texts.js';
-import { type LuaTable, type LuaValue, luaTypeOf, nullPointer } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { JsonOptions } from './json-options.ts';
+import { formatGeneral } from './numbers.ts';
+import { Table } from './table.ts';
+import { convertPieces, TextBuilder } from './texts.ts';
+import { type LuaTable, type LuaValue, luaTypeOf, nullPointer } from './values.ts';
 
 interface OpenTable {
   readonly table: LuaTable;

@@ -1,8 +1,8 @@
 /** The settings of `cjson`. Unlike in Redis, they are reset to the defaults before every script. */
 
-import type { ArgumentReader } from './arguments.js';
-import type { Library } from './base-library.js';
-import type { LuaValue } from './values.js';
+import type { ArgumentReader } from './arguments.ts';
+import type { Library } from './base-library.ts';
+import type { LuaValue } from './values.ts';
 
 export interface JsonOptions {
   /** True to encode an excessively sparse array as an object, false to raise an error. */

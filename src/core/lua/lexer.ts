@@ -1,9 +1,9 @@
 /** Splits Lua source into tokens. Error messages match those of Lua 5.1, which users already know. */
 
-import type { ByteString } from '../base/index.js';
-import { LuaError } from './lua-error.js';
-import { parseNumber } from './numbers.js';
-import type { Chunk } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import { LuaError } from './lua-error.ts';
+import { parseNumber } from './numbers.ts';
+import type { Chunk } from './values.ts';
 
 const keywords = new Set(
   (

@@ -3,8 +3,8 @@
  * the script's own state, so the count is the same on all machines.
  */
 
-import type { Meter } from './meter.js';
-import { Table } from './table.js';
+import type { Meter } from './meter.ts';
+import { Table } from './table.ts';
 import {
   Closure,
   Coroutine,
@@ -12,7 +12,7 @@ import {
   type LuaValue,
   NativeFunction,
   SharedCell,
-} from './values.js';
+} from './values.ts';
 
 /** Estimates the bytes reachable from `roots`. Each value visited counts towards the script's step limit. */
 export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number {

@@ -1,15 +1,15 @@
 /** `load`, `loadstring` and the library `coroutine`. */
 
-import type { ByteString } from '../base/index.js';
-import type { ArgumentReader } from './arguments.js';
-import type { Library } from './base-library.js';
-import { compile } from './compiler.js';
-import type { CompilerHost } from './expression-compiler.js';
-import type { Interpreter } from './interpreter.js';
-import { LuaError } from './lua-error.js';
-import { toText } from './operators.js';
-import { TextBuilder } from './texts.js';
-import { Chunk, Closure, Coroutine, type LuaValue } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import type { ArgumentReader } from './arguments.ts';
+import type { Library } from './base-library.ts';
+import { compile } from './compiler.ts';
+import type { CompilerHost } from './expression-compiler.ts';
+import type { Interpreter } from './interpreter.ts';
+import { LuaError } from './lua-error.ts';
+import { toText } from './operators.ts';
+import { TextBuilder } from './texts.ts';
+import { Chunk, Closure, Coroutine, type LuaValue } from './values.ts';
 
 /** What compiling one byte of Lua source charges against the script's step limit and its memory limit. */
 export const compileStepsPerByte = 20;

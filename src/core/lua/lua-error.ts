@@ -1,6 +1,6 @@
 /** Errors that a script can catch with `pcall`. The uncatchable ScriptLimitError is in meter.ts. */
 
-import type { Chunk, LuaValue } from './values.js';
+import type { Chunk, LuaValue } from './values.ts';
 
 /** A line of a source text. */
 export interface SourcePlace {
@@ -13,9 +13,12 @@ export interface SourcePlace {
  * the rest of a `pcall`.
  */
 export class LuaError {
+  readonly value: LuaValue;
+  readonly place: SourcePlace | null;
+
   /** `place` is where the error was raised, or null if no Lua code was running. */
-  constructor(
-    readonly value: LuaValue,
-    readonly place: SourcePlace | null,
-  ) {}
+  constructor(value: LuaValue, place: SourcePlace | null) {
+    this.value = value;
+    this.place = place;
+  }
 }

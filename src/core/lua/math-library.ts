@@ -1,12 +1,12 @@
 /** Lua's `math` library. Functions whose JS results vary between Node versions are reimplemented in exact-math.ts. */
 
-import type { ArgumentReader } from './arguments.js';
-import type { Library } from './base-library.js';
-import * as exact from './exact-math.js';
-import type { Interpreter } from './interpreter.js';
-import type { Meter } from './meter.js';
-import type { Random } from './random.js';
-import type { LuaValue } from './values.js';
+import type { ArgumentReader } from './arguments.ts';
+import type { Library } from './base-library.ts';
+import * as exact from './exact-math.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { Meter } from './meter.ts';
+import type { Random } from './random.ts';
+import type { LuaValue } from './values.ts';
 
 /** What `fmod` charges against the script's step limit. It is slow when its operands differ greatly in magnitude. */
 const remainderSteps = 30;

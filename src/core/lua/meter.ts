@@ -3,7 +3,7 @@
  * never depend on a clock, the machine, V8's limits or earlier scripts.
  */
 
-import { valueBytesMax } from '../base/index.js';
+import { valueBytesMax } from '../base/index.ts';
 
 /** The resource limits for one run of a script. */
 export interface ScriptLimits {
@@ -44,7 +44,11 @@ export const turnoverMax = 16;
 
 /** Aborts a script that exceeded a limit. `pcall` cannot catch it. */
 export class ScriptLimitError {
-  constructor(readonly message: string) {}
+  readonly message: string;
+
+  constructor(message: string) {
+    this.message = message;
+  }
 }
 
 export class Meter {

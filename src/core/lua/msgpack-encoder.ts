@@ -1,11 +1,11 @@
 /** Implements `cmsgpack.pack`, which encodes Lua values as MessagePack. */
 
-import type { ByteString } from '../base/index.js';
-import { floatBytes, integerBytes } from './binary.js';
-import type { Interpreter } from './interpreter.js';
-import { Table } from './table.js';
-import { TextBuilder } from './texts.js';
-import type { LuaTable, LuaValue } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import { floatBytes, integerBytes } from './binary.ts';
+import type { Interpreter } from './interpreter.ts';
+import { Table } from './table.ts';
+import { TextBuilder } from './texts.ts';
+import type { LuaTable, LuaValue } from './values.ts';
 
 /** What encoding one value as MessagePack takes from a script's CPU budget. */
 const valueSteps = 16;

@@ -1,15 +1,15 @@
 /** The library `cmsgpack`. Encoding is in msgpack-encoder.ts. */
 
-import type { ByteString } from '../base/index.js';
-import type { ArgumentReader } from './arguments.js';
-import type { Library } from './base-library.js';
-import { floatFrom, integerFrom } from './binary.js';
-import type { Interpreter } from './interpreter.js';
-import { unwindingSteps } from './meter.js';
-import { encodeMsgpack } from './msgpack-encoder.js';
-import { rawSet } from './operators.js';
-import { copyPart } from './texts.js';
-import type { LuaValue } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import type { ArgumentReader } from './arguments.ts';
+import type { Library } from './base-library.ts';
+import { floatFrom, integerFrom } from './binary.ts';
+import type { Interpreter } from './interpreter.ts';
+import { unwindingSteps } from './meter.ts';
+import { encodeMsgpack } from './msgpack-encoder.ts';
+import { rawSet } from './operators.ts';
+import { copyPart } from './texts.ts';
+import type { LuaValue } from './values.ts';
 
 /** Decoder limits: the nesting depth of tables, and the number of values that one call may return. */
 const depthMax = 256;

@@ -1,6 +1,6 @@
 /** Formats and parses numbers like C's printf and strtod. Field widths and flags are handled in format.ts. */
 
-import type { ByteString } from '../base/index.js';
+import type { ByteString } from '../base/index.ts';
 
 /** The maximum number of significant digits that `tostring` shows. */
 const shownDigits = 14;

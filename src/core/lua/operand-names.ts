@@ -1,8 +1,8 @@
 /** Names operands for runtime error messages, such as `field 'x'`. */
 
-import { type ByteString, unreachable } from '../base/index.js';
-import { type Expression, essenceOf } from './syntax.js';
-import type { OperandName } from './values.js';
+import { type ByteString, unreachable } from '../base/index.ts';
+import { type Expression, essenceOf } from './syntax.ts';
+import type { OperandName } from './values.ts';
 
 /**
  * Returns an operand's kind and name for error messages, or undefined if it has no name. Unless `isExact`, an operand in

@@ -3,12 +3,12 @@
  * `site` is the source position, or null when a native function applies the operator.
  */
 
-import { type ByteString, unreachable, valueBytesMax } from '../base/index.js';
-import { pow } from './exact-math.js';
-import type { Interpreter } from './interpreter.js';
-import type { Meter } from './meter.js';
-import { parseNumber, plainIntegerMax, showNumber } from './numbers.js';
-import { Table } from './table.js';
+import { type ByteString, unreachable, valueBytesMax } from '../base/index.ts';
+import { pow } from './exact-math.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { Meter } from './meter.ts';
+import { parseNumber, plainIntegerMax, showNumber } from './numbers.ts';
+import { Table } from './table.ts';
 import {
   isFunction,
   isTrue,
@@ -16,7 +16,7 @@ import {
   type LuaValue,
   luaTypeOf,
   type Site,
-} from './values.js';
+} from './values.ts';
 
 /** The maximum length of an `__index` or `__newindex` chain. */
 const handlersMax = 100;

@@ -1,11 +1,11 @@
 /** Parses a script into its syntax tree. The rules and messages are those of Lua 5.1. */
 
-import type { ByteString } from '../base/index.js';
-import { ExpressionParser } from './expression-parser.js';
-import { FunctionScope, type Variable } from './scope.js';
-import type { Block, Expression, FunctionBody, Statement, Target } from './syntax.js';
-import { TokenReader } from './token-reader.js';
-import type { Chunk } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import { ExpressionParser } from './expression-parser.ts';
+import { FunctionScope, type Variable } from './scope.ts';
+import type { Block, Expression, FunctionBody, Statement, Target } from './syntax.ts';
+import { TokenReader } from './token-reader.ts';
+import type { Chunk } from './values.ts';
 
 const blockEnds = new Set(['else', 'elseif', 'end', 'until', '<eof>']);
 

@@ -1,10 +1,10 @@
 /** Lua pattern matching for `string.find`, `match`, `gmatch` and `gsub`, following lstrlib.c of Lua 5.1. */
 
-import type { ByteString } from '../base/index.js';
-import type { Interpreter } from './interpreter.js';
-import { unwindingSteps } from './meter.js';
-import { copyPart } from './texts.js';
-import type { LuaValue } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import type { Interpreter } from './interpreter.ts';
+import { unwindingSteps } from './meter.ts';
+import { copyPart } from './texts.ts';
+import type { LuaValue } from './values.ts';
 
 /** The maximum number of captures in one pattern, as in Lua 5.1. */
 const capturesMax = 32;

@@ -3,8 +3,8 @@
  * and falls back to operators.ts.
  */
 
-import { unreachable } from '../base/index.js';
-import { type Interpreter, varargRegister } from './interpreter.js';
+import { unreachable } from '../base/index.ts';
+import { type Interpreter, varargRegister } from './interpreter.ts';
 import {
   arithmetic,
   concatenate,
@@ -13,10 +13,10 @@ import {
   getLength,
   isLess,
   isLessOrEqual,
-} from './operators.js';
-import type { BinaryOperator, UnaryOperator } from './syntax.js';
-import { Table } from './table.js';
-import { isTrue, type LuaTable, type LuaValue, type Registers, type Site } from './values.js';
+} from './operators.ts';
+import type { BinaryOperator, UnaryOperator } from './syntax.ts';
+import { Table } from './table.ts';
+import { isTrue, type LuaTable, type LuaValue, type Registers, type Site } from './values.ts';
 
 /** A compiled expression that evaluates to one value. */
 export type Read = (registers: Registers) => LuaValue;

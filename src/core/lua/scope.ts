@@ -1,7 +1,7 @@
 /** Lexical scoping: resolves names to locals or upvalues, and assigns registers to locals. */
 
-import type { ByteString } from '../base/index.js';
-import { firstLocalRegister } from './interpreter.js';
+import type { ByteString } from '../base/index.ts';
+import { firstLocalRegister } from './interpreter.ts';
 
 /** The maximum numbers of local variables and of upvalues in one function, as in Lua 5.1. */
 const variablesMax = 200;
@@ -30,6 +30,9 @@ type Resolution =
 
 /** The variables of one function while it is parsed. */
 export class FunctionScope {
+  readonly outer: FunctionScope | null;
+  readonly line: number;
+  readonly fail: (message: ByteString) => never;
   registerCount = firstLocalRegister;
   parameters: readonly Variable[] = [];
   isVararg = false;
@@ -42,11 +45,11 @@ export class FunctionScope {
   readonly #outerNames = new Map<ByteString, Resolution>();
 
   /** `fail` is called when the function has too many locals or upvalues. */
-  constructor(
-    readonly outer: FunctionScope | null,
-    readonly line: number,
-    readonly fail: (message: ByteString) => never,
-  ) {}
+  constructor(outer: FunctionScope | null, line: number, fail: (message: ByteString) => never) {
+    this.outer = outer;
+    this.line = line;
+    this.fail = fail;
+  }
 
   /** Allocates a register for a local variable, which comes into scope only when passed to `show`. */
   declare(name: ByteString, ahead = 0): Variable {

@@ -1,6 +1,6 @@
 /** SHA-1, which Redis uses to identify scripts. It is not used for security. */
 
-import type { ByteString } from '../base/index.js';
+import type { ByteString } from '../base/index.ts';
 
 const blockBytes = 64;
 

@@ -3,9 +3,9 @@
  * their comparator.
  */
 
-import type { Interpreter } from './interpreter.js';
-import { isLess, rawSet } from './operators.js';
-import { isTrue, type LuaTable, type LuaValue } from './values.js';
+import type { Interpreter } from './interpreter.ts';
+import { isLess, rawSet } from './operators.ts';
+import { isTrue, type LuaTable, type LuaValue } from './values.ts';
 
 /** Sorts a table in place. `order` is an optional less-than function. */
 export function sort(interpreter: Interpreter, table: LuaTable, order: LuaValue): void {

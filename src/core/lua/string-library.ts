@@ -1,15 +1,15 @@
 /** Lua's `string` library. Its functions can also be called as methods, as in `s:upper()`. */
 
-import { type ByteString, valueBytesMax } from '../base/index.js';
-import type { ArgumentReader } from './arguments.js';
-import type { Library } from './base-library.js';
-import { format } from './format.js';
-import type { Interpreter } from './interpreter.js';
-import { getIndex, toText } from './operators.js';
-import { Matcher } from './pattern.js';
-import { Table } from './table.js';
-import { copyPart, reversed, textOfCodes } from './texts.js';
-import { isFunction, isTrue, type LuaValue, luaTypeOf } from './values.js';
+import { type ByteString, valueBytesMax } from '../base/index.ts';
+import type { ArgumentReader } from './arguments.ts';
+import type { Library } from './base-library.ts';
+import { format } from './format.ts';
+import type { Interpreter } from './interpreter.ts';
+import { getIndex, toText } from './operators.ts';
+import { Matcher } from './pattern.ts';
+import { Table } from './table.ts';
+import { copyPart, reversed, textOfCodes } from './texts.ts';
+import { isFunction, isTrue, type LuaValue, luaTypeOf } from './values.ts';
 
 const specialChars = /[\^$*+?.([%-]/;
 

@@ -1,12 +1,12 @@
 /** The Lua library `struct`, which packs and unpacks C-style binary data. */
 
-import type { ByteString } from '../base/index.js';
-import type { ArgumentReader } from './arguments.js';
-import type { Library } from './base-library.js';
-import { floatBytes, floatFrom, integerBytes, integerFrom } from './binary.js';
-import type { Interpreter } from './interpreter.js';
-import { copyPart, ownCopy, reversed, TextBuilder } from './texts.js';
-import type { LuaValue } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import type { ArgumentReader } from './arguments.ts';
+import type { Library } from './base-library.ts';
+import { floatBytes, floatFrom, integerBytes, integerFrom } from './binary.ts';
+import type { Interpreter } from './interpreter.ts';
+import { copyPart, ownCopy, reversed, TextBuilder } from './texts.ts';
+import type { LuaValue } from './values.ts';
 
 /** What each option in a format string charges against the script's step limit. */
 const optionSteps = 32;

@@ -3,9 +3,9 @@
  * to one instruction, and any other to several.
  */
 
-import { type ByteString, unreachable } from '../base/index.js';
-import type { FunctionScope, Variable } from './scope.js';
-import { isTrue, type LuaValue } from './values.js';
+import { type ByteString, unreachable } from '../base/index.ts';
+import type { FunctionScope, Variable } from './scope.ts';
+import { isTrue, type LuaValue } from './values.ts';
 
 /** The maximum operators and operands compiled into one instruction, so that no instruction runs for long. */
 const operatorsMax = 4;

@@ -1,12 +1,12 @@
 /** Lua's `table` library: `table.insert`, `table.concat`, `table.sort` and so on. */
 
-import { type ByteString, valueBytesMax } from '../base/index.js';
-import type { ArgumentReader } from './arguments.js';
-import type { Library } from './base-library.js';
-import type { Interpreter } from './interpreter.js';
-import { rawSet, toText } from './operators.js';
-import { sort } from './sort.js';
-import { type LuaTable, type LuaValue, luaTypeOf } from './values.js';
+import { type ByteString, valueBytesMax } from '../base/index.ts';
+import type { ArgumentReader } from './arguments.ts';
+import type { Library } from './base-library.ts';
+import type { Interpreter } from './interpreter.ts';
+import { rawSet, toText } from './operators.ts';
+import { sort } from './sort.ts';
+import { type LuaTable, type LuaValue, luaTypeOf } from './values.ts';
 
 export function tableLibrary(interpreter: Interpreter, check: ArgumentReader): Library {
   return {

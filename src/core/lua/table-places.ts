@@ -1,6 +1,6 @@
 /** Hashes the keys of Lua tables and sizes their array parts (the storage for keys 1..n), exactly as Lua 5.1 does. */
 
-import type { ByteString } from '../base/index.js';
+import type { ByteString } from '../base/index.ts';
 
 /** A Lua table stores integer keys in a plain array only up to 2 to the power of this. */
 const arrayBitsMax = 26;

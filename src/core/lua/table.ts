@@ -4,7 +4,7 @@
  * sequence in which they were set.
  */
 
-import type { Meter } from './meter.js';
+import type { Meter } from './meter.ts';
 import {
   arraySizeFor,
   borderIn,
@@ -13,7 +13,7 @@ import {
   countItems,
   hashOf,
   noCounts,
-} from './table-places.js';
+} from './table-places.ts';
 
 /** The estimated V8 memory of an array slot, a hash node and an empty table. */
 const arraySlotBytes = 8;

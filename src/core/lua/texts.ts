@@ -3,8 +3,8 @@
  * copy substrings so that a short string never retains a long one.
  */
 
-import type { ByteString } from '../base/index.js';
-import type { Meter } from './meter.js';
+import type { ByteString } from '../base/index.ts';
+import type { Meter } from './meter.ts';
 
 /** Builds a string within the length limit. The caller must count it against the script's CPU and memory budgets. */
 export class TextBuilder {

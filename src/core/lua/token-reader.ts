@@ -1,10 +1,10 @@
 /** The parser's token stream, with one token of lookahead and helpers for syntax errors. */
 
-import type { ByteString } from '../base/index.js';
-import { Lexer, type Token } from './lexer.js';
-import type { LuaError } from './lua-error.js';
-import { nativeDepthMax } from './meter.js';
-import type { Chunk } from './values.js';
+import type { ByteString } from '../base/index.ts';
+import { Lexer, type Token } from './lexer.ts';
+import type { LuaError } from './lua-error.ts';
+import { nativeDepthMax } from './meter.ts';
+import type { Chunk } from './values.ts';
 
 export class TokenReader {
   readonly #lexer: Lexer;

@@ -1,7 +1,7 @@
 /** The values of a Lua program. Tables are in table.ts, and what operators do with values in operators.ts. */
 
-import type { ByteString } from '../base/index.js';
-import { Table } from './table.js';
+import type { ByteString } from '../base/index.ts';
+import { Table } from './table.ts';
 
 /** A Lua value. `undefined` is nil, strings hold one byte per character, and numbers are doubles as in Lua 5.1. */
 export type LuaValue =
@@ -49,11 +49,13 @@ const chunkNameBytesMax = 60;
 
 /** Identifies a unit of compiled Lua source, such as a script or a string passed to `loadstring`. */
 export class Chunk {
+  readonly source: ByteString;
   /** The name shown in error messages, such as `user_script` or `[string "return x"]`. */
   readonly name: ByteString;
 
   /** `source` follows Lua's convention for chunk names: `@filename`, `=name`, or else the source code itself. */
-  constructor(readonly source: ByteString) {
+  constructor(source: ByteString) {
+    this.source = source;
     const isNamed = source.startsWith('@') || source.startsWith('=');
     this.name = isNamed ? source.slice(1, chunkNameBytesMax) : textName(source);
   }
@@ -91,12 +93,16 @@ export class Closure {
 
 /** A library function implemented in JavaScript. */
 export class NativeFunction {
+  readonly id: number;
+  readonly run: (args: LuaValue[]) => LuaValue[];
+  readonly kept: Values;
+
   /** `kept` lists the values that `run` captures, so that they count as live memory. */
-  constructor(
-    readonly id: number,
-    readonly run: (args: LuaValue[]) => LuaValue[],
-    readonly kept: Values,
-  ) {}
+  constructor(id: number, run: (args: LuaValue[]) => LuaValue[], kept: Values) {
+    this.id = id;
+    this.run = run;
+    this.kept = kept;
+  }
 }
 
 export type LuaFunction = Closure | NativeFunction;
@@ -113,6 +119,8 @@ export interface Frame {
 
 /** A Lua coroutine (type `thread`): a call stack that can be suspended and resumed. */
 export class Coroutine {
+  readonly id: number;
+  public body: Closure | null;
   readonly frames: Frame[] = [];
   status: 'suspended' | 'running' | 'normal' | 'dead' = 'suspended';
   /**
@@ -126,10 +134,10 @@ export class Coroutine {
   reachedDepth = 0;
 
   /** `body` is the function that the coroutine runs when first resumed. It is null for the script's main thread. */
-  constructor(
-    readonly id: number,
-    public body: Closure | null,
-  ) {}
+  constructor(id: number, body: Closure | null) {
+    this.id = id;
+    this.body = body;
+  }
 }
 
 /** The only userdata is the null pointer, which stands for JSON's null. */

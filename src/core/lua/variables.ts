@@ -1,9 +1,9 @@
 /** Where variables live while a function runs: in its registers, or in cells that closures share. */
 
-import { cellsRegister } from './interpreter.js';
-import type { Read } from './reads.js';
-import type { CellSource, Variable } from './scope.js';
-import { type Instruction, type LuaValue, type Registers, SharedCell } from './values.js';
+import { cellsRegister } from './interpreter.ts';
+import type { Read } from './reads.ts';
+import type { CellSource, Variable } from './scope.ts';
+import { type Instruction, type LuaValue, type Registers, SharedCell } from './values.ts';
 
 export type Write = (registers: Registers, value: LuaValue) => void;
 

@@ -3,7 +3,7 @@
  * so its lag is measured in time: how long it takes to reach an index that the leader had committed.
  */
 
-import type { RaftOptions } from './options.js';
+import type { RaftOptions } from './options.ts';
 
 /** A member that has caught up may lag by this many maximum election timeouts before it counts as behind again. */
 const lagTimeoutsMax = 4;

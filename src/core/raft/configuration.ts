@@ -8,8 +8,8 @@
  * for it.
  */
 
-import { assert, type ByteString } from '../base/index.js';
-import type { AddressesById, Configuration, NodeId } from './types.js';
+import { assert, type ByteString } from '../base/index.ts';
+import type { AddressesById, Configuration, NodeId } from './types.ts';
 
 /** The maximum cluster size. The decoder in src/node/codec treats a larger configuration as corrupt. */
 export const membersMax = 64;

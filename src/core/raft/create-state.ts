@@ -3,14 +3,14 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { Prng } from '../base/index.js';
-import { newCatchUp } from './catch-up.js';
-import { checkConfiguration } from './configuration.js';
-import { RaftLog } from './log.js';
-import type { RaftOptions } from './options.js';
-import { resetElectionTimer, startElectionTimer } from './roles.js';
-import type { RaftState } from './state.js';
-import { type DurableState, noTerm } from './types.js';
+import { Prng } from '../base/index.ts';
+import { newCatchUp } from './catch-up.ts';
+import { checkConfiguration } from './configuration.ts';
+import { RaftLog } from './log.ts';
+import type { RaftOptions } from './options.ts';
+import { resetElectionTimer, startElectionTimer } from './roles.ts';
+import type { RaftState } from './state.ts';
+import { type DurableState, noTerm } from './types.ts';
 
 /**
  * Every node starts as a follower that knows no leader (3.4).

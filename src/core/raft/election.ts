@@ -4,13 +4,13 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { isVoter, peersOf } from './configuration.js';
-import { leaderHeardAtMs, majorityContactMs } from './extensions/contact.js';
-import { keepTermVotes, mustUsePreVote } from './extensions/late-votes.js';
-import { endLongTurn } from './extensions/long-turn.js';
-import { startRound } from './extensions/read-index.js';
-import { isVoteDelayed } from './extensions/slow-disk.js';
-import { mayTakeOver } from './extensions/transfer.js';
+import { isVoter, peersOf } from './configuration.ts';
+import { leaderHeardAtMs, majorityContactMs } from './extensions/contact.ts';
+import { keepTermVotes, mustUsePreVote } from './extensions/late-votes.ts';
+import { endLongTurn } from './extensions/long-turn.ts';
+import { startRound } from './extensions/read-index.ts';
+import { isVoteDelayed } from './extensions/slow-disk.ts';
+import { mayTakeOver } from './extensions/transfer.ts';
 import type {
   Message,
   PreVote,
@@ -18,22 +18,22 @@ import type {
   RequestVote,
   RequestVoteReply,
   TimeoutNow,
-} from './messages.js';
-import { isHardStateDurable, send } from './outbox.js';
-import { newProgress } from './progress.js';
-import { countVotes } from './quorum.js';
-import type { CampaignReason, LogEnds, VoteRefusal } from './reasons.js';
-import { appendToOwnLog } from './replication.js';
+} from './messages.ts';
+import { isHardStateDurable, send } from './outbox.ts';
+import { newProgress } from './progress.ts';
+import { countVotes } from './quorum.ts';
+import type { CampaignReason, LogEnds, VoteRefusal } from './reasons.ts';
+import { appendToOwnLog } from './replication.ts';
 import {
   becomeFollower,
   enterTerm,
   resetElectionTimer,
   setLeader,
   startElectionTimer,
-} from './roles.js';
-import type { RaftState } from './state.js';
-import { emitElectionFailed, tallyOf } from './tally.js';
-import { beforeLog, entryBytes, type NodeId, successor } from './types.js';
+} from './roles.ts';
+import type { RaftState } from './state.ts';
+import { emitElectionFailed, tallyOf } from './tally.ts';
+import { beforeLog, entryBytes, type NodeId, successor } from './types.ts';
 
 /** Starts a campaign after an election timeout without a message from a leader (3.4). */
 export function handleElectionTimeout(state: RaftState, reason: CampaignReason): void {

@@ -14,8 +14,8 @@ import type {
   VoteReason,
   VoteRefusal,
   VoteTally,
-} from './reasons.js';
-import type { LogIndex, NodeId, Term } from './types.js';
+} from './reasons.ts';
+import type { LogIndex, NodeId, Term } from './types.ts';
 
 /** A refused vote or PreVote. `term` is the term for which the candidate requested it. */
 interface Refusal {

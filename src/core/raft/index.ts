@@ -4,17 +4,17 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-export { lagMsMax } from './catch-up.js';
+export { lagMsMax } from './catch-up.ts';
 export {
   decodeConfiguration,
   isMember,
   membersMax,
   peersOf,
   sharesAddress,
-} from './configuration.js';
-export type { RaftEvent } from './events.js';
-export type { AdminCommand, AdminOutcome, AdminRefusal } from './extensions/admin-command.js';
-export { awaitsDiskTest } from './extensions/disk-test.js';
+} from './configuration.ts';
+export type { RaftEvent } from './events.ts';
+export type { AdminCommand, AdminOutcome, AdminRefusal } from './extensions/admin-command.ts';
+export { awaitsDiskTest } from './extensions/disk-test.ts';
 export {
   type HealthProblem,
   hasSlowDisk,
@@ -25,14 +25,14 @@ export {
   ownHealthProblem,
   peerHealthProblem,
   readableUntilMs,
-} from './extensions/health.js';
-export { isLateVoteWarning } from './extensions/late-votes.js';
-export type { MembershipChange, MembershipRefusal } from './extensions/membership.js';
-export { votersAfter } from './extensions/membership.js';
-export { hasLease, leaseShare } from './extensions/read-index.js';
-export { diskWaitIntervalMs } from './extensions/slow-disk.js';
-export { bestTransferTarget, startTransfer } from './extensions/transfer.js';
-export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.js';
+} from './extensions/health.ts';
+export { isLateVoteWarning } from './extensions/late-votes.ts';
+export type { MembershipChange, MembershipRefusal } from './extensions/membership.ts';
+export { votersAfter } from './extensions/membership.ts';
+export { hasLease, leaseShare } from './extensions/read-index.ts';
+export { diskWaitIntervalMs } from './extensions/slow-disk.ts';
+export { bestTransferTarget, startTransfer } from './extensions/transfer.ts';
+export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.ts';
 export type {
   AppendEntries,
   AppendEntriesReply,
@@ -49,14 +49,14 @@ export type {
   RequestVote,
   RequestVoteReply,
   TimeoutNow,
-} from './messages.js';
-export { defaultRaftOptions, type RaftOptions } from './options.js';
-export { isHardStateDurable } from './outbox.js';
-export type { Persist, SnapshotDrop, SnapshotInstall, SnapshotPersist } from './persist.js';
-export type { Progress, ProgressMode } from './progress.js';
-export { majority } from './quorum.js';
-export { Raft } from './raft.js';
-export type { Ready } from './ready.js';
+} from './messages.ts';
+export { defaultRaftOptions, type RaftOptions } from './options.ts';
+export { isHardStateDurable } from './outbox.ts';
+export type { Persist, SnapshotDrop, SnapshotInstall, SnapshotPersist } from './persist.ts';
+export type { Progress, ProgressMode } from './progress.ts';
+export { majority } from './quorum.ts';
+export { Raft } from './raft.ts';
+export type { Ready } from './ready.ts';
 export type {
   CampaignReason,
   ConflictReason,
@@ -64,11 +64,11 @@ export type {
   LogEnds,
   VoteRefusal,
   VoteTally,
-} from './reasons.js';
-export { appendToOwnLog } from './replication.js';
-export { resetElectionTimer } from './roles.js';
-export type { ChunkRequest, Leadership, RaftState, ReadResult } from './state.js';
-export { tallyOf } from './tally.js';
+} from './reasons.ts';
+export { appendToOwnLog } from './replication.ts';
+export { resetElectionTimer } from './roles.ts';
+export type { ChunkRequest, Leadership, RaftState, ReadResult } from './state.ts';
+export { tallyOf } from './tally.ts';
 export {
   type AddressesById,
   beforeLog,
@@ -89,4 +89,4 @@ export {
   type SnapshotChunk,
   successor,
   type Term,
-} from './types.js';
+} from './types.ts';

@@ -4,8 +4,8 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert } from '../base/index.js';
-import type { RaftState } from './state.js';
+import { assert } from '../base/index.ts';
+import type { RaftState } from './state.ts';
 
 /** @throws {LetoError} LETO_ASSERTION when a Raft invariant (Figure 3.1) fails, such as lastApplied <= commitIndex. */
 export function checkInvariants(state: RaftState): void {

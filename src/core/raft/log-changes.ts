@@ -4,10 +4,10 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert, assertPresent } from '../base/index.js';
-import type { RaftLog } from './log.js';
-import type { RaftState } from './state.js';
-import { type Entry, type LogIndex, maxIndex, minIndex, predecessor, type Term } from './types.js';
+import { assert, assertPresent } from '../base/index.ts';
+import type { RaftLog } from './log.ts';
+import type { RaftState } from './state.ts';
+import { type Entry, type LogIndex, maxIndex, minIndex, predecessor, type Term } from './types.ts';
 
 /** Appends an entry. A configuration takes effect as soon as it is in the log (4.1). */
 export function appendEntry(state: RaftState, entry: Entry): void {

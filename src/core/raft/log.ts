@@ -4,8 +4,8 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert, assertPresent } from '../base/index.js';
-import { decodeConfiguration } from './configuration.js';
+import { assert, assertPresent } from '../base/index.ts';
+import { decodeConfiguration } from './configuration.ts';
 import {
   type Configuration,
   type Entry,
@@ -15,7 +15,7 @@ import {
   predecessor,
   successor,
   type Term,
-} from './types.js';
+} from './types.ts';
 
 /**
  * Invariants: the first entry follows the base (the last compacted entry), indexes are contiguous, and terms never

@@ -5,7 +5,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { Entry, LogBase, LogIndex, NodeId, SnapshotChunk, Term } from './types.js';
+import type { Entry, LogBase, LogIndex, NodeId, SnapshotChunk, Term } from './types.ts';
 
 interface Envelope {
   readonly from: NodeId;

@@ -4,7 +4,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { NodeId } from './types.js';
+import type { NodeId } from './types.ts';
 
 /** The settings of one node. They are fixed until the node restarts, and nodes may differ. */
 export interface RaftOptions {

@@ -4,9 +4,9 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { Message } from './messages.js';
-import type { RaftState } from './state.js';
-import type { HardState } from './types.js';
+import type { Message } from './messages.ts';
+import type { RaftState } from './state.ts';
+import type { HardState } from './types.ts';
 
 export function hardStateOf(state: RaftState): HardState {
   return { currentTerm: state.currentTerm, votedFor: state.votedFor };

@@ -4,7 +4,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { Entry, HardState, LogBase, SnapshotChunk } from './types.js';
+import type { Entry, HardState, LogBase, SnapshotChunk } from './types.ts';
 
 /** The contents of one write. Parts that are null or empty leave the disk as it is. */
 export interface Persist {

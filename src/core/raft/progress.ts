@@ -4,10 +4,10 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert } from '../base/index.js';
-import { type CatchUp, newCatchUp } from './catch-up.js';
-import type { RaftOptions } from './options.js';
-import { beforeLog, type LogIndex, maxIndex, successor } from './types.js';
+import { assert } from '../base/index.ts';
+import { type CatchUp, newCatchUp } from './catch-up.ts';
+import type { RaftOptions } from './options.ts';
+import { beforeLog, type LogIndex, maxIndex, successor } from './types.ts';
 
 /**
  * probe: the leader does not know where the logs agree, and sends one AppendEntries at a time.

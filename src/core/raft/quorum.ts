@@ -4,7 +4,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert } from '../base/index.js';
+import { assert } from '../base/index.ts';
 
 /** Returns the smallest group size at which any two groups of voters share a voter. */
 export function majority(voterCount: number): number {

@@ -4,8 +4,8 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert, type ByteString, unreachable } from '../base/index.js';
-import { createState } from './create-state.js';
+import { assert, type ByteString, unreachable } from '../base/index.ts';
+import { createState } from './create-state.ts';
 import {
   checkQuorum,
   handleElectionTimeout,
@@ -18,23 +18,23 @@ import {
   maybeFinishCampaign,
   protectLiveLeader,
   quorumDeadlineMs,
-} from './election.js';
-import { startDiskTest } from './extensions/disk-test.js';
-import { maybeAnnounceFirstCommit } from './extensions/first-commit.js';
+} from './election.ts';
+import { startDiskTest } from './extensions/disk-test.ts';
+import { maybeAnnounceFirstCommit } from './extensions/first-commit.ts';
 import {
   handleLateVoteWarning,
   isLateVoteWarning,
   recordTermVote,
-} from './extensions/late-votes.js';
-import { handleLongTurn, maybeSendLongTurn } from './extensions/long-turn.js';
+} from './extensions/late-votes.ts';
+import { handleLongTurn, maybeSendLongTurn } from './extensions/long-turn.ts';
 import {
   type MembershipChange,
   maybeFinishChange,
   type ProposeChangeResult,
   proposeAddresses,
   proposeChange,
-} from './extensions/membership.js';
-import { handlePing, handlePingReply } from './extensions/ping.js';
+} from './extensions/membership.ts';
+import { handlePing, handlePingReply } from './extensions/ping.ts';
 import {
   handleReadIndex,
   handleReadIndexReply,
@@ -43,19 +43,19 @@ import {
   requestRead,
   startRound,
   voidLease,
-} from './extensions/read-index.js';
+} from './extensions/read-index.ts';
 import {
   admitMessage,
   isVoteDelayed,
   maybeLeaveHungDisk,
   resumeElection,
-} from './extensions/slow-disk.js';
-import { checkTransfer, maybeSendTimeoutNow, startTransfer } from './extensions/transfer.js';
-import { checkInvariants } from './invariants.js';
-import type { LeadershipProof, Message } from './messages.js';
-import type { RaftOptions } from './options.js';
-import { drainReady, hasOutput, type Ready, recordPersisted } from './ready.js';
-import type { FollowerReason } from './reasons.js';
+} from './extensions/slow-disk.ts';
+import { checkTransfer, maybeSendTimeoutNow, startTransfer } from './extensions/transfer.ts';
+import { checkInvariants } from './invariants.ts';
+import type { LeadershipProof, Message } from './messages.ts';
+import type { RaftOptions } from './options.ts';
+import { drainReady, hasOutput, type Ready, recordPersisted } from './ready.ts';
+import type { FollowerReason } from './reasons.ts';
 import {
   appendToOwnLog,
   handleAppendEntries,
@@ -66,9 +66,9 @@ import {
   mayReplicate,
   owesReply,
   replicate,
-} from './replication.js';
-import { becomeFollower } from './roles.js';
-import { maybeEvictEntries } from './snapshots/log-eviction.js';
+} from './replication.ts';
+import { becomeFollower } from './roles.ts';
+import { maybeEvictEntries } from './snapshots/log-eviction.ts';
 import {
   beginSnapshot,
   dropSnapshot,
@@ -76,10 +76,10 @@ import {
   needsSnapshot,
   stageChunk,
   wantsChunk,
-} from './snapshots/snapshot.js';
-import { handleInstallSnapshot } from './snapshots/snapshot-receiving.js';
-import { handleInstallSnapshotReply, sendChunk } from './snapshots/snapshot-sending.js';
-import type { ChunkRequest, RaftState } from './state.js';
+} from './snapshots/snapshot.ts';
+import { handleInstallSnapshot } from './snapshots/snapshot-receiving.ts';
+import { handleInstallSnapshotReply, sendChunk } from './snapshots/snapshot-sending.ts';
+import type { ChunkRequest, RaftState } from './state.ts';
 import type {
   AddressesById,
   DurableState,
@@ -87,7 +87,7 @@ import type {
   LogIndex,
   NodeId,
   SnapshotChunk,
-} from './types.js';
+} from './types.ts';
 
 /**
  * Raft as a pure state machine. Its methods take inputs, and `drainReady`, called after each batch of inputs,

@@ -4,14 +4,14 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert } from '../base/index.js';
-import type { RaftEvent } from './events.js';
-import type { Message } from './messages.js';
-import { hardStateOf, isDurable, isHardStateDurable } from './outbox.js';
-import type { Persist } from './persist.js';
-import { recordChunkWritten, takeSnapshotPersist } from './snapshots/snapshot.js';
-import type { ChunkRequest, RaftState, ReadResult } from './state.js';
-import { type Entry, type LogIndex, successor } from './types.js';
+import { assert } from '../base/index.ts';
+import type { RaftEvent } from './events.ts';
+import type { Message } from './messages.ts';
+import { hardStateOf, isDurable, isHardStateDurable } from './outbox.ts';
+import type { Persist } from './persist.ts';
+import { recordChunkWritten, takeSnapshotPersist } from './snapshots/snapshot.ts';
+import type { ChunkRequest, RaftState, ReadResult } from './state.ts';
+import { type Entry, type LogIndex, successor } from './types.ts';
 
 /**
  * The work to do after a batch of inputs, under these rules (3.8, and Figure 3.1: "updated on

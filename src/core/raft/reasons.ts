@@ -4,7 +4,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { LogIndex, NodeId, Term } from './types.js';
+import type { LogIndex, NodeId, Term } from './types.ts';
 
 /** The last index and term of the voter's and the candidate's logs, as compared by the election restriction (3.6.1). */
 export interface LogEnds {

@@ -5,24 +5,24 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert, assertPresent } from '../base/index.js';
-import { recordContact } from './extensions/contact.js';
-import { handleDiskTest, isTestingDisk, recordDiskTest } from './extensions/disk-test.js';
-import { trackOwnLag, trackReply } from './extensions/health.js';
-import { forgetMatchIndex, hasLostEntries } from './extensions/lost-entries.js';
-import { confirmRounds } from './extensions/read-index.js';
-import type { RaftLog } from './log.js';
-import { appendEntry, commitThrough, truncateFrom } from './log-changes.js';
-import type { AppendEntries, AppendEntriesReply, InstallSnapshot, Rejection } from './messages.js';
-import type { RaftOptions } from './options.js';
-import { send } from './outbox.js';
-import { becomeProbe, isWindowFull, type Progress, recordMatch, recordSent } from './progress.js';
-import { reachedByMajority } from './quorum.js';
-import { becomeFollower, resetElectionTimer } from './roles.js';
-import { matchIndexMinOf } from './snapshots/log-eviction.js';
-import { maybeDropReceivedChunks } from './snapshots/snapshot.js';
-import { maybeResendChunks, startSendingSnapshot } from './snapshots/snapshot-sending.js';
-import type { FollowerState, Leadership, RaftState } from './state.js';
+import { assert, assertPresent } from '../base/index.ts';
+import { recordContact } from './extensions/contact.ts';
+import { handleDiskTest, isTestingDisk, recordDiskTest } from './extensions/disk-test.ts';
+import { trackOwnLag, trackReply } from './extensions/health.ts';
+import { forgetMatchIndex, hasLostEntries } from './extensions/lost-entries.ts';
+import { confirmRounds } from './extensions/read-index.ts';
+import type { RaftLog } from './log.ts';
+import { appendEntry, commitThrough, truncateFrom } from './log-changes.ts';
+import type { AppendEntries, AppendEntriesReply, InstallSnapshot, Rejection } from './messages.ts';
+import type { RaftOptions } from './options.ts';
+import { send } from './outbox.ts';
+import { becomeProbe, isWindowFull, type Progress, recordMatch, recordSent } from './progress.ts';
+import { reachedByMajority } from './quorum.ts';
+import { becomeFollower, resetElectionTimer } from './roles.ts';
+import { matchIndexMinOf } from './snapshots/log-eviction.ts';
+import { maybeDropReceivedChunks } from './snapshots/snapshot.ts';
+import { maybeResendChunks, startSendingSnapshot } from './snapshots/snapshot-sending.ts';
+import type { FollowerState, Leadership, RaftState } from './state.ts';
 import {
   beforeLog,
   type Entry,
@@ -35,7 +35,7 @@ import {
   noTerm,
   predecessor,
   successor,
-} from './types.js';
+} from './types.ts';
 
 /**
  * Appends an entry to this leader's log (3.5). The next `replicate` sends it to the peers.

@@ -4,12 +4,12 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert } from '../base/index.js';
-import { keepsElectionTimer } from './extensions/late-votes.js';
-import type { FollowerReason } from './reasons.js';
-import type { RaftState } from './state.js';
-import { emitElectionFailed } from './tally.js';
-import { beforeLog, type NodeId, noTerm, type Term } from './types.js';
+import { assert } from '../base/index.ts';
+import { keepsElectionTimer } from './extensions/late-votes.ts';
+import type { FollowerReason } from './reasons.ts';
+import type { RaftState } from './state.ts';
+import { emitElectionFailed } from './tally.ts';
+import { beforeLog, type NodeId, noTerm, type Term } from './types.ts';
 
 /** Enters a higher term, clearing the vote and discarding unsent messages of the old term. */
 export function enterTerm(state: RaftState, term: Term): void {

@@ -4,14 +4,14 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { Prng } from '../base/index.js';
-import type { CatchUp } from './catch-up.js';
-import type { RaftEvent } from './events.js';
-import type { RaftLog } from './log.js';
-import type { Message } from './messages.js';
-import type { RaftOptions } from './options.js';
-import type { SnapshotPersist } from './persist.js';
-import type { Progress } from './progress.js';
+import type { Prng } from '../base/index.ts';
+import type { CatchUp } from './catch-up.ts';
+import type { RaftEvent } from './events.ts';
+import type { RaftLog } from './log.ts';
+import type { Message } from './messages.ts';
+import type { RaftOptions } from './options.ts';
+import type { SnapshotPersist } from './persist.ts';
+import type { Progress } from './progress.ts';
 import type {
   Configuration,
   Entry,
@@ -22,7 +22,7 @@ import type {
   Role,
   SnapshotChunk,
   Term,
-} from './types.js';
+} from './types.ts';
 
 export interface RaftState {
   readonly id: NodeId;

@@ -3,9 +3,9 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { majority } from './quorum.js';
-import type { VoteTally } from './reasons.js';
-import type { RaftState } from './state.js';
+import { majority } from './quorum.ts';
+import type { VoteTally } from './reasons.ts';
+import type { RaftState } from './state.ts';
 
 /** Counts the votes of this node's campaign, or the answers to its PreVote (3.4, 9.6). */
 export function tallyOf({ configuration: { voters }, votes }: RaftState): VoteTally {

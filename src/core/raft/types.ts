@@ -4,7 +4,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { ByteString } from '../base/index.js';
+import type { ByteString } from '../base/index.ts';
 
 /** A logical clock that numbers elections: a term has at most one leader, ever (3.3). */
 export type Term = number & { readonly brand: 'Term' };

@@ -6,8 +6,8 @@
  * PEXPIRE before logging it would not work for calls inside scripts, or for dates in the past.
  */
 
-import type { CommandMetadata } from '../kv/index.js';
-import type { Request } from './request.js';
+import type { CommandMetadata } from '../kv/index.ts';
+import type { Request } from './request.ts';
 
 /**
  * Nodes convert the cluster's clock to dates with a shared offset, so that PEXPIRETIME returns exactly what PEXPIREAT

@@ -1,8 +1,8 @@
 /** The I/O that a replica asks its caller to perform: disk writes, messages to peers and answers to clients. */
 
-import type { LogIndex, Ready } from '../raft/index.js';
-import type { AdminAnswer } from './admin-request.js';
-import type { Answer } from './request.js';
+import type { LogIndex, Ready } from '../raft/index.ts';
+import type { AdminAnswer } from './admin-request.ts';
+import type { Answer } from './request.ts';
 
 /** A range of log entries whose clients were answered `uncertain` (outcome unknown), and the reason. */
 export interface UncertainWrites {

@@ -1,12 +1,12 @@
 /** Applies committed entries within a work budget per event loop turn, so that heartbeats are not held up. */
 
-import { okReply, type Reply } from '../base/index.js';
-import { entryFailure, type StateMachine } from '../kv/index.js';
-import { type Entry, predecessor, type Raft } from '../raft/index.js';
-import { LongTurns, trialSteps } from './long-turns.js';
-import type { PendingWrites } from './pending-writes.js';
-import type { ReplicaOptions } from './replica-options.js';
-import { StateDigests } from './state-digests.js';
+import { okReply, type Reply } from '../base/index.ts';
+import { entryFailure, type StateMachine } from '../kv/index.ts';
+import { type Entry, predecessor, type Raft } from '../raft/index.ts';
+import { LongTurns, trialSteps } from './long-turns.ts';
+import type { PendingWrites } from './pending-writes.ts';
+import type { ReplicaOptions } from './replica-options.ts';
+import { StateDigests } from './state-digests.ts';
 
 /** The work budget for applying entries in one event loop iteration, in steps of about 10 ns. */
 const stepsPerTurnMax = 2_000_000;

@@ -1,8 +1,8 @@
 /** The error messages for commands that were rejected or whose outcome is unknown. */
 
-import { unreachable } from '../base/index.js';
-import { outOfMemoryText } from '../kv/index.js';
-import type { Outcome } from './request.js';
+import { unreachable } from '../base/index.ts';
+import { outOfMemoryText } from '../kv/index.ts';
+import type { Outcome } from './request.ts';
 
 type Failure = Extract<Outcome, { readonly type: 'uncertain' | 'overloaded' | 'outOfMemory' }>;
 

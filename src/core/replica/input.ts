@@ -1,8 +1,8 @@
 /** The events that drive a replica through `Replica.handle`: time, messages, requests and finished disk I/O. */
 
-import type { ChunkRequest, Message, NodeId, SnapshotChunk, SnapshotDrop } from '../raft/index.js';
-import type { AdminRequest } from './admin-request.js';
-import type { Request } from './request.js';
+import type { ChunkRequest, Message, NodeId, SnapshotChunk, SnapshotDrop } from '../raft/index.ts';
+import type { AdminRequest } from './admin-request.ts';
+import type { Request } from './request.ts';
 
 export type Input =
   /** Tells the replica the time. Commands such as PEXPIREAT also need `dateMs`, the Unix time in whole ms. */

@@ -4,11 +4,11 @@
  * split and joined is in src/core/kv/machine/command-parts.ts; other writes are in pending-writes.ts.
  */
 
-import type { ByteString } from '../base/index.js';
-import { type CommandMetadata, CommandSplitter, encodeInPieces, encodePart } from '../kv/index.js';
-import type { LogIndex } from '../raft/index.js';
-import type { AppendedWrite } from './pending-writes.js';
-import type { Request, RequestClient } from './request.js';
+import type { ByteString } from '../base/index.ts';
+import { type CommandMetadata, CommandSplitter, encodeInPieces, encodePart } from '../kv/index.ts';
+import type { LogIndex } from '../raft/index.ts';
+import type { AppendedWrite } from './pending-writes.ts';
+import type { Request, RequestClient } from './request.ts';
 
 /** A large write spans many log entries. Only this many may be uncommitted, so that small writes wait less. */
 const partsInflightMax = 4;

@@ -16,8 +16,8 @@
  * cluster that restarts every 50 s.
  */
 
-import { decodeLogTime } from '../kv/index.js';
-import { beforeLog, type LogIndex, type Message, noTerm, type RaftState } from '../raft/index.js';
+import { decodeLogTime } from '../kv/index.ts';
+import { beforeLog, type LogIndex, type Message, noTerm, type RaftState } from '../raft/index.ts';
 
 /** The cluster's clock showed `logTimeMs` when the node's own clock showed `atMs`. */
 interface Reading {

@@ -1,7 +1,7 @@
 /** Announces a slow command to the peers before it blocks this node, so that they do not assume a crash. */
 
-import type { Raft } from '../raft/index.js';
-import type { ReplicaOptions } from './replica-options.js';
+import type { Raft } from '../raft/index.ts';
+import type { ReplicaOptions } from './replica-options.ts';
 
 type Options = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax'>;
 

@@ -1,7 +1,7 @@
 /** Restores a state machine from a MemoryDisk's snapshot. For a real disk see node/runtime/recover.ts. */
 
-import { StateMachine, StateMachineRestorer } from '../kv/index.js';
-import type { MemoryDisk } from '../raft/index.js';
+import { StateMachine, StateMachineRestorer } from '../kv/index.ts';
+import type { MemoryDisk } from '../raft/index.ts';
 
 /**
  * Restores the state machine from the disk's snapshot, to start a replica with. Returns `empty` if the disk has no

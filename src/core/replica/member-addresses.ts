@@ -11,7 +11,7 @@ import {
   type NodeId,
   type Raft,
   sharesAddress,
-} from '../raft/index.js';
+} from '../raft/index.ts';
 
 /** Tracks the address that each node says it listens on, and proposes a configuration entry when one changes. */
 export class MemberAddresses {

@@ -3,7 +3,7 @@
  * proceeds. For the commands of clients see pending-writes.ts and pending-reads.ts.
  */
 
-import { unreachable } from '../base/index.js';
+import { unreachable } from '../base/index.ts';
 import {
   type AdminCommand,
   type AdminOutcome,
@@ -13,10 +13,10 @@ import {
   type Raft,
   type RaftState,
   votersAfter,
-} from '../raft/index.js';
-import type { AdminAnswer, AdminRequest } from './admin-request.js';
-import type { RequestPolicy } from './request-policy.js';
-import type { Poll } from './voter-poll.js';
+} from '../raft/index.ts';
+import type { AdminAnswer, AdminRequest } from './admin-request.ts';
+import type { RequestPolicy } from './request-policy.ts';
+import type { Poll } from './voter-poll.ts';
 
 /** The most admin requests that may be pending before more are refused. It is low because only operators send them. */
 const adminRequestsMax = 64;

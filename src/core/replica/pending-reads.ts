@@ -3,9 +3,9 @@
  * indexes and answers them. Reads in `local` mode, which may be stale, need no read index.
  */
 
-import type { Prng } from '../base/index.js';
-import type { LeadershipProof, LogIndex, RaftState, ReadResult } from '../raft/index.js';
-import type { Request } from './request.js';
+import type { Prng } from '../base/index.ts';
+import type { LeadershipProof, LogIndex, RaftState, ReadResult } from '../raft/index.ts';
+import type { Request } from './request.ts';
 
 /** How long to wait for a reply before resending a ReadIndex request, and how often that wait may double. */
 interface Backoff {

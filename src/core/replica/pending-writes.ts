@@ -1,8 +1,8 @@
 /** Writes of clients that wait for their entry to be committed. For reads see pending-reads.ts. */
 
-import { assert } from '../base/index.js';
-import type { Entry, LogIndex, Term } from '../raft/index.js';
-import type { Request } from './request.js';
+import { assert } from '../base/index.ts';
+import type { Entry, LogIndex, Term } from '../raft/index.ts';
+import type { Request } from './request.ts';
 
 /** A write that is in the log. If it spans several entries, `index` is that of the last. */
 export interface AppendedWrite {

@@ -3,12 +3,12 @@
  * heartbeats.
  */
 
-import type { Reply } from '../base/index.js';
-import type { StateMachine } from '../kv/index.js';
-import type { Raft } from '../raft/index.js';
-import { LongTurns, trialSteps } from './long-turns.js';
-import type { ReplicaOptions } from './replica-options.js';
-import type { Request } from './request.js';
+import type { Reply } from '../base/index.ts';
+import type { StateMachine } from '../kv/index.ts';
+import type { Raft } from '../raft/index.ts';
+import { LongTurns, trialSteps } from './long-turns.ts';
+import type { ReplicaOptions } from './replica-options.ts';
+import type { Request } from './request.ts';
 
 /** The limit on key lookups by read commands in one event loop turn. Once it is reached, further reads wait. */
 export const readKeysPerTurnMax = 8192;

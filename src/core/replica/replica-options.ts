@@ -1,7 +1,7 @@
 /** The settings of one node: Raft's options, plus request timeouts, memory limits and snapshot thresholds. */
 
-import { defaultRaftOptions, type RaftOptions } from '../raft/index.js';
-import type { RequestPolicy } from './request-policy.js';
+import { defaultRaftOptions, type RaftOptions } from '../raft/index.ts';
+import type { RequestPolicy } from './request-policy.ts';
 
 export interface ReplicaOptions extends RaftOptions {
   /** The timeout of client requests. After it, an uncommitted write is answered `uncertain` and a read `notLeader`. */

@@ -3,7 +3,7 @@
  * node's driver performs the effects with a real disk, network and clock; the simulator uses virtual ones.
  */
 
-import { Prng, type Reply, unreachable } from '../base/index.js';
+import { Prng, type Reply, unreachable } from '../base/index.ts';
 import {
   type CommandMetadata,
   changesUsers,
@@ -13,7 +13,7 @@ import {
   mayGrowMemory,
   mayMultiply,
   StateMachine,
-} from '../kv/index.js';
+} from '../kv/index.ts';
 import {
   type DurableState,
   type Entry,
@@ -23,26 +23,26 @@ import {
   type RaftState,
   type ReadResult,
   type SnapshotDrop,
-} from '../raft/index.js';
-import type { AdminAnswer } from './admin-request.js';
-import { Calendar } from './calendar.js';
-import type { Effects } from './effects.js';
-import { EntryApplier } from './entry-applier.js';
-import type { Input } from './input.js';
-import { LargeWrites, type PartLog } from './large-writes.js';
-import { LogClock } from './log-clock.js';
-import { MemberAddresses } from './member-addresses.js';
-import { PendingAdminRequests, settledConfigurationIndex } from './pending-admin-requests.js';
-import { ownWriteIndex, PendingReads, type ReadIndexRequest } from './pending-reads.js';
-import { PendingWrites } from './pending-writes.js';
-import { ReadBudget } from './read-budget.js';
-import { logTimeLagMsMax, type ReplicaOptions } from './replica-options.js';
-import { type Outcome, outOfMemory, overloaded, type Request } from './request.js';
-import { defaultRequestPolicy, type RequestPolicy } from './request-policy.js';
-import { RuleSetAgreement } from './rule-set-agreement.js';
-import { SnapshotSchedule } from './snapshot-schedule.js';
-import { Snapshots } from './snapshots.js';
-import { TurnAnswers } from './turn-answers.js';
+} from '../raft/index.ts';
+import type { AdminAnswer } from './admin-request.ts';
+import { Calendar } from './calendar.ts';
+import type { Effects } from './effects.ts';
+import { EntryApplier } from './entry-applier.ts';
+import type { Input } from './input.ts';
+import { LargeWrites, type PartLog } from './large-writes.ts';
+import { LogClock } from './log-clock.ts';
+import { MemberAddresses } from './member-addresses.ts';
+import { PendingAdminRequests, settledConfigurationIndex } from './pending-admin-requests.ts';
+import { ownWriteIndex, PendingReads, type ReadIndexRequest } from './pending-reads.ts';
+import { PendingWrites } from './pending-writes.ts';
+import { ReadBudget } from './read-budget.ts';
+import { logTimeLagMsMax, type ReplicaOptions } from './replica-options.ts';
+import { type Outcome, outOfMemory, overloaded, type Request } from './request.ts';
+import { defaultRequestPolicy, type RequestPolicy } from './request-policy.ts';
+import { RuleSetAgreement } from './rule-set-agreement.ts';
+import { SnapshotSchedule } from './snapshot-schedule.ts';
+import { Snapshots } from './snapshots.ts';
+import { TurnAnswers } from './turn-answers.ts';
 
 /**
  * Handles inputs and returns the effects to carry out.

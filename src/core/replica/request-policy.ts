@@ -9,8 +9,8 @@ import {
   type Raft,
   type RaftState,
   readableUntilMs,
-} from '../raft/index.js';
-import { type Poll, VoterPoll } from './voter-poll.js';
+} from '../raft/index.ts';
+import { type Poll, VoterPoll } from './voter-poll.ts';
 
 export interface RequestPolicy {
   /** Returns the time after which this node refuses reads instead of making them wait, or Infinity. */

@@ -1,8 +1,8 @@
 /** The requests of clients and their answers. For admin commands see admin-request.ts. */
 
-import type { Reply } from '../base/index.js';
-import type { Command, SessionSerial } from '../kv/index.js';
-import type { LogIndex, NodeId, ReadMode } from '../raft/index.js';
+import type { Reply } from '../base/index.ts';
+import type { Command, SessionSerial } from '../kv/index.ts';
+import type { LogIndex, NodeId, ReadMode } from '../raft/index.ts';
 
 /** Per-connection state, which ensures that a read sees the connection's earlier writes. */
 export interface RequestClient {

@@ -3,7 +3,7 @@
  * first write after all members have announced support carries the new version, so no extra entry is needed.
  */
 
-import { decodePart, firstRuleSet, peekCommand, type StateMachine } from '../kv/index.js';
+import { decodePart, firstRuleSet, peekCommand, type StateMachine } from '../kv/index.ts';
 import {
   beforeLog,
   type LogIndex,
@@ -11,7 +11,7 @@ import {
   noTerm,
   peersOf,
   type RaftState,
-} from '../raft/index.js';
+} from '../raft/index.ts';
 
 export class RuleSetAgreement {
   readonly #peersRunSameVersion: boolean;

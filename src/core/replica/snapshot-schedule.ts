@@ -3,9 +3,9 @@
  * `Raft.maySnapshot` decides whether one may begin now.
  */
 
-import type { StateMachine } from '../kv/index.js';
-import { type Entry, entryBytes, type RaftState } from '../raft/index.js';
-import type { ReplicaOptions } from './replica-options.js';
+import type { StateMachine } from '../kv/index.ts';
+import { type Entry, entryBytes, type RaftState } from '../raft/index.ts';
+import type { ReplicaOptions } from './replica-options.ts';
 
 /**
  * A long log triggers a snapshot only if it has at least this many entries per stored key, and per byte of state beyond

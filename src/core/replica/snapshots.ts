@@ -3,11 +3,11 @@
  * it from received chunks. Storing and sending the chunks is in src/core/raft/snapshots.
  */
 
-import { assertPresent } from '../base/index.js';
-import { type StateMachine, StateMachineRestorer, type StateMachineSnapshot } from '../kv/index.js';
-import type { Raft, RaftState, SnapshotChunk } from '../raft/index.js';
-import { LongTurns } from './long-turns.js';
-import type { ReplicaOptions } from './replica-options.js';
+import { assertPresent } from '../base/index.ts';
+import { type StateMachine, StateMachineRestorer, type StateMachineSnapshot } from '../kv/index.ts';
+import type { Raft, RaftState, SnapshotChunk } from '../raft/index.ts';
+import { LongTurns } from './long-turns.ts';
+import type { ReplicaOptions } from './replica-options.ts';
 
 /**
  * Takes the node's own snapshot slice by slice while writes continue, and restores a snapshot that

@@ -4,8 +4,8 @@
  * node/runtime/state-comparison.ts exchanges the hashes.
  */
 
-import type { StateMachine } from '../kv/index.js';
-import type { LogIndex } from '../raft/index.js';
+import type { StateMachine } from '../kv/index.ts';
+import type { LogIndex } from '../raft/index.ts';
 
 const intervalMs = 1000;
 /** How many seconds of state machine hashes are kept for comparison with peers that lag behind. */

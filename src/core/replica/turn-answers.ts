@@ -1,9 +1,9 @@
 /** Buffers answers to clients until `Replica.takeEffects`, and builds the answers for writes of unknown outcome. */
 
-import type { LogIndex } from '../raft/index.js';
-import type { Effects, UncertainWrites } from './effects.js';
-import type { AppendedWrite } from './pending-writes.js';
-import type { Answer, Outcome, Request } from './request.js';
+import type { LogIndex } from '../raft/index.ts';
+import type { Effects, UncertainWrites } from './effects.ts';
+import type { AppendedWrite } from './pending-writes.ts';
+import type { Answer, Outcome, Request } from './request.ts';
 
 type Cause = UncertainWrites['reason'];
 

@@ -11,7 +11,7 @@ import {
   peerHealthProblem,
   type Raft,
   type RaftState,
-} from '../raft/index.js';
+} from '../raft/index.ts';
 
 /** A voter may take at least this many maximum election timeouts for a write, because long timeouts suggest slow disks. */
 const writeTimeoutsMin = 2;

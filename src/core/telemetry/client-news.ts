@@ -1,16 +1,16 @@
 /** Samples a node's client requests and stored keys for display. */
 
-import { type ByteString, printable } from '../base/index.js';
+import { type ByteString, printable } from '../base/index.ts';
 import {
   type ClientSide,
   forwardedSessionPrefix,
   hiddenText,
   type StoreSample,
-} from '../control/index.js';
-import type { Replica } from '../replica/index.js';
-import { ClientRequests, describeEnd } from './client-requests.js';
-import { shownPairOf } from './find-keys.js';
-import { entriesBetween, keysOfEntry } from './log-lines.js';
+} from '../control/index.ts';
+import type { Replica } from '../replica/index.ts';
+import { ClientRequests, describeEnd } from './client-requests.ts';
+import { shownPairOf } from './find-keys.ts';
+import { entriesBetween, keysOfEntry } from './log-lines.ts';
 
 const sampledKeysMax = 8;
 /** How many of the latest applied log entries are searched for recently written keys to display. */

@@ -3,11 +3,11 @@
  * sampled requests. Connection commands such as AUTH and HELLO bypass the replica and never appear here.
  */
 
-import { printable, unreachable } from '../base/index.js';
-import { hiddenText, type RequestNote, type RequestSample } from '../control/index.js';
-import { firstKeyOf } from '../kv/index.js';
-import type { Outcome, Request } from '../replica/index.js';
-import { describeRequest, sizeIfLong } from './log-lines.js';
+import { printable, unreachable } from '../base/index.ts';
+import { hiddenText, type RequestNote, type RequestSample } from '../control/index.ts';
+import { firstKeyOf } from '../kv/index.ts';
+import type { Outcome, Request } from '../replica/index.ts';
+import { describeRequest, sizeIfLong } from './log-lines.ts';
 
 /** The maximum number of pending requests that are tracked. Further requests are not shown. */
 const followedMax = 1000;

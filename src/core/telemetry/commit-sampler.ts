@@ -1,8 +1,8 @@
 /** Reports a leader's commits and the nodes that store them: every commit at low rates, and a sample under load. */
 
-import type { NodeEvent } from '../control/index.js';
-import type { RaftState } from '../raft/index.js';
-import { holdersOf } from './holders.js';
+import type { NodeEvent } from '../control/index.ts';
+import type { RaftState } from '../raft/index.ts';
+import { holdersOf } from './holders.ts';
 
 /** Commit events are rate-limited, but this many commits in quick succession are all reported. */
 const burstMax = 5;

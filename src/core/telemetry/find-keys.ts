@@ -1,9 +1,9 @@
 /** Searches the key-value store for keys with a prefix, yielding regularly so that the node is not blocked. */
 
-import { type ByteString, printable } from '../base/index.js';
-import { foundCharsMax, type KeysAnswer } from '../control/index.js';
-import type { Store } from '../kv/index.js';
-import { sizeIfLong } from './log-lines.js';
+import { type ByteString, printable } from '../base/index.ts';
+import { foundCharsMax, type KeysAnswer } from '../control/index.ts';
+import type { Store } from '../kv/index.ts';
+import { sizeIfLong } from './log-lines.ts';
 
 /** How many keys a search scans between two yields. */
 const keysPerSlice = 256;

@@ -1,6 +1,6 @@
 /** Determines which voters store the entries that a leader has committed. */
 
-import type { NodeId, RaftState } from '../raft/index.js';
+import type { NodeId, RaftState } from '../raft/index.ts';
 
 /** Returns the voters that hold everything up to commitIndex on disk, as far as the leader knows. */
 export function holdersOf(raft: Readonly<RaftState>): NodeId[] {

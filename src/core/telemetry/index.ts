@@ -3,14 +3,14 @@
  * of recent entries. node/runtime/telemetry publishes it for a real node, and engines/world for a simulated one.
  */
 
-export { ClientNews } from './client-news.js';
-export { findKeys } from './find-keys.js';
-export { LedgerWriter } from './ledger-writer.js';
-export { describeEntry, entriesBetween } from './log-lines.js';
-export { toMessageNote } from './message-note.js';
-export { NodeNews } from './node-news.js';
-export { toNodeReport } from './node-report.js';
-export { readLog } from './read-log.js';
-export { RowWriter } from './row-writer.js';
-export { SentMessages } from './sent-messages.js';
-export { SyncTimes } from './sync-times.js';
+export { ClientNews } from './client-news.ts';
+export { findKeys } from './find-keys.ts';
+export { LedgerWriter } from './ledger-writer.ts';
+export { describeEntry, entriesBetween } from './log-lines.ts';
+export { toMessageNote } from './message-note.ts';
+export { NodeNews } from './node-news.ts';
+export { toNodeReport } from './node-report.ts';
+export { readLog } from './read-log.ts';
+export { RowWriter } from './row-writer.ts';
+export { SentMessages } from './sent-messages.ts';
+export { SyncTimes } from './sync-times.ts';

@@ -10,7 +10,7 @@ import {
   nodeBits,
   type ReplyKind,
   ringEntriesMax,
-} from '../control/index.js';
+} from '../control/index.ts';
 import {
   type Entry,
   type LogIndex,
@@ -18,7 +18,7 @@ import {
   type RaftState,
   successor,
   type Term,
-} from '../raft/index.js';
+} from '../raft/index.ts';
 import type {
   Answer,
   Effects,
@@ -26,8 +26,8 @@ import type {
   Replica,
   Request,
   UncertainWrites,
-} from '../replica/index.js';
-import { holdersOf } from './holders.js';
+} from '../replica/index.ts';
+import { holdersOf } from './holders.ts';
 
 type Raft = Readonly<RaftState>;
 

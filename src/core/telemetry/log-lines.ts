@@ -3,8 +3,8 @@
  * node/runtime/telemetry/log-text.ts.
  */
 
-import { type ByteString, printable } from '../base/index.js';
-import { forwardedSessionPrefix, hiddenText, publicWordCount } from '../control/index.js';
+import { type ByteString, printable } from '../base/index.ts';
+import { forwardedSessionPrefix, hiddenText, publicWordCount } from '../control/index.ts';
 import {
   type Command,
   type CommandStart,
@@ -15,7 +15,7 @@ import {
   longCopyBytesMin,
   onlyKeys,
   transactionWords,
-} from '../kv/index.js';
+} from '../kv/index.ts';
 import {
   type Configuration,
   decodeConfiguration,
@@ -23,7 +23,7 @@ import {
   type LogIndex,
   type NodeId,
   type RaftState,
-} from '../raft/index.js';
+} from '../raft/index.ts';
 
 /** How many bytes of each argument are shown. */
 const argumentCharsMax = 64;

@@ -1,8 +1,8 @@
 /** Summarizes a log for display, as runs of consecutive entries with the same term. */
 
-import { assertPresent } from '../base/index.js';
-import { type TermRun, termRunsMax } from '../control/index.js';
-import type { LogIndex, RaftState } from '../raft/index.js';
+import { assertPresent } from '../base/index.ts';
+import { type TermRun, termRunsMax } from '../control/index.ts';
+import type { LogIndex, RaftState } from '../raft/index.ts';
 
 type Log = RaftState['log'];
 

@@ -1,13 +1,13 @@
 /** Summarizes a Raft message for display, without exposing any key or value. */
 
-import { unreachable } from '../base/index.js';
-import type { MessageFields, MessageNote } from '../control/index.js';
+import { unreachable } from '../base/index.ts';
+import type { MessageFields, MessageNote } from '../control/index.ts';
 import {
   type AppendEntriesReply,
   isLateVoteWarning,
   type Message,
   type Rejection,
-} from '../raft/index.js';
+} from '../raft/index.ts';
 
 /** Terms are listed for at most this many entries of an AppendEntries. */
 const entryTermsMax = 8;

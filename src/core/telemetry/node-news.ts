@@ -1,10 +1,10 @@
 /** Selects the Raft events that a node reports to users: only a sample of commits, and no repeated vote refusals. */
 
-import type { NodeEvent } from '../control/index.js';
-import type { RaftState } from '../raft/index.js';
-import type { Effects } from '../replica/index.js';
-import { CommitSampler } from './commit-sampler.js';
-import { RefusalFilter } from './refusal-filter.js';
+import type { NodeEvent } from '../control/index.ts';
+import type { RaftState } from '../raft/index.ts';
+import type { Effects } from '../replica/index.ts';
+import { CommitSampler } from './commit-sampler.ts';
+import { RefusalFilter } from './refusal-filter.ts';
 
 export class NodeNews {
   readonly #nowMs: () => number;

@@ -1,6 +1,6 @@
 /** The state of a node as it is reported to the supervisor and to `/status`. */
 
-import type { ElectionTimer, NodeReport, NodeRow, TermRun } from '../control/index.js';
+import type { ElectionTimer, NodeReport, NodeRow, TermRun } from '../control/index.ts';
 import {
   type HealthProblem,
   hasLease,
@@ -10,8 +10,8 @@ import {
   peerHealthProblem,
   type RaftState,
   tallyOf,
-} from '../raft/index.js';
-import { logTermsOf } from './log-terms.js';
+} from '../raft/index.ts';
+import { logTermsOf } from './log-terms.ts';
 
 /**
  * Builds a node's status report; `role` is `learner` for a non-voter. `nowMs` is the node's current time, which may be

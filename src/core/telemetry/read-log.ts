@@ -1,9 +1,9 @@
 /** Reads a range of a node's Raft log for display. log-lines.ts formats the individual entries. */
 
-import { entriesAskedMax, type LogAnswer, type NodeQuestion } from '../control/index.js';
-import { type LogIndex, predecessor, type RaftState } from '../raft/index.js';
-import type { Replica } from '../replica/index.js';
-import { describeEntry, entriesBetween } from './log-lines.js';
+import { entriesAskedMax, type LogAnswer, type NodeQuestion } from '../control/index.ts';
+import { type LogIndex, predecessor, type RaftState } from '../raft/index.ts';
+import type { Replica } from '../replica/index.ts';
+import { describeEntry, entriesBetween } from './log-lines.ts';
 
 /** Returns the entries that are asked for: the latest ones when no bounds are given. */
 export function readLog(

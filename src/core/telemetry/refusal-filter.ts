@@ -3,7 +3,7 @@
  * gets the same refusal each time.
  */
 
-import type { NodeEvent } from '../control/index.js';
+import type { NodeEvent } from '../control/index.ts';
 
 /** A repeated vote refusal is reported again only if this much real time has passed since it last occurred. */
 const pauseMsMax = 5000;

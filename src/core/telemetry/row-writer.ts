@@ -1,9 +1,9 @@
 /** Publishes a node's Raft status to its row of the cluster's status table in shared memory. */
 
-import type { ClusterRows, NodeRow } from '../control/index.js';
-import type { RaftState } from '../raft/index.js';
-import { LogTerms } from './log-terms.js';
-import { toNodeRow } from './node-report.js';
+import type { ClusterRows, NodeRow } from '../control/index.ts';
+import type { RaftState } from '../raft/index.ts';
+import { LogTerms } from './log-terms.ts';
+import { toNodeRow } from './node-report.ts';
 
 type Raft = Readonly<RaftState>;
 

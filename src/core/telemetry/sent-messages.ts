@@ -1,8 +1,8 @@
 /** Samples and counts the Raft messages that a node sends, for traffic reports. */
 
-import type { TrafficReport } from '../control/index.js';
-import type { Message, NodeId } from '../raft/index.js';
-import { toMessageNote } from './message-note.js';
+import type { TrafficReport } from '../control/index.ts';
+import type { Message, NodeId } from '../raft/index.ts';
+import { toMessageNote } from './message-note.ts';
 
 /** How many messages one report shows; the others are only counted. */
 export const notesReportedMax = 32;

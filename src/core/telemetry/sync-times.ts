@@ -1,6 +1,6 @@
 /** Measures how long a node's latest writes took to be synced, in real milliseconds. */
 
-import { percentile } from '../base/index.js';
+import { percentile } from '../base/index.ts';
 
 /** The p99 sync latency is computed over this many of the most recent disk writes. */
 const writesMax = 128;

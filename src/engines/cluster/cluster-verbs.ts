@@ -3,8 +3,8 @@
  * (the action as plain data), which the subclass executes in `carryOut`.
  */
 
-import { badOption } from '../../core/base/index.js';
-import { checkOptionNames, type DiskFault, type Intent } from '../../core/control/index.js';
+import { badOption } from '../../core/base/index.ts';
+import { checkOptionNames, type DiskFault, type Intent } from '../../core/control/index.ts';
 
 /** The ids of the nodes that a call affected, such as the node that was `leader`. */
 export interface MetNodes {

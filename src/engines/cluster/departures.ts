@@ -9,7 +9,7 @@ import {
   matchName,
   type NodeId,
   type NodeView,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 
 interface RetiredNode {
   readonly stopped: Promise<void>;

@@ -1,8 +1,8 @@
 /** Checks that the open-file limit is high enough for a cluster, and builds the error to show when it is not. */
 
-import { LetoError } from '../../core/base/index.js';
-import type { ClusterPlan } from '../../core/control/index.js';
-import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/index.js';
+import { LetoError } from '../../core/base/index.ts';
+import type { ClusterPlan } from '../../core/control/index.ts';
+import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/index.ts';
 
 const processDescriptors = 25;
 /** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */

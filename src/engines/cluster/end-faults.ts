@@ -1,6 +1,6 @@
 /** Works out how to bring a cluster back from any mix of faults, including those that `undo` has forgotten. */
 
-import type { ClusterView, Intent } from '../../core/control/index.js';
+import type { ClusterView, Intent } from '../../core/control/index.ts';
 
 /**
  * Returns the actions that end all faults of time, disks, links and nodes, and leave the cluster running at `speed`.

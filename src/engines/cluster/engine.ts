@@ -13,9 +13,9 @@ import type {
   StateLookup,
   Telemetry,
   WatchLevel,
-} from '../../core/control/index.js';
-import type { Departures } from './departures.js';
-import type { Board } from './watch/board.js';
+} from '../../core/control/index.ts';
+import type { Departures } from './departures.ts';
+import type { Board } from './watch/board.ts';
 
 export interface ClusterEngine {
   readonly board: Board;

@@ -3,14 +3,14 @@
  * import this module directly; users of the package go through src/programs/library.
  */
 
-export { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
-export { deleteClusterData } from './data/cluster-folder.js';
-export { createClusterData } from './data/new-cluster-data.js';
-export { checkDescriptors } from './descriptor-need.js';
-export type { ClusterEngine } from './engine.js';
-export { LocalCluster } from './local-cluster.js';
-export { connectToFaults } from './primary/fault-socket.js';
-export { connectToLeader, delay, findLeader } from './primary/leader-connection.js';
+export { ClusterVerbs, type MetNodes } from './cluster-verbs.ts';
+export { deleteClusterData } from './data/cluster-folder.ts';
+export { createClusterData } from './data/new-cluster-data.ts';
+export { checkDescriptors } from './descriptor-need.ts';
+export type { ClusterEngine } from './engine.ts';
+export { LocalCluster } from './local-cluster.ts';
+export { connectToFaults } from './primary/fault-socket.ts';
+export { connectToLeader, delay, findLeader } from './primary/leader-connection.ts';
 export {
   type Aim,
   type FaultEnd,
@@ -21,10 +21,10 @@ export {
   ReplyLoss,
   type ReportHit,
   type Verdict,
-} from './primary/reply-loss.js';
-export { ConnectedCluster } from './socket/connected-cluster.js';
-export { ControlClient } from './socket/control-client.js';
-export { ControlServer } from './socket/control-server.js';
+} from './primary/reply-loss.ts';
+export { ConnectedCluster } from './socket/connected-cluster.ts';
+export { ControlClient } from './socket/control-client.ts';
+export { ControlServer } from './socket/control-server.ts';
 export {
   checkHomeVersion,
   clusterHome,
@@ -37,10 +37,10 @@ export {
   openLog,
   readHomeRecord,
   stoppedDataDirOf,
-} from './socket/home.js';
-export { serveWithinRun } from './socket/run-sockets.js';
-export type { ClientSettings, TestCluster } from './test-cluster.js';
-export { DiskHandle } from './threads/disk-handle.js';
-export { processOptions } from './threads/node-options.js';
-export { timeoutMsMax } from './wait-until.js';
-export { Board, sharedNowMs } from './watch/board.js';
+} from './socket/home.ts';
+export { serveWithinRun } from './socket/run-sockets.ts';
+export type { ClientSettings, TestCluster } from './test-cluster.ts';
+export { DiskHandle } from './threads/disk-handle.ts';
+export { processOptions } from './threads/node-options.ts';
+export { timeoutMsMax } from './wait-until.ts';
+export { Board, sharedNowMs } from './watch/board.ts';

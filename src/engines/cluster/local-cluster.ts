@@ -3,7 +3,7 @@
  * and plans actions and queries, and passes them to an engine (engine.ts), which runs the nodes.
  */
 
-import { Listeners } from '../../core/base/index.js';
+import { Listeners } from '../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClusterEvent,
@@ -26,21 +26,21 @@ import {
   type Telemetry,
   toStatus,
   type WatchLevel,
-} from '../../core/control/index.js';
-import { packageFile } from '../../node/platform/index.js';
-import { allDone } from './all-done.js';
-import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
-import type { Departures } from './departures.js';
-import { intentsToEndFaults } from './end-faults.js';
-import type { ClusterEngine } from './engine.js';
-import { JoinedThreads, ownThread } from './joined-threads.js';
-import { PrimaryPort } from './primary/primary-port.js';
-import { startSentinelEngine } from './sentinel/sentinel-engine.js';
-import { startSupervisor } from './supervisor.js';
-import type { ClientSettings, DispatchedIntent, TestCluster } from './test-cluster.js';
-import type { Threads } from './threads/threads.js';
-import { waitUntil, waitUntilCaughtUp } from './wait-until.js';
-import { type Board, sharedNowMs } from './watch/board.js';
+} from '../../core/control/index.ts';
+import { packageFile } from '../../node/platform/index.ts';
+import { allDone } from './all-done.ts';
+import { ClusterVerbs, type MetNodes } from './cluster-verbs.ts';
+import type { Departures } from './departures.ts';
+import { intentsToEndFaults } from './end-faults.ts';
+import type { ClusterEngine } from './engine.ts';
+import { JoinedThreads, ownThread } from './joined-threads.ts';
+import { PrimaryPort } from './primary/primary-port.ts';
+import { startSentinelEngine } from './sentinel/sentinel-engine.ts';
+import { startSupervisor } from './supervisor.ts';
+import type { ClientSettings, DispatchedIntent, TestCluster } from './test-cluster.ts';
+import type { Threads } from './threads/threads.ts';
+import { waitUntil, waitUntilCaughtUp } from './wait-until.ts';
+import { type Board, sharedNowMs } from './watch/board.ts';
 
 /** The entry scripts of the workers. Even tests use these bundled builds, because they load much faster. */
 const defaultThreads: Threads = {

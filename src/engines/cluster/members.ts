@@ -3,7 +3,7 @@
  * core/raft/extensions/membership.ts has the rules; this file creates and removes the threads and folders.
  */
 
-import { LetoError, unreachable } from '../../core/base/index.js';
+import { LetoError, unreachable } from '../../core/base/index.ts';
 import {
   type AdminCommand,
   adminError,
@@ -15,11 +15,11 @@ import {
   type NodeId,
   noLeaderError,
   resolveTarget,
-} from '../../core/control/index.js';
-import type { ClusterFolder } from './data/cluster-folder.js';
-import type { Departures } from './departures.js';
-import type { NodeHandle } from './threads/node-handle.js';
-import type { Board } from './watch/board.js';
+} from '../../core/control/index.ts';
+import type { ClusterFolder } from './data/cluster-folder.ts';
+import type { Departures } from './departures.ts';
+import type { NodeHandle } from './threads/node-handle.ts';
+import type { Board } from './watch/board.ts';
 
 /** How long to wait for a promoted node to learn that it is a voter. A partitioned node might never learn it. */
 const voterWaitMsMax = 4000;

@@ -4,8 +4,8 @@
  */
 
 import { setTimeout } from 'node:timers/promises';
-import { leaderOf, type NodeId } from '../../core/control/index.js';
-import type { Members } from './members.js';
+import { leaderOf, type NodeId } from '../../core/control/index.ts';
+import type { Members } from './members.ts';
 
 const retryIntervalMs = 1000;
 

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path';
-import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
+import { LetoError, toErrorData, unreachable } from '../../core/base/index.ts';
 import {
   type Answers,
   ClusterCounters,
@@ -30,29 +30,29 @@ import {
   resolveNode,
   type Telemetry,
   type WatchLevel,
-} from '../../core/control/index.js';
-import { allDone } from './all-done.js';
-import { type ClusterFolder, openClusterFolder } from './data/cluster-folder.js';
-import { deleteAbandonedFolders } from './data/temporary-folders.js';
-import { Departures } from './departures.js';
-import { checkDescriptors, explainShortage } from './descriptor-need.js';
-import type { ClusterEngine } from './engine.js';
-import { changeMembers, type Members, retire, untilLeader } from './members.js';
-import { Promotions } from './promotions.js';
-import { DiskHandle } from './threads/disk-handle.js';
-import { DiskThread } from './threads/disk-thread.js';
-import { NodeHandle } from './threads/node-handle.js';
-import { NodePool } from './threads/node-pool.js';
-import { loopback, toNodeSettings } from './threads/node-settings.js';
-import type { Threads } from './threads/threads.js';
-import { StepRequests } from './time/step-requests.js';
-import { ClusterTime } from './time/time.js';
-import { Board } from './watch/board.js';
-import { EntryHistories } from './watch/entry-histories.js';
-import { NodeEventRouter } from './watch/node-event-router.js';
-import { NodeLines } from './watch/node-lines.js';
-import { RunRecording } from './watch/run-recording.js';
-import { Watchers } from './watch/watchers.js';
+} from '../../core/control/index.ts';
+import { allDone } from './all-done.ts';
+import { type ClusterFolder, openClusterFolder } from './data/cluster-folder.ts';
+import { deleteAbandonedFolders } from './data/temporary-folders.ts';
+import { Departures } from './departures.ts';
+import { checkDescriptors, explainShortage } from './descriptor-need.ts';
+import type { ClusterEngine } from './engine.ts';
+import { changeMembers, type Members, retire, untilLeader } from './members.ts';
+import { Promotions } from './promotions.ts';
+import { DiskHandle } from './threads/disk-handle.ts';
+import { DiskThread } from './threads/disk-thread.ts';
+import { NodeHandle } from './threads/node-handle.ts';
+import { NodePool } from './threads/node-pool.ts';
+import { loopback, toNodeSettings } from './threads/node-settings.ts';
+import type { Threads } from './threads/threads.ts';
+import { StepRequests } from './time/step-requests.ts';
+import { ClusterTime } from './time/time.ts';
+import { Board } from './watch/board.ts';
+import { EntryHistories } from './watch/entry-histories.ts';
+import { NodeEventRouter } from './watch/node-event-router.ts';
+import { NodeLines } from './watch/node-lines.ts';
+import { RunRecording } from './watch/run-recording.ts';
+import { Watchers } from './watch/watchers.ts';
 
 /** Opens the data folder and starts the nodes. Cleans up if that fails. */
 export async function startSupervisor(plan: ClusterPlan, threads: Threads): Promise<ClusterEngine> {

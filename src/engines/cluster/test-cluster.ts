@@ -10,10 +10,10 @@ import type {
   PresetName,
   Question,
   Telemetry,
-} from '../../core/control/index.js';
-import type { Departures } from './departures.js';
-import type { FaultAddress } from './primary/fault-socket.js';
-import type { Board } from './watch/board.js';
+} from '../../core/control/index.ts';
+import type { Departures } from './departures.ts';
+import type { FaultAddress } from './primary/fault-socket.ts';
+import type { Board } from './watch/board.ts';
 
 export interface DispatchedIntent {
   readonly nodes: readonly string[];

@@ -1,9 +1,9 @@
 /** Waits until a predicate holds for a cluster's view. The predicate is user code, so it may throw. */
 
-import { LetoError } from '../../core/base/index.js';
-import { type ClusterView, isSupported, leaderOf, whyNotReady } from '../../core/control/index.js';
-import type { ClusterEngine } from './engine.js';
-import type { Board } from './watch/board.js';
+import { LetoError } from '../../core/base/index.ts';
+import { type ClusterView, isSupported, leaderOf, whyNotReady } from '../../core/control/index.ts';
+import type { ClusterEngine } from './engine.ts';
+import type { Board } from './watch/board.ts';
 
 /** How often to read the nodes' state from shared memory. The status reports that they post lag by up to 100 ms. */
 const refreshIntervalMs = 5;

@@ -6,7 +6,7 @@ import {
   majority,
   type NodeId,
   redisSocketName,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 
 export const redisHost = '127.0.0.1';
 

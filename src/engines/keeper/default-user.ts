@@ -3,7 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RedisProcess } from './redis-process.js';
+import type { RedisProcess } from './redis-process.ts';
 
 /** A server that takes longer is paused or stuck. */
 const answerMsMax = 2000;

@@ -1,7 +1,7 @@
 /** Waits until a Redis server has run the commands that piled up in its sockets while it was paused. */
 
-import { stringIn } from '../../node/client/index.js';
-import type { RedisHost } from './redis-host.js';
+import { stringIn } from '../../node/client/index.ts';
+import type { RedisHost } from './redis-host.ts';
 
 /** In each turn of its event loop, Redis reads up to this much from every client, and runs the commands at once. */
 const readBytesMax = 16 * 1024;

@@ -1,10 +1,10 @@
 /** Leadership transfer for Redis with Sentinel: gives the target the best replica priority, and forces a failover. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LetoError } from '../../core/base/index.js';
-import { majority, type NodeId, type NodeReport } from '../../core/control/index.js';
-import { fieldsIn, itemsIn, stringIn } from '../../node/client/index.js';
-import type { RedisHost } from './redis-host.js';
+import { LetoError } from '../../core/base/index.ts';
+import { majority, type NodeId, type NodeReport } from '../../core/control/index.ts';
+import { fieldsIn, itemsIn, stringIn } from '../../node/client/index.ts';
+import type { RedisHost } from './redis-host.ts';
 
 const transferMsMax = 20_000;
 const retryMs = 25;

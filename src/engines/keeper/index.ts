@@ -1,8 +1,8 @@
 /** Entry point of the child process that runs Redis. Its argument is the data folder, and commands arrive over IPC. */
 
-import { toErrorData } from '../../core/base/index.js';
-import type { FromKeeper, ToKeeper } from '../../core/control/index.js';
-import { Keeper } from './keeper.js';
+import { toErrorData } from '../../core/base/index.ts';
+import type { FromKeeper, ToKeeper } from '../../core/control/index.ts';
+import { Keeper } from './keeper.ts';
 
 /** Sends a message to the parent process. The empty callback swallows the error if the IPC channel has closed. */
 const post = (message: FromKeeper) => process.send?.(message, undefined, undefined, () => {});

@@ -1,22 +1,22 @@
 /** Runs a Redis master, its replicas and their Sentinels on behalf of the parent process, and reports their state. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assertPresent, LetoError, unreachable } from '../../core/base/index.js';
+import { assertPresent, LetoError, unreachable } from '../../core/base/index.ts';
 import type {
   KeeperNews,
   KeeperOrder,
   KeeperPlan,
   KeysAnswer,
   NodeId,
-} from '../../core/control/index.js';
-import { type Part, sentinelConfig, serverConfig } from './config-files.js';
-import { drainClients } from './drain-clients.js';
-import { forceFailover } from './forced-failover.js';
-import { scanKeys } from './key-search.js';
-import { describeLogLine } from './log-events.js';
-import { RelayedNetwork } from './network.js';
-import { RedisHost } from './redis-host.js';
-import { RedisRoles } from './roles.js';
+} from '../../core/control/index.ts';
+import { type Part, sentinelConfig, serverConfig } from './config-files.ts';
+import { drainClients } from './drain-clients.ts';
+import { forceFailover } from './forced-failover.ts';
+import { scanKeys } from './key-search.ts';
+import { describeLogLine } from './log-events.ts';
+import { RelayedNetwork } from './network.ts';
+import { RedisHost } from './redis-host.ts';
+import { RedisRoles } from './roles.ts';
 
 const firstSyncMsMax = 30_000;
 const retryMs = 10;

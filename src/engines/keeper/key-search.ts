@@ -1,9 +1,9 @@
 /** Lists the keys in database 0 of a real Redis server, for the UIs and for lessons. */
 
-import { LetoError, printable } from '../../core/base/index.js';
-import { foundCharsMax, type KeysAnswer } from '../../core/control/index.js';
-import { itemsIn, stringIn } from '../../node/client/index.js';
-import type { RedisHost } from './redis-host.js';
+import { LetoError, printable } from '../../core/base/index.ts';
+import { foundCharsMax, type KeysAnswer } from '../../core/control/index.ts';
+import { itemsIn, stringIn } from '../../node/client/index.ts';
+import type { RedisHost } from './redis-host.ts';
 
 const keysPerScan = '1000';
 /** The limit on SCAN calls per search. Keys beyond it are not found. */

@@ -1,6 +1,6 @@
 /** Turns Redis and Sentinel log lines about a failover into sentences, each followed by the original event name. */
 
-import type { NodeId, Observation } from '../../core/control/index.js';
+import type { NodeId, Observation } from '../../core/control/index.ts';
 
 /** Explains a Sentinel log line. `own` is the node that logged it, and `nodes` are those it mentions, in order. */
 type Sentence = (own: NodeId, nodes: readonly string[]) => string;

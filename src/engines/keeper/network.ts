@@ -8,9 +8,9 @@
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { type FaultyLink, isLinkCut, type NodeId } from '../../core/control/index.js';
-import { listen, RelayQueue, relay } from '../../node/platform/index.js';
-import { clientStandIn, type RedisMember, redisHost, sentinelIdOf } from './config-files.js';
+import { type FaultyLink, isLinkCut, type NodeId } from '../../core/control/index.ts';
+import { listen, RelayQueue, relay } from '../../node/platform/index.ts';
+import { clientStandIn, type RedisMember, redisHost, sentinelIdOf } from './config-files.ts';
 
 /** How much of a connection's start is searched for the handshake that identifies a replica or a Sentinel. */
 const greetingBytesMax = 512;

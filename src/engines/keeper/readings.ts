@@ -1,6 +1,6 @@
 /** Queries and parses the replication state of a Redis server and of a Sentinel. */
 
-import { fieldsIn, itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
+import { fieldsIn, itemsIn, type RespReply, stringIn } from '../../node/client/index.ts';
 
 export interface ServerReading {
   /** The port of the master that this server replicates. Null if it is a master itself. */

@@ -4,7 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { toErrorData, unreachable } from '../../core/base/index.js';
+import { toErrorData, unreachable } from '../../core/base/index.ts';
 import {
   type KeeperNews,
   type LifeState,
@@ -12,14 +12,14 @@ import {
   type NodeId,
   type NodeView,
   type RawEvent,
-} from '../../core/control/index.js';
-import type { RespReply } from '../../node/client/index.js';
-import { type Part, type RedisMember, sentinelPeriods, socketNameOf } from './config-files.js';
-import { restoreByCommand, restoreInConfig } from './default-user.js';
-import type { RelayedNetwork } from './network.js';
-import { readSentinel, readServer, sentinelQuestions, serverQuestions } from './readings.js';
-import { RedisProcess } from './redis-process.js';
-import type { RedisRoles } from './roles.js';
+} from '../../core/control/index.ts';
+import type { RespReply } from '../../node/client/index.ts';
+import { type Part, type RedisMember, sentinelPeriods, socketNameOf } from './config-files.ts';
+import { restoreByCommand, restoreInConfig } from './default-user.ts';
+import type { RelayedNetwork } from './network.ts';
+import { readSentinel, readServer, sentinelQuestions, serverQuestions } from './readings.ts';
+import { RedisProcess } from './redis-process.ts';
+import type { RedisRoles } from './roles.ts';
 
 const pollMs = 100;
 

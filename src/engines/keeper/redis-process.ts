@@ -3,9 +3,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LetoError } from '../../core/base/index.js';
-import { ClientConnection, type RespReply } from '../../node/client/index.js';
-import { type Part, redisHost } from './config-files.js';
+import { LetoError } from '../../core/base/index.ts';
+import { ClientConnection, type RespReply } from '../../node/client/index.ts';
+import { type Part, redisHost } from './config-files.ts';
 
 const startMsMax = 30_000;
 const retryMs = 10;

@@ -1,8 +1,8 @@
 /** Maps Redis and Sentinel state to Raft-style node reports: a master becomes a leader, and a config epoch a term. */
 
-import { emptyReport, type NodeId, type NodeReport } from '../../core/control/index.js';
-import type { RedisMember } from './config-files.js';
-import type { SentinelReading, ServerReading } from './readings.js';
+import { emptyReport, type NodeId, type NodeReport } from '../../core/control/index.ts';
+import type { RedisMember } from './config-files.ts';
+import type { SentinelReading, ServerReading } from './readings.ts';
 
 export class RedisRoles {
   readonly #members: () => readonly RedisMember[];

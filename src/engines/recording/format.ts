@@ -4,8 +4,8 @@
  * version. parse-line.ts validates the lines, and version-1.ts migrates old ones.
  */
 
-import type { ShapeLimits } from '../../core/base/index.js';
-import type { ClusterView, Telemetry } from '../../core/control/index.js';
+import type { ShapeLimits } from '../../core/base/index.ts';
+import type { ClusterView, Telemetry } from '../../core/control/index.ts';
 
 export const recordingFormat = 'leto-cluster recording';
 export const recordingVersion = 2;

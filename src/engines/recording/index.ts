@@ -1,15 +1,15 @@
 /** The public interface of recorded runs: writing and replaying them. */
 
-export { type Missed, recordingLimits } from './format.js';
+export { type Missed, recordingLimits } from './format.ts';
 export {
   isCompleteLine,
   type LineSource,
   linesOfText,
   recordingInMemoryBytesMax,
   type TextLine,
-} from './line-source.js';
-export { changeWithFacts, viewWithFacts } from './old-sentences.js';
-export { Player } from './player.js';
-export { Recorder, type RecordingSink, type RecordingSource } from './recorder.js';
-export { Recording, type TimedEvent } from './recording.js';
-export { withoutClients } from './without-clients.js';
+} from './line-source.ts';
+export { changeWithFacts, viewWithFacts } from './old-sentences.ts';
+export { Player } from './player.ts';
+export { Recorder, type RecordingSink, type RecordingSource } from './recorder.ts';
+export { Recording, type TimedEvent } from './recording.ts';
+export { withoutClients } from './without-clients.ts';

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { isValidName } from '../../core/control/index.js';
+import { isValidName } from '../../core/control/index.ts';
 
 const number = v.pipe(v.number(), v.finite());
 const name = v.pipe(v.string(), v.check(isValidName));

@@ -10,7 +10,7 @@ import type {
   MessageNote,
   Observation,
   Telemetry,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 
 const polledKinds = Object.entries({
   unreachable: /^\S+ is unreachable/,

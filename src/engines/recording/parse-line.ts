@@ -1,19 +1,19 @@
 /** Parses and validates single lines of a recording. Each error names the file and says what the user can do. */
 
 import * as v from 'valibot';
-import { checkFormatVersion, excessIn, LetoError } from '../../core/base/index.js';
-import { withoutOldSecrets } from '../../core/control/index.js';
+import { checkFormatVersion, excessIn, LetoError } from '../../core/base/index.ts';
+import { withoutOldSecrets } from '../../core/control/index.ts';
 import {
   type RecordingHead,
   type RecordingLine,
   recordingFormat,
   recordingLimits,
   recordingVersion,
-} from './format.js';
-import { anyObject, headSchema, linesSchema } from './line-schemas.js';
-import { jsonValueOf, type LineSource } from './line-source.js';
-import { changeWithFacts, viewWithFacts } from './old-sentences.js';
-import { type OldLine, Version1Migration } from './version-1.js';
+} from './format.ts';
+import { anyObject, headSchema, linesSchema } from './line-schemas.ts';
+import { jsonValueOf, type LineSource } from './line-source.ts';
+import { changeWithFacts, viewWithFacts } from './old-sentences.ts';
+import { type OldLine, Version1Migration } from './version-1.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

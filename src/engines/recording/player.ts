@@ -3,7 +3,7 @@
  * recording.ts computes the cluster's state at a given time.
  */
 
-import { LetoError, Listeners } from '../../core/base/index.js';
+import { LetoError, Listeners } from '../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClusterHandle,
@@ -13,8 +13,8 @@ import {
   type KeyAction,
   type Question,
   speedText,
-} from '../../core/control/index.js';
-import type { Recording } from './recording.js';
+} from '../../core/control/index.ts';
+import type { Recording } from './recording.ts';
 
 /** The factors of real time at which a recording can be played. */
 export const playbackSpeeds: readonly number[] = [0.1, 0.2, 0.5, 1, 2, 4, 8, 16];

@@ -4,15 +4,15 @@
  * replay does not need; engines/cluster/watch/recording-file.ts is the sink.
  */
 
-import { thrownMessage } from '../../core/base/index.js';
-import type { ClusterHandle, Telemetry } from '../../core/control/index.js';
+import { thrownMessage } from '../../core/base/index.ts';
+import type { ClusterHandle, Telemetry } from '../../core/control/index.ts';
 import {
   type RecordingHead,
   type RecordingLine,
   recordingFormat,
   recordingVersion,
-} from './format.js';
-import { TelemetryFilter } from './telemetry-filter.js';
+} from './format.ts';
+import { TelemetryFilter } from './telemetry-filter.ts';
 
 /** The destination of a recording. `write` receives one or more complete lines, in order. */
 export interface RecordingSink {

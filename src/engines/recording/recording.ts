@@ -3,10 +3,10 @@
  * However long the file is, memory holds only some saved states (keyframes) and the lines between two of them.
  */
 
-import { assertPresent } from '../../core/base/index.js';
-import { type ClusterEvent, type ClusterView, foldTelemetry } from '../../core/control/index.js';
-import { type Missed, type RecordingHead, type RecordingLine, recordingLimits } from './format.js';
-import type { LineSource, TextLine } from './line-source.js';
+import { assertPresent } from '../../core/base/index.ts';
+import { type ClusterEvent, type ClusterView, foldTelemetry } from '../../core/control/index.ts';
+import { type Missed, type RecordingHead, type RecordingLine, recordingLimits } from './format.ts';
+import type { LineSource, TextLine } from './line-source.ts';
 import {
   damagedRecordingError,
   emptyRecordingError,
@@ -15,7 +15,7 @@ import {
   notARecordingError,
   parseHead,
   shownLine,
-} from './parse-line.js';
+} from './parse-line.ts';
 
 /** An event and its time, in milliseconds since the recording began. */
 export interface TimedEvent {

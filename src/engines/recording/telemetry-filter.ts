@@ -9,7 +9,7 @@ import {
   type NodeId,
   type NodeView,
   type Telemetry,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 
 type Traffic = Extract<Telemetry, { readonly type: 'traffic' }>;
 type NodeChange = Extract<Telemetry, { readonly type: 'node' }>;

@@ -4,7 +4,7 @@
  * entries, and whether a split vote is scheduled.
  */
 
-import { unreachable } from '../../core/base/index.js';
+import { unreachable } from '../../core/base/index.ts';
 import {
   type ArmedFaults,
   type ClusterEvent,
@@ -16,8 +16,8 @@ import {
   type RawEvent,
   type Telemetry,
   toClusterEvent,
-} from '../../core/control/index.js';
-import { type RecordingLine, recordingLimits } from './format.js';
+} from '../../core/control/index.ts';
+import { type RecordingLine, recordingLimits } from './format.ts';
 
 /** An event in a version 1 recording. It has no `order` or `text`, and a `reason` only for a crash or a warning. */
 type OldEvent = Omit<ClusterEvent, 'order' | 'text' | 'reason'> & { readonly reason?: string };

@@ -1,7 +1,7 @@
 /** Strips client commands, replies and keys from the telemetry to record, because recordings get shared. */
 
-import type { NodeView } from '../../core/control/index.js';
-import type { RecordingSource } from './recorder.js';
+import type { NodeView } from '../../core/control/index.ts';
+import type { RecordingSource } from './recorder.ts';
 
 export function withoutClients(source: RecordingSource): RecordingSource {
   return {

@@ -1,8 +1,8 @@
 /** Connects and logs in to a remote cluster member, and turns failures into messages for users of `attach`. */
 
 import type { ConnectionOptions } from 'node:tls';
-import { thrownMessage } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { thrownMessage } from '../../core/base/index.ts';
+import type { Address } from '../../core/control/index.ts';
 import {
   ClientConnection,
   ConnectionClosed,
@@ -11,7 +11,7 @@ import {
   logIn,
   type RespReply,
   tools,
-} from '../../node/client/index.js';
+} from '../../node/client/index.ts';
 
 export interface MemberAccess extends Credentials {
   readonly tls: ConnectionOptions | null;

@@ -1,17 +1,17 @@
 /** Polls the cluster member at one address. Behind a Kubernetes Service, it may not always be the same member. */
 
 import { setTimeout } from 'node:timers/promises';
-import type { Address, NodeReport, TermRun } from '../../core/control/index.js';
-import { type ClientConnection, integerIn, itemsIn } from '../../node/client/index.js';
+import type { Address, NodeReport, TermRun } from '../../core/control/index.ts';
+import { type ClientConnection, integerIn, itemsIn } from '../../node/client/index.ts';
 import {
   connectToMember,
   describeFailure,
   type MemberAccess,
   MemberRefusal,
   poll,
-} from './member-connection.js';
-import { type MemberReading, readMember } from './member-reading.js';
-import { findTermRuns } from './term-runs.js';
+} from './member-connection.ts';
+import { type MemberReading, readMember } from './member-reading.ts';
+import { findTermRuns } from './term-runs.ts';
 
 /** A member that is silent for this long is unreachable. */
 export const memberSilenceMsMax = 3000;

@@ -12,7 +12,7 @@ import {
   type PeerReport,
   parseAddress,
   usualMasterName,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 import {
   type ClientConnection,
   fieldsIn,
@@ -20,8 +20,8 @@ import {
   itemsIn,
   type RespReply,
   stringIn,
-} from '../../node/client/index.js';
-import { type MemberAccess, MemberRefusal, poll, refusalOfReply } from './member-connection.js';
+} from '../../node/client/index.ts';
+import { type MemberAccess, MemberRefusal, poll, refusalOfReply } from './member-connection.ts';
 
 export interface MemberReading {
   readonly id: NodeId;

@@ -8,12 +8,12 @@ import {
   type NodeView,
   newNodeView,
   type Observation,
-} from '../../core/control/index.js';
-import { type Board, sharedNowMs } from '../cluster/index.js';
-import type { MemberAccess } from './member-connection.js';
-import { MemberProbe, memberSilenceMsMax } from './member-probe.js';
-import type { MemberReading } from './member-reading.js';
-import { memberIds, memberObservations, nodeObservations } from './observations.js';
+} from '../../core/control/index.ts';
+import { type Board, sharedNowMs } from '../cluster/index.ts';
+import type { MemberAccess } from './member-connection.ts';
+import { MemberProbe, memberSilenceMsMax } from './member-probe.ts';
+import type { MemberReading } from './member-reading.ts';
+import { memberIds, memberObservations, nodeObservations } from './observations.ts';
 
 export class MemberWatch {
   readonly #board: Board;

@@ -1,6 +1,6 @@
 /** Describes what changed between two polls of a remote cluster. Polling shows no causes, and misses brief states. */
 
-import type { NodeId, NodeReport, NodeView, Observation } from '../../core/control/index.js';
+import type { NodeId, NodeReport, NodeView, Observation } from '../../core/control/index.ts';
 
 type Membership = Pick<NodeReport, 'voters' | 'learners'>;
 

@@ -1,6 +1,6 @@
 /** The engine for remote `leto` processes. It connects as a Redis client, so it sees only what a client can query. */
 
-import { assert, LetoError } from '../../core/base/index.js';
+import { assert, LetoError } from '../../core/base/index.ts';
 import {
   type Address,
   type Answers,
@@ -17,7 +17,7 @@ import {
   resolveTarget,
   stateError,
   withoutOldSecrets,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 import {
   explainRefusal,
   integerIn,
@@ -25,8 +25,8 @@ import {
   type RespReply,
   stringIn,
   tools,
-} from '../../node/client/index.js';
-import { Board, type ClusterEngine } from '../cluster/index.js';
+} from '../../node/client/index.ts';
+import { Board, type ClusterEngine } from '../cluster/index.ts';
 import {
   connectToMember,
   describeFailure,
@@ -34,10 +34,10 @@ import {
   MemberRefusal,
   poll,
   printableReply,
-} from './member-connection.js';
-import { memberSilenceMsMax } from './member-probe.js';
-import { type MemberReading, readMember } from './member-reading.js';
-import { MemberWatch } from './member-watch.js';
+} from './member-connection.ts';
+import { memberSilenceMsMax } from './member-probe.ts';
+import { type MemberReading, readMember } from './member-reading.ts';
+import { MemberWatch } from './member-watch.ts';
 
 const supports: readonly Capability[] = [
   ...(['raft', 'guarantees', 'preVote', 'clock'] as const),

@@ -1,6 +1,6 @@
 /** Finds where each recent term starts in a remote log. Terms never decrease along a log, so a k-ary search works. */
 
-import type { NodeReport, TermRun } from '../../core/control/index.js';
+import type { NodeReport, TermRun } from '../../core/control/index.ts';
 
 /** How many of a remote log's latest terms are located, at a few round trips each. Older entries show term `?`. */
 const runsSoughtMax = 8;

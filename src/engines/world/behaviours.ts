@@ -4,15 +4,15 @@
  * here, and must be undone for the older ones. test/product/releases/world-links.test.ts detects such changes.
  */
 
-import { assertPresent } from '../../core/base/index.js';
-import { allRuleSets, type StateMachine } from '../../core/kv/index.js';
-import { bestTransferTarget } from '../../core/raft/index.js';
-import { defaultRequestPolicy, Replica, type RequestPolicy } from '../../core/replica/index.js';
-import { version4Policy, version5Policy } from './earlier-request-policies.js';
-import { Version1Replica } from './version-1-replica.js';
-import { longestLogTarget, Version4Replica } from './version-4-replica.js';
-import { Version5Replica } from './version-5-replica.js';
-import { Version6Replica } from './version-6-replica.js';
+import { assertPresent } from '../../core/base/index.ts';
+import { allRuleSets, type StateMachine } from '../../core/kv/index.ts';
+import { bestTransferTarget } from '../../core/raft/index.ts';
+import { defaultRequestPolicy, Replica, type RequestPolicy } from '../../core/replica/index.ts';
+import { version4Policy, version5Policy } from './earlier-request-policies.ts';
+import { Version1Replica } from './version-1-replica.ts';
+import { longestLogTarget, Version4Replica } from './version-4-replica.ts';
+import { Version5Replica } from './version-5-replica.ts';
+import { Version6Replica } from './version-6-replica.ts';
 
 export interface Behaviour {
   readonly replicaClass: typeof Replica;

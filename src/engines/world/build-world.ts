@@ -1,17 +1,17 @@
 /** Wires up the components of a simulated cluster (a `World`), and starts its nodes. */
 
-import { memoryBudget, newClusterView } from '../../core/control/index.js';
-import { defaultReplicaOptions } from '../../core/replica/index.js';
-import { behaviourOf } from './behaviours.js';
-import { MemberChanges } from './member-changes.js';
-import type { WorldPlan } from './options.js';
-import { WorldBoard } from './world-board.js';
-import { WorldCluster } from './world-cluster.js';
-import type { WorldParts } from './world-engine.js';
-import { WorldNode } from './world-node.js';
-import { OpenRequest } from './world-request.js';
-import { WorldTime } from './world-time.js';
-import { viewOfNode, WorldWatch } from './world-watch.js';
+import { memoryBudget, newClusterView } from '../../core/control/index.ts';
+import { defaultReplicaOptions } from '../../core/replica/index.ts';
+import { behaviourOf } from './behaviours.ts';
+import { MemberChanges } from './member-changes.ts';
+import type { WorldPlan } from './options.ts';
+import { WorldBoard } from './world-board.ts';
+import { WorldCluster } from './world-cluster.ts';
+import type { WorldParts } from './world-engine.ts';
+import { WorldNode } from './world-node.ts';
+import { OpenRequest } from './world-request.ts';
+import { WorldTime } from './world-time.ts';
+import { viewOfNode, WorldWatch } from './world-watch.ts';
 
 /** Builds a simulated cluster that behaves as the `version` of its recipe requires. */
 export function buildWorld(plan: WorldPlan, version: number): WorldParts {

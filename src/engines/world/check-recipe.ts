@@ -9,10 +9,10 @@ import {
   excessIn,
   isWithin,
   type ShapeLimits,
-} from '../../core/base/index.js';
-import { recipeVersion } from './behaviours.js';
-import { planWorld } from './options.js';
-import { actsMax, type WorldAct, type WorldRecipe } from './recipe.js';
+} from '../../core/base/index.ts';
+import { recipeVersion } from './behaviours.ts';
+import { planWorld } from './options.ts';
+import { actsMax, type WorldAct, type WorldRecipe } from './recipe.ts';
 
 /** Size limits for a saved simulation's options and for each of its actions. A Redis command's text is exempt. */
 export const recipeShape: ShapeLimits = { depthMax: 8, itemsMax: 100, textLengthMax: 4096 };

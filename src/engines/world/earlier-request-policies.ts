@@ -13,8 +13,8 @@ import {
   peerHealthProblem,
   type Raft,
   type RaftState,
-} from '../../core/raft/index.js';
-import { defaultRequestPolicy, type Poll, type RequestPolicy } from '../../core/replica/index.js';
+} from '../../core/raft/index.ts';
+import { defaultRequestPolicy, type Poll, type RequestPolicy } from '../../core/replica/index.ts';
 
 /** Reads wait until they time out, and a membership change needs only a majority that answers. */
 export const version4Policy: RequestPolicy = {

@@ -1,6 +1,6 @@
 /** The events of a simulated cluster, in the order of simulated time. */
 
-import type { ChunkRequest, Message } from '../../core/raft/index.js';
+import type { ChunkRequest, Message } from '../../core/raft/index.ts';
 
 /** An event. All kinds share one shape to keep the queue fast; unused fields are null. */
 export interface Scheduled<Node, Kind extends string> {

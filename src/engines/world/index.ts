@@ -1,7 +1,7 @@
 /** The public interface of `World`, a cluster in simulated time (world.ts). */
 
-export type { WorldOptions } from './options.js';
-export { actsMax, type WorldAct, type WorldRecipe } from './recipe.js';
+export type { WorldOptions } from './options.ts';
+export { actsMax, type WorldAct, type WorldRecipe } from './recipe.ts';
 export {
   createWorld,
   forkInSteps,
@@ -11,5 +11,5 @@ export {
   replayWorld,
   type World,
   type WorldReplay,
-} from './world.js';
-export type { RequestOptions, WorldRequest } from './world-request.js';
+} from './world.ts';
+export type { RequestOptions, WorldRequest } from './world-request.ts';

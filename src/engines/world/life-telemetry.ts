@@ -1,7 +1,7 @@
 /** Collects a simulated node's telemetry from its start to its death, with the same components as a real node. */
 
-import type { ClusterRows, Ledger, NodeEvent, NodeReport } from '../../core/control/index.js';
-import type { Effects, Replica } from '../../core/replica/index.js';
+import type { ClusterRows, Ledger, NodeEvent, NodeReport } from '../../core/control/index.ts';
+import type { Effects, Replica } from '../../core/replica/index.ts';
 import {
   ClientNews,
   describeEntry,
@@ -11,7 +11,7 @@ import {
   SentMessages,
   SyncTimes,
   toNodeReport,
-} from '../../core/telemetry/index.js';
+} from '../../core/telemetry/index.ts';
 
 export class LifeTelemetry {
   readonly clientNews: ClientNews;

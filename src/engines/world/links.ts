@@ -1,10 +1,10 @@
 /** The simulated network: links between nodes, their injected faults, and the messages in flight. */
 
-import type { Prng } from '../../core/base/index.js';
-import type { FaultyLink } from '../../core/control/index.js';
-import type { Message } from '../../core/raft/index.js';
-import { linkPrng } from './seeds.js';
-import type { VirtualNode } from './virtual-node.js';
+import type { Prng } from '../../core/base/index.ts';
+import type { FaultyLink } from '../../core/control/index.ts';
+import type { Message } from '../../core/raft/index.ts';
+import { linkPrng } from './seeds.ts';
+import type { VirtualNode } from './virtual-node.ts';
 
 export interface LinkMessage {
   readonly number: number;

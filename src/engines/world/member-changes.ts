@@ -1,16 +1,16 @@
 /** Queues a simulated cluster's admin commands, and submits them to the leader one at a time (dissertation 4.1). */
 
-import type { LetoError } from '../../core/base/index.js';
+import type { LetoError } from '../../core/base/index.ts';
 import {
   type AdminCommand,
   adminError,
   adminLateError,
   adminMsMax,
-} from '../../core/control/index.js';
-import { isMember, type NodeId } from '../../core/raft/index.js';
-import type { AdminAnswer, AdminRequest } from '../../core/replica/index.js';
-import type { WorldCluster } from './world-cluster.js';
-import type { WorldNode } from './world-node.js';
+} from '../../core/control/index.ts';
+import { isMember, type NodeId } from '../../core/raft/index.ts';
+import type { AdminAnswer, AdminRequest } from '../../core/replica/index.ts';
+import type { WorldCluster } from './world-cluster.ts';
+import type { WorldNode } from './world-node.ts';
 
 interface MemberChange {
   readonly command: AdminCommand;

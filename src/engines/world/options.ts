@@ -3,15 +3,15 @@
  * (core/control/setup/options.ts).
  */
 
-import { badOption, isWithin } from '../../core/base/index.js';
+import { badOption, isWithin } from '../../core/base/index.ts';
 import {
   type ClusterOptions,
   type ClusterPlan,
   checkOptionNames,
   checkPair,
   planCluster,
-} from '../../core/control/index.js';
-import { seedsMax } from './seeds.js';
+} from '../../core/control/index.ts';
+import { seedsMax } from './seeds.ts';
 
 /** The options of a simulated cluster, for `createWorld`. Each has a default. */
 export interface WorldOptions

@@ -6,9 +6,9 @@
  * copy itself.
  */
 
-import type { Intent } from '../../core/control/index.js';
-import type { WorldOptions } from './options.js';
-import type { RequestOptions } from './world-request.js';
+import type { Intent } from '../../core/control/index.ts';
+import type { WorldOptions } from './options.ts';
+import type { RequestOptions } from './world-request.ts';
 
 /** A recorded user action or client command. `atMs` is in simulated milliseconds since the start. */
 export type WorldAct =

@@ -3,8 +3,8 @@
  * random numbers of the others.
  */
 
-import { Prng } from '../../core/base/index.js';
-import type { VirtualNode } from './virtual-node.js';
+import { Prng } from '../../core/base/index.ts';
+import type { VirtualNode } from './virtual-node.ts';
 
 /** The exclusive upper bound of seeds. */
 export const seedsMax = 2 ** 32;

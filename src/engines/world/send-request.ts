@@ -1,16 +1,16 @@
 /** Sends a client's command to a simulated node. */
 
-import { errorReply, type Reply } from '../../core/base/index.js';
-import { findCommand, hasRightArity, unknownCommand, wrongArity } from '../../core/kv/index.js';
-import type { WorldCluster } from './world-cluster.js';
-import type { WorldNode } from './world-node.js';
+import { errorReply, type Reply } from '../../core/base/index.ts';
+import { findCommand, hasRightArity, unknownCommand, wrongArity } from '../../core/kv/index.ts';
+import type { WorldCluster } from './world-cluster.ts';
+import type { WorldNode } from './world-node.ts';
 import {
   OpenRequest,
   type RequestOptions,
   WorldClient,
   WorldConnection,
   type WorldRequest,
-} from './world-request.js';
+} from './world-request.ts';
 
 const unreachableReply = errorReply('ERR the node does not run: no connection');
 /** Simulated clients get made-up ports from this number up, to show which client wrote a log entry. */

@@ -4,9 +4,9 @@
  * repaired. This subclass adds both without touching the core, and is used for nothing else.
  */
 
-import { type Message, successor } from '../../core/raft/index.js';
-import type { Input } from '../../core/replica/index.js';
-import { Version4Replica } from './version-4-replica.js';
+import { type Message, successor } from '../../core/raft/index.ts';
+import type { Input } from '../../core/replica/index.ts';
+import { Version4Replica } from './version-4-replica.ts';
 
 /** How far a follower's key-expiry clock could stay ahead of the leader's in release 0.1.0. */
 const leadMsMax = 500;

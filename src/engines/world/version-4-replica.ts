@@ -3,9 +3,9 @@
  * replay identically. Those nodes ignored the health of members, and repeated messages without backoff.
  */
 
-import type { Message, NodeId, RaftState } from '../../core/raft/index.js';
-import type { Effects, Input } from '../../core/replica/index.js';
-import { Version5Replica } from './version-5-replica.js';
+import type { Message, NodeId, RaftState } from '../../core/raft/index.ts';
+import type { Effects, Input } from '../../core/replica/index.ts';
+import { Version5Replica } from './version-5-replica.ts';
 
 export class Version4Replica extends Version5Replica {
   override handle(input: Input): void {

@@ -4,7 +4,7 @@
  * peers waited for a snapshot from its disk. And a slow vote did not widen the range of the next election timeout.
  */
 
-import { encodeTime } from '../../core/kv/index.js';
+import { encodeTime } from '../../core/kv/index.ts';
 import {
   appendToOwnLog,
   hungWriteMs,
@@ -12,9 +12,9 @@ import {
   type Leadership,
   majority,
   startTransfer,
-} from '../../core/raft/index.js';
-import type { Input } from '../../core/replica/index.js';
-import { Version6Replica } from './version-6-replica.js';
+} from '../../core/raft/index.ts';
+import type { Input } from '../../core/replica/index.ts';
+import { Version6Replica } from './version-6-replica.ts';
 
 export class Version5Replica extends Version6Replica {
   override handle(input: Input): void {

@@ -4,8 +4,8 @@
  * delayed vote widened the timeout only as much as the first.
  */
 
-import { type RaftState, resetElectionTimer } from '../../core/raft/index.js';
-import { type Input, Replica } from '../../core/replica/index.js';
+import { type RaftState, resetElectionTimer } from '../../core/raft/index.ts';
+import { type Input, Replica } from '../../core/replica/index.ts';
 
 export class Version6Replica extends Replica {
   override handle(input: Input): void {

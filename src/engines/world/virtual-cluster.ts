@@ -4,10 +4,10 @@
  * test/core/sim for the test simulator.
  */
 
-import { type ChunkRequest, diskWaitIntervalMs, type Persist } from '../../core/raft/index.js';
-import type { Input, Replica } from '../../core/replica/index.js';
-import { EventQueue, type Scheduled } from './event-queue.js';
-import { nodeIdOf, type VirtualNode } from './virtual-node.js';
+import { type ChunkRequest, diskWaitIntervalMs, type Persist } from '../../core/raft/index.ts';
+import type { Input, Replica } from '../../core/replica/index.ts';
+import { EventQueue, type Scheduled } from './event-queue.ts';
+import { nodeIdOf, type VirtualNode } from './virtual-node.ts';
 
 /** The kinds of event that the base class handles. */
 type NodeEventKind = 'message' | 'tick' | 'wake' | 'written' | 'waited' | 'chunk' | 'peerLost';

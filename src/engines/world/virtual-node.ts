@@ -6,8 +6,8 @@ import {
   type NodeId,
   newMemoryDisk,
   nodeId,
-} from '../../core/raft/index.js';
-import type { Input, Replica } from '../../core/replica/index.js';
+} from '../../core/raft/index.ts';
+import type { Input, Replica } from '../../core/replica/index.ts';
 
 /** The largest number of messages that wait for a paused or busy node. Further ones are lost. */
 const inboxMessagesMax = 200;

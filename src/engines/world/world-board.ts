@@ -9,7 +9,7 @@ import {
   type RawEvent,
   type Telemetry,
   toClusterEvent,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 
 /** The limit on buffered changes. On overflow the older half is dropped, and readers must reload the view. */
 const changesMax = 20_000;

@@ -1,24 +1,24 @@
 /** Runs Raft nodes on a simulated network and disks, with no faults but injected ones. world.ts is the public API. */
 
-import { type ErrorData, toErrorData } from '../../core/base/index.js';
-import { type DiskFault, diskErrorTexts, diskFailedError } from '../../core/control/index.js';
-import { StateMachine } from '../../core/kv/index.js';
-import type { Message, NodeId, Persist, ReadMode } from '../../core/raft/index.js';
+import { type ErrorData, toErrorData } from '../../core/base/index.ts';
+import { type DiskFault, diskErrorTexts, diskFailedError } from '../../core/control/index.ts';
+import { StateMachine } from '../../core/kv/index.ts';
+import type { Message, NodeId, Persist, ReadMode } from '../../core/raft/index.ts';
 import {
   type Effects,
   type Input,
   machineOn,
   type Replica,
   type ReplicaOptions,
-} from '../../core/replica/index.js';
-import type { Behaviour } from './behaviours.js';
-import type { Scheduled } from './event-queue.js';
-import { type LinkMessage, Links } from './links.js';
-import { lifeSeed } from './seeds.js';
-import { VirtualCluster } from './virtual-cluster.js';
-import type { Work } from './work.js';
-import type { WorldNode } from './world-node.js';
-import type { OpenRequest } from './world-request.js';
+} from '../../core/replica/index.ts';
+import type { Behaviour } from './behaviours.ts';
+import type { Scheduled } from './event-queue.ts';
+import { type LinkMessage, Links } from './links.ts';
+import { lifeSeed } from './seeds.ts';
+import { VirtualCluster } from './virtual-cluster.ts';
+import type { Work } from './work.ts';
+import type { WorldNode } from './world-node.ts';
+import type { OpenRequest } from './world-request.ts';
 
 interface ClusterSettings {
   readonly behaviour: Behaviour;

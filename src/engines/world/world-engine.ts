@@ -3,7 +3,7 @@
  * and reports failure as an event. Actions that control time are in world-time.ts.
  */
 
-import { badOption, LetoError, unreachable } from '../../core/base/index.js';
+import { badOption, LetoError, unreachable } from '../../core/base/index.ts';
 import {
   type AdminCommand,
   diskEvent,
@@ -23,15 +23,15 @@ import {
   publishRemoval,
   publishSpeed,
   resolveTarget,
-} from '../../core/control/index.js';
-import type { MemberChanges } from './member-changes.js';
-import { noMembers } from './virtual-node.js';
-import type { Work } from './work.js';
-import type { WorldBoard } from './world-board.js';
-import type { WorldCluster } from './world-cluster.js';
-import { WorldNode } from './world-node.js';
-import type { WorldTime } from './world-time.js';
-import { viewOfNode, type WorldWatch } from './world-watch.js';
+} from '../../core/control/index.ts';
+import type { MemberChanges } from './member-changes.ts';
+import { noMembers } from './virtual-node.ts';
+import type { Work } from './work.ts';
+import type { WorldBoard } from './world-board.ts';
+import type { WorldCluster } from './world-cluster.ts';
+import { WorldNode } from './world-node.ts';
+import type { WorldTime } from './world-time.ts';
+import { viewOfNode, type WorldWatch } from './world-watch.ts';
 
 export interface WorldParts {
   readonly cluster: WorldCluster;

@@ -1,12 +1,12 @@
 /** A simulated node across restarts: its disk, its open client requests and its injected faults. */
 
-import type { Prng } from '../../core/base/index.js';
-import { type DiskFault, Ledger, type LifeState } from '../../core/control/index.js';
-import type { Configuration, MemoryDisk } from '../../core/raft/index.js';
-import type { LifeTelemetry } from './life-telemetry.js';
-import { diskPrng } from './seeds.js';
-import { VirtualNode } from './virtual-node.js';
-import type { OpenRequest, WorldConnection } from './world-request.js';
+import type { Prng } from '../../core/base/index.ts';
+import { type DiskFault, Ledger, type LifeState } from '../../core/control/index.ts';
+import type { Configuration, MemoryDisk } from '../../core/raft/index.ts';
+import type { LifeTelemetry } from './life-telemetry.ts';
+import { diskPrng } from './seeds.ts';
+import { VirtualNode } from './virtual-node.ts';
+import type { OpenRequest, WorldConnection } from './world-request.ts';
 
 export class WorldNode extends VirtualNode {
   readonly ledger = new Ledger();

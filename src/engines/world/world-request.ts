@@ -1,15 +1,15 @@
 /** A client's command to a simulated node, and its outcome. */
 
-import { badOption, errorReply, isWithin, type Reply, unreachable } from '../../core/base/index.js';
-import { checkOptionNames, notLeaderText, readModes } from '../../core/control/index.js';
-import { type Command, type SessionSerial, sessionIdBytesMax } from '../../core/kv/index.js';
-import type { LogIndex, NodeId, ReadMode } from '../../core/raft/index.js';
+import { badOption, errorReply, isWithin, type Reply, unreachable } from '../../core/base/index.ts';
+import { checkOptionNames, notLeaderText, readModes } from '../../core/control/index.ts';
+import { type Command, type SessionSerial, sessionIdBytesMax } from '../../core/kv/index.ts';
+import type { LogIndex, NodeId, ReadMode } from '../../core/raft/index.ts';
 import {
   failureText,
   type Outcome,
   type Request,
   type RequestClient,
-} from '../../core/replica/index.js';
+} from '../../core/replica/index.ts';
 
 /**
  * `pending`: the node has not answered. `done`: it has replied, possibly with an error.
@@ -58,20 +58,22 @@ export function checkRequestOptions(options: RequestOptions): void {
 
 /** The single connection that all clients of a simulated node share, until the node dies. */
 export class WorldConnection {
+  readonly port: number;
   lastWriteIndex = 0 as LogIndex;
 
   /** `port` is made up. It only serves to show which client wrote a log entry. */
-  constructor(readonly port: number) {}
+  constructor(port: number) {
+    this.port = port;
+  }
 }
 
 /** Wraps a simulated node's shared client connection, so that each command can have its own read mode. */
 export class WorldClient implements RequestClient {
+  readonly readMode: ReadMode;
   readonly #connection: WorldConnection;
 
-  constructor(
-    connection: WorldConnection,
-    readonly readMode: ReadMode,
-  ) {
+  constructor(connection: WorldConnection, readMode: ReadMode) {
+    this.readMode = readMode;
     this.#connection = connection;
   }
 
@@ -90,18 +92,31 @@ export class WorldClient implements RequestClient {
 
 /** A request that was delivered to a live node. */
 export class OpenRequest implements WorldRequest, Request {
+  readonly node: NodeId;
+  readonly words: readonly string[];
+  readonly command: Command;
+  readonly client: WorldClient;
+  readonly session: SessionSerial | null;
+  readonly sentAtMs: number;
   answeredAtMs: number | null = null;
   state: RequestState = 'pending';
   reply: Reply | null = null;
 
   constructor(
-    readonly node: NodeId,
-    readonly words: readonly string[],
-    readonly command: Command,
-    readonly client: WorldClient,
-    readonly session: SessionSerial | null,
-    readonly sentAtMs: number,
-  ) {}
+    node: NodeId,
+    words: readonly string[],
+    command: Command,
+    client: WorldClient,
+    session: SessionSerial | null,
+    sentAtMs: number,
+  ) {
+    this.node = node;
+    this.words = words;
+    this.command = command;
+    this.client = client;
+    this.session = session;
+    this.sentAtMs = sentAtMs;
+  }
 
   answer(outcome: Outcome, atMs: number): void {
     [this.state, this.reply] = answerOf(outcome);

@@ -8,11 +8,11 @@ import {
   notHeldError,
   nothingHeldError,
   timerError,
-} from '../../core/control/index.js';
-import type { Work } from './work.js';
-import type { WorldBoard } from './world-board.js';
-import type { WorldCluster } from './world-cluster.js';
-import type { WorldNode } from './world-node.js';
+} from '../../core/control/index.ts';
+import type { Work } from './work.ts';
+import type { WorldBoard } from './world-board.ts';
+import type { WorldCluster } from './world-cluster.ts';
+import type { WorldNode } from './world-node.ts';
 
 export class WorldTime {
   readonly #cluster: WorldCluster;

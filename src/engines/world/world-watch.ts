@@ -1,6 +1,6 @@
 /** Publishes the telemetry of a simulated cluster: events as they happen, and node state whenever the view is read. */
 
-import type { ErrorData } from '../../core/base/index.js';
+import type { ErrorData } from '../../core/base/index.ts';
 import {
   type Biography,
   ClusterRows,
@@ -12,13 +12,13 @@ import {
   type NodeView,
   newNodeView,
   nodeAccountOf,
-} from '../../core/control/index.js';
-import type { Effects } from '../../core/replica/index.js';
-import { readLog, toMessageNote } from '../../core/telemetry/index.js';
-import { LifeTelemetry } from './life-telemetry.js';
-import { dateOf, type WorldBoard } from './world-board.js';
-import type { WorldCluster } from './world-cluster.js';
-import type { WorldNode } from './world-node.js';
+} from '../../core/control/index.ts';
+import type { Effects } from '../../core/replica/index.ts';
+import { readLog, toMessageNote } from '../../core/telemetry/index.ts';
+import { LifeTelemetry } from './life-telemetry.ts';
+import { dateOf, type WorldBoard } from './world-board.ts';
+import type { WorldCluster } from './world-cluster.ts';
+import type { WorldNode } from './world-node.ts';
 
 /** The minimum interval between reports of Raft messages to the UI, in simulated ms divided by the playback speed. */
 const trafficMsMin = 100;

@@ -12,7 +12,7 @@ import {
   thrownMessage,
   toUtf8,
   unreachable,
-} from '../../core/base/index.js';
+} from '../../core/base/index.ts';
 import {
   type Answers,
   type AnswerTo,
@@ -24,19 +24,19 @@ import {
   type Question,
   resolveNodeOrLeader,
   type Telemetry,
-} from '../../core/control/index.js';
-import type { Replica } from '../../core/replica/index.js';
-import { findKeys, readLog, toMessageNote } from '../../core/telemetry/index.js';
-import { passedTimeVersion, recipeVersion } from './behaviours.js';
-import { buildWorld } from './build-world.js';
-import { checkRecipe, checkReplayTime, replayMsMaxOf } from './check-recipe.js';
-import { planWorld, type WorldOptions } from './options.js';
-import { actsMax, type WorldAct, type WorldRecipe } from './recipe.js';
-import { sendRequest } from './send-request.js';
-import { finished, type Work } from './work.js';
-import { WorldEngine, type WorldParts } from './world-engine.js';
-import type { WorldNode } from './world-node.js';
-import { checkRequestOptions, type RequestOptions, type WorldRequest } from './world-request.js';
+} from '../../core/control/index.ts';
+import type { Replica } from '../../core/replica/index.ts';
+import { findKeys, readLog, toMessageNote } from '../../core/telemetry/index.ts';
+import { passedTimeVersion, recipeVersion } from './behaviours.ts';
+import { buildWorld } from './build-world.ts';
+import { checkRecipe, checkReplayTime, replayMsMaxOf } from './check-recipe.ts';
+import { planWorld, type WorldOptions } from './options.ts';
+import { actsMax, type WorldAct, type WorldRecipe } from './recipe.ts';
+import { sendRequest } from './send-request.ts';
+import { finished, type Work } from './work.ts';
+import { WorldEngine, type WorldParts } from './world-engine.ts';
+import type { WorldNode } from './world-node.ts';
+import { checkRequestOptions, type RequestOptions, type WorldRequest } from './world-request.ts';
 
 /** A message in flight between two simulated nodes. */
 export interface MessageOnItsWay extends MessageNote {

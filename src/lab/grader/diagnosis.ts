@@ -8,10 +8,10 @@ import {
   type LabTrace,
   likelyCause,
   replayTrace,
-} from '../harness/index.js';
-import { divergentExchanges } from './nondeterminism.js';
-import type { ProgramSets } from './program-sets.js';
-import { type Exchange, runOfExchanges, transcribed } from './transcript.js';
+} from '../harness/index.ts';
+import { divergentExchanges } from './nondeterminism.ts';
+import type { ProgramSets } from './program-sets.ts';
+import { type Exchange, runOfExchanges, transcribed } from './transcript.ts';
 
 /**
  * Returns a test run up to its first violation, or null if it passed. A fault of the student's program, such as a

@@ -1,6 +1,6 @@
 /** Grades a student's program: checks that it starts, replays saved failures, then runs each stage's trials. */
 
-import { assertPresent } from '../../core/base/index.js';
+import { assertPresent } from '../../core/base/index.ts';
 import {
   addReach,
   emptyReach,
@@ -17,8 +17,8 @@ import {
   stagesOfVersion,
   trialsOf,
   unreachedAims,
-} from '../harness/index.js';
-import { diagnose, failureOfRun } from './diagnosis.js';
+} from '../harness/index.ts';
+import { diagnose, failureOfRun } from './diagnosis.ts';
 import {
   type LabDeparture,
   type LabFailureReport,
@@ -28,14 +28,14 @@ import {
   reportOfFailure,
   reportOfNoSnapshots,
   reportOfTimeout,
-} from './grade.js';
-import type { NodePrograms } from './node-programs.js';
-import { sampleTraceOf } from './nondeterminism.js';
-import { type LabProgram, ProgramSets } from './program-sets.js';
-import { SavedFailures } from './saved-failures.js';
-import { hasStarter } from './snapshot-advice.js';
-import { StageDepartures } from './stage-departures.js';
-import { type Exchange, exchangesOfRun, runOfExchanges, transcribed } from './transcript.js';
+} from './grade.ts';
+import type { NodePrograms } from './node-programs.ts';
+import { sampleTraceOf } from './nondeterminism.ts';
+import { type LabProgram, ProgramSets } from './program-sets.ts';
+import { SavedFailures } from './saved-failures.ts';
+import { hasStarter } from './snapshot-advice.ts';
+import { StageDepartures } from './stage-departures.ts';
+import { type Exchange, exchangesOfRun, runOfExchanges, transcribed } from './transcript.ts';
 
 /** A fixed seed makes grades reproducible. */
 export const defaultLabSeed = 1;

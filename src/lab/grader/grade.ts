@@ -9,9 +9,9 @@ import {
   type LabTrace,
   type LikelyCause,
   type ReportContext,
-} from '../harness/index.js';
-import type { LabProgram } from './program-sets.js';
-import { adviceOnSnapshots } from './snapshot-advice.js';
+} from '../harness/index.ts';
+import type { LabProgram } from './program-sets.ts';
+import { adviceOnSnapshots } from './snapshot-advice.ts';
 
 /** A test run in which the student's implementation broke one of Raft's guarantees. */
 export interface LabFailureReport {

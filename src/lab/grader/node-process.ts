@@ -1,12 +1,12 @@
 /** Runs a student's Raft node as a child process and sends it inputs. Kills it on a timeout or invalid output. */
 
-import { shortened } from '../../core/base/index.js';
+import { shortened } from '../../core/base/index.ts';
 import {
   codeOrMessageOf,
   isMissing,
   type ProgramTree,
   startProgramTree,
-} from '../../node/platform/index.js';
+} from '../../node/platform/index.ts';
 import {
   AnswerReader,
   type InitBody,
@@ -16,9 +16,9 @@ import {
   type ProgramFault,
   type WireResult,
   type WireSender,
-} from '../harness/index.js';
-import { StderrFile } from './stderr-file.js';
-import { withoutNowMs } from './unknown-fields.js';
+} from '../harness/index.ts';
+import { StderrFile } from './stderr-file.ts';
+import { withoutNowMs } from './unknown-fields.ts';
 
 /** The timer interval. Timeouts count its ticks, not clock time, so that a laptop's sleep does not trigger them. */
 const tickMs = 50;

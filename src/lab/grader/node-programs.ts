@@ -1,10 +1,10 @@
 /** Runs the grader's test scenarios against a student's Raft program, with one child process for each node. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { assert, LetoError } from '../../core/base/index.js';
-import type { LabAnswer, LabInput, LabTask, ProgramFault } from '../harness/index.js';
-import { NodeProcess, type NodeProcessOptions } from './node-process.js';
-import { failsOnlyWithNowMs, type ProgramTraits } from './unknown-fields.js';
+import { assert, LetoError } from '../../core/base/index.ts';
+import type { LabAnswer, LabInput, LabTask, ProgramFault } from '../harness/index.ts';
+import { NodeProcess, type NodeProcessOptions } from './node-process.ts';
+import { failsOnlyWithNowMs, type ProgramTraits } from './unknown-fields.ts';
 
 const defaultAnswerMsMax = 5000;
 /** The timeout for a process's first answer, which may include compiling the program. */

@@ -1,16 +1,16 @@
 /** Finds out whether a program answers the same inputs in the same way, and puts the first difference into words. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { assertPresent, shortened } from '../../core/base/index.js';
+import { assertPresent, shortened } from '../../core/base/index.ts';
 import {
   goalOfPowers,
   type LabStage,
   type LabStep,
   type LabTrace,
   powersOfStage,
-} from '../harness/index.js';
-import type { ProgramSets } from './program-sets.js';
-import { type Exchange, meaningOf, untilDifferent } from './transcript.js';
+} from '../harness/index.ts';
+import type { ProgramSets } from './program-sets.ts';
+import { type Exchange, meaningOf, untilDifferent } from './transcript.ts';
 
 const settleMs = 2;
 const shownLengthMax = 120;

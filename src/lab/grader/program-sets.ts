@@ -1,9 +1,9 @@
 /** Tracks all processes of a student's program that one grading run starts, so that they can be killed together. */
 
-import { LetoError } from '../../core/base/index.js';
-import type { LabTask } from '../harness/index.js';
-import { NodePrograms, type RepeatOptions } from './node-programs.js';
-import type { ProgramTraits } from './unknown-fields.js';
+import { LetoError } from '../../core/base/index.ts';
+import type { LabTask } from '../harness/index.ts';
+import { NodePrograms, type RepeatOptions } from './node-programs.ts';
+import type { ProgramTraits } from './unknown-fields.ts';
 
 export interface LabProgram {
   /** The program and its arguments, such as `['python3', 'raft.py']`, run without a shell. */

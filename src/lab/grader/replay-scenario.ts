@@ -1,12 +1,12 @@
 /** Runs a given list of steps, such as a teacher's scenario, against a student's program exactly as written. */
 
-import { type LabTrace, replayTrace, stepSentences, withNeedOfCut } from '../harness/index.js';
-import { failureOfRun } from './diagnosis.js';
-import { type LabFailureReport, reportOfFailure } from './grade.js';
-import { divergentExchanges } from './nondeterminism.js';
-import { type LabProgram, ProgramSets } from './program-sets.js';
-import { hasStarter } from './snapshot-advice.js';
-import { runOfExchanges, transcribed } from './transcript.js';
+import { type LabTrace, replayTrace, stepSentences, withNeedOfCut } from '../harness/index.ts';
+import { failureOfRun } from './diagnosis.ts';
+import { type LabFailureReport, reportOfFailure } from './grade.ts';
+import { divergentExchanges } from './nondeterminism.ts';
+import { type LabProgram, ProgramSets } from './program-sets.ts';
+import { hasStarter } from './snapshot-advice.ts';
+import { runOfExchanges, transcribed } from './transcript.ts';
 
 /** The options of `replayLab`. */
 export interface LabReplayOptions extends LabProgram {
@@ -33,7 +33,7 @@ export function replayOnProgram(options: LabReplayOptions): Promise<LabReplay> {
     const run = divergent ? runOfExchanges(trace, divergent) : first.result;
     const found = failureOfRun(run);
     const failure = found && !divergent ? await sets.runFresh(withNeedOfCut(found)) : found;
-    const { failureDocument } = await import('../page/index.js');
+    const { failureDocument } = await import('../page/index.ts');
     const context = { isStarter: hasStarter(options) };
     return {
       passed: !failure,

@@ -5,9 +5,9 @@
 
 import { mkdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeText, LetoError } from '../../core/base/index.js';
-import { codeOrMessageOf, deleteFile, isMissing, writeWhole } from '../../node/platform/index.js';
-import type { LabFailure, LabStage, LabTrace, ReportContext } from '../harness/index.js';
+import { decodeText, LetoError } from '../../core/base/index.ts';
+import { codeOrMessageOf, deleteFile, isMissing, writeWhole } from '../../node/platform/index.ts';
+import type { LabFailure, LabStage, LabTrace, ReportContext } from '../harness/index.ts';
 
 const fileBytesMax = 64 * 2 ** 20;
 
@@ -32,7 +32,7 @@ export class SavedFailures {
       const stats = await stat(file);
       const html =
         stats.isFile() && stats.size <= fileBytesMax ? decodeText(await readFile(file)) : '';
-      const { traceOfFailureDocument } = await import('../page/index.js');
+      const { traceOfFailureDocument } = await import('../page/index.ts');
       const trace = traceOfFailureDocument(html, file);
       if (!trace)
         this.#refuse(
@@ -65,7 +65,7 @@ export class SavedFailures {
       this.#warn(`the failure was not saved; move or delete ${file}`);
       return null;
     }
-    const { failureDocument } = await import('../page/index.js');
+    const { failureDocument } = await import('../page/index.ts');
     const html = failureDocument(failure, `A failure in the stage ${stage}`, context);
     try {
       await mkdir(this.#folder, { recursive: true });

@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import type { LabProgram } from './program-sets.js';
+import type { LabProgram } from './program-sets.ts';
 
 const plumbingFiles = ['plumbing.mjs', 'plumbing.py', 'plumbing.go'];
 

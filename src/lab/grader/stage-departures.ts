@@ -1,7 +1,7 @@
 /** Collects the harmless departures from Figure 2 in the trials of one stage, with one example for each rule. */
 
-import { type JudgedRun, type LabStage, type LikelyCause, warningLines } from '../harness/index.js';
-import type { LabDeparture } from './grade.js';
+import { type JudgedRun, type LabStage, type LikelyCause, warningLines } from '../harness/index.ts';
+import type { LabDeparture } from './grade.ts';
 
 export class StageDepartures {
   readonly #best = new Map<string, { departure: LabDeparture; inputs: number; trial: number }>();

@@ -7,8 +7,8 @@ import { randomUUID } from 'node:crypto';
 import { closeSync, fstatSync, ftruncateSync, openSync, readSync, unlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { LetoError } from '../../core/base/index.js';
-import { codeOrMessageOf } from '../../node/platform/index.js';
+import { LetoError } from '../../core/base/index.ts';
+import { codeOrMessageOf } from '../../node/platform/index.ts';
 
 /** Longer stderr output is cut to this size by removing its middle, since the error message may be at either end. */
 const keptBytesMax = 4096;

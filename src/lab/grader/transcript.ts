@@ -1,7 +1,7 @@
 /** Records the inputs and answers of a student's Raft nodes, so that test runs can be compared or rechecked. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { assertPresent } from '../../core/base/index.js';
+import { assertPresent } from '../../core/base/index.ts';
 import {
   intercepted,
   type JudgedRun,
@@ -12,7 +12,7 @@ import {
   type ProgramFault,
   replayTrace,
   runTask,
-} from '../harness/index.js';
+} from '../harness/index.ts';
 
 export interface Exchange {
   readonly input: LabInput;

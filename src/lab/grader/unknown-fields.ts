@@ -8,7 +8,7 @@ import {
   type LabInput,
   type ProgramFault,
   snapshotsVersion,
-} from '../harness/index.js';
+} from '../harness/index.ts';
 
 /** What is known about a program. All of its processes share one of these, so that it is tried only once. */
 export interface ProgramTraits {

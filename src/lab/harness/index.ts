@@ -1,22 +1,22 @@
 /** The public interface of the lab harness, which runs any Raft node that speaks its protocol and shrinks failures. */
 
-export { type ChallengeAttempt, playChallenge } from './challenges/attempt.js';
-export { type Challenge, challenges } from './challenges/challenges.js';
-export { letTimeRun, messageMoves, nodeMoves } from './challenges/moves.js';
-export { playRestored } from './challenges/restored-rule.js';
-export { type FoundSolution, SolutionSearch } from './challenges/solution-search.js';
-export { challengeStepsMax, stepsAsText, stepsOfText } from './challenges/step-text.js';
-export { LabCluster } from './cluster/lab-cluster.js';
-export { nameOfMessage } from './cluster/network.js';
-export { labHeartbeatMs } from './cluster/node-state.js';
-export type * from './cluster/protocol.js';
-export { snapshotsVersion } from './cluster/protocol.js';
-export { labLatencyMs, nextDueStep } from './cluster/schedule.js';
-export type * from './cluster/state.js';
-export type * from './cluster/steps.js';
-export { intercepted, runTask } from './cluster/tasks.js';
-export { labLeaderOf } from './judge/calm-goal.js';
-export { labCommandText } from './judge/entries.js';
+export { type ChallengeAttempt, playChallenge } from './challenges/attempt.ts';
+export { type Challenge, challenges } from './challenges/challenges.ts';
+export { letTimeRun, messageMoves, nodeMoves } from './challenges/moves.ts';
+export { playRestored } from './challenges/restored-rule.ts';
+export { type FoundSolution, SolutionSearch } from './challenges/solution-search.ts';
+export { challengeStepsMax, stepsAsText, stepsOfText } from './challenges/step-text.ts';
+export { LabCluster } from './cluster/lab-cluster.ts';
+export { nameOfMessage } from './cluster/network.ts';
+export { labHeartbeatMs } from './cluster/node-state.ts';
+export type * from './cluster/protocol.ts';
+export { snapshotsVersion } from './cluster/protocol.ts';
+export { labLatencyMs, nextDueStep } from './cluster/schedule.ts';
+export type * from './cluster/state.ts';
+export type * from './cluster/steps.ts';
+export { intercepted, runTask } from './cluster/tasks.ts';
+export { labLeaderOf } from './judge/calm-goal.ts';
+export { labCommandText } from './judge/entries.ts';
 export {
   faultOfFailure,
   type Guarantee,
@@ -25,27 +25,27 @@ export {
   type LabFailure,
   type LikelyCause,
   type StepRecord,
-} from './judge/harm.js';
-export { JudgedRun, replayTrace } from './judge/judged-run.js';
-export { SafetyJudge } from './judge/safety-judge.js';
-export { raftWithout } from './paper/broken-rules.js';
-export { PaperRaft } from './paper/paper-raft.js';
-export { type LabNodeClass, nodesOfClass } from './paper/plumbing.js';
-export { cutSentences, withNeedOfCut } from './report/cut-messages.js';
+} from './judge/harm.ts';
+export { JudgedRun, replayTrace } from './judge/judged-run.ts';
+export { SafetyJudge } from './judge/safety-judge.ts';
+export { raftWithout } from './paper/broken-rules.ts';
+export { PaperRaft } from './paper/paper-raft.ts';
+export { type LabNodeClass, nodesOfClass } from './paper/plumbing.ts';
+export { cutSentences, withNeedOfCut } from './report/cut-messages.ts';
 export {
   failureLines,
   type ReportContext,
   stderrOfStep,
   unshrunkSentences,
   warningLines,
-} from './report/failure-lines.js';
-export { departuresOf, likelyCause } from './report/likely-cause.js';
-export { addReach, emptyReach, type LabReach, reachLines, unreachedAims } from './report/reach.js';
-export { isAdvice } from './report/rules/timeout-rules.js';
-export { type EntriesText, labMessageText, stepSentences } from './report/step-sentence.js';
-export { explainTrace } from './search/explain.js';
-export { searchOn } from './search/random-run.js';
-export { shrinkTrace } from './search/shrinker.js';
+} from './report/failure-lines.ts';
+export { departuresOf, likelyCause } from './report/likely-cause.ts';
+export { addReach, emptyReach, type LabReach, reachLines, unreachedAims } from './report/reach.ts';
+export { isAdvice } from './report/rules/timeout-rules.ts';
+export { type EntriesText, labMessageText, stepSentences } from './report/step-sentence.ts';
+export { explainTrace } from './search/explain.ts';
+export { searchOn } from './search/random-run.ts';
+export { shrinkTrace } from './search/shrinker.ts';
 export {
   goalOfPowers,
   type LabStage,
@@ -53,11 +53,11 @@ export {
   powersOfStage,
   stageDescriptions,
   stagesOfVersion,
-} from './search/stages.js';
-export { randomTrialsOf, scriptedTrialsOf, trialsOf } from './search/trials.js';
-export { heldEventsOf, heldStep, timeoutStep } from './view/held-steps.js';
-export { labSupport } from './view/lab-support.js';
-export { LabWatcher } from './view/lab-watcher.js';
-export { withWrongValues } from './view/wrong-values.js';
-export { AnswerReader, lateOutput, type WireResult } from './wire/answer-reader.js';
-export type { WireSender } from './wire/bodies.js';
+} from './search/stages.ts';
+export { randomTrialsOf, scriptedTrialsOf, trialsOf } from './search/trials.ts';
+export { heldEventsOf, heldStep, timeoutStep } from './view/held-steps.ts';
+export { labSupport } from './view/lab-support.ts';
+export { LabWatcher } from './view/lab-watcher.ts';
+export { withWrongValues } from './view/wrong-values.ts';
+export { AnswerReader, lateOutput, type WireResult } from './wire/answer-reader.ts';
+export type { WireSender } from './wire/bodies.ts';

@@ -2,24 +2,24 @@
 
 import { gzipSync } from 'node:zlib';
 import * as v from 'valibot';
-import { checkFormatVersion, jsonFields, withVisibleControls } from '../../core/base/index.js';
+import { checkFormatVersion, jsonFields, withVisibleControls } from '../../core/base/index.ts';
 import {
   baseUrlName,
   dataTagOf,
   documentOf,
   type PageDocument,
   pageParts,
-} from '../../screens/web/index.js';
-import type { ReadTable } from '../harness/exercise/index.js';
+} from '../../screens/web/index.ts';
+import type { ReadTable } from '../harness/exercise/index.ts';
 import {
   type LabFailure,
   type LabTrace,
   type ReportContext,
   stderrOfStep,
-} from '../harness/index.js';
-import { playbackId, valueTableOf } from './playback.js';
-import { firstTableId, ignoredId, toTableLink } from './table-link.js';
-import { labTraceSchema } from './trace-schema.js';
+} from '../harness/index.ts';
+import { playbackId, valueTableOf } from './playback.ts';
+import { firstTableId, ignoredId, toTableLink } from './table-link.ts';
+import { labTraceSchema } from './trace-schema.ts';
 
 /** The file name of the challenges page when it is published next to the main page. */
 export const challengesFile = 'break-a-rule.html';

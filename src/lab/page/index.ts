@@ -8,5 +8,5 @@ export {
   failureDocument,
   isChallengesDocument,
   traceOfFailureDocument,
-} from './documents.js';
-export { labTraceSchema } from './trace-schema.js';
+} from './documents.ts';
+export { labTraceSchema } from './trace-schema.ts';

@@ -3,7 +3,7 @@
  * version. A run's records repeat whole logs for every input, so each distinct value is stored only once.
  */
 
-import type { LabFailure, ReportContext } from '../harness/index.js';
+import type { LabFailure, ReportContext } from '../harness/index.ts';
 
 /** The id of the HTML element that embeds a failure's replay data, as deduplicated JSON, gzipped and in base64. */
 export const playbackId = 'playback';

@@ -4,9 +4,9 @@
  * version comes last, so that a link that was cut short is noticed.
  */
 
-import { checkFormatVersion } from '../../core/base/index.js';
-import { damagedLinkError, fieldsOfLink } from '../../screens/picture/index.js';
-import { clusterNodesMin, type LogTable, tableOf } from '../harness/exercise/index.js';
+import { checkFormatVersion } from '../../core/base/index.ts';
+import { damagedLinkError, fieldsOfLink } from '../../screens/picture/index.ts';
+import { clusterNodesMin, type LogTable, tableOf } from '../harness/exercise/index.ts';
 
 const linkVersion = 2;
 

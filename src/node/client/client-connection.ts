@@ -3,9 +3,9 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
-import { assert, assertPresent, type ByteString } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
-import type * as Resp from '../resp/index.js';
+import { assert, assertPresent, type ByteString } from '../../core/base/index.ts';
+import type { Address } from '../../core/control/index.ts';
+import type * as Resp from '../resp/index.ts';
 
 export type RespReply = ReturnType<Resp.ReplyDecoder['decode']>[number];
 
@@ -24,9 +24,12 @@ interface Endpoint extends Address {
 
 /** The connection closed while a reply was due. */
 export class ConnectionClosed extends Error {
+  readonly foreignStart: string | null;
+
   /** `foreignStart` holds the first bytes received if the server did not speak RESP, and is null otherwise. */
-  constructor(readonly foreignStart: string | null) {
+  constructor(foreignStart: string | null) {
     super('the connection closed');
+    this.foreignStart = foreignStart;
   }
 }
 
@@ -74,7 +77,7 @@ export class ClientConnection {
     signal?: AbortSignal,
   ): Promise<ClientConnection> {
     // Loaded lazily: the module imports the whole state machine, which most CLI subcommands do not need.
-    const resp = await import('../resp/index.js');
+    const resp = await import('../resp/index.ts');
     signal?.throwIfAborted();
     const options = { host, port, noDelay: true };
     const socket = tls ? connectTls({ ...tls, ...options }) : connect(options);

@@ -1,8 +1,8 @@
 /** Authenticates to a node. A password file with a BOM or in UTF-16 can be decoded in two ways, so both are tried. */
 
-import { type ByteString, toUtf8 } from '../../core/base/index.js';
-import type { NodeSettings } from '../../core/control/index.js';
-import type { RespReply } from './client-connection.js';
+import { type ByteString, toUtf8 } from '../../core/base/index.ts';
+import type { NodeSettings } from '../../core/control/index.ts';
+import type { RespReply } from './client-connection.ts';
 
 export interface Credentials extends Pick<NodeSettings, 'password' | 'passwordAlias'> {
   /** The ACL user to log in as. Null or absent for the default user. */

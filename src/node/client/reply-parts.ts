@@ -1,6 +1,6 @@
 /** Lenient accessors for replies, for code that polls. A missing reply or one of another type reads as empty. */
 
-import type { RespReply } from './client-connection.js';
+import type { RespReply } from './client-connection.ts';
 
 export function itemsIn(reply: RespReply | undefined): readonly RespReply[] {
   return reply?.type === 'array' ? reply.items : [];

@@ -3,7 +3,7 @@
  * docs/operating/security.md lists the same rules, and a test runs each tool with exactly those.
  */
 
-import type { Credentials } from './log-in.js';
+import type { Credentials } from './log-in.ts';
 
 export interface Tool {
   readonly userFlag: string;

@@ -3,7 +3,7 @@
  * so every read checks for the end of the bytes.
  */
 
-import { type ByteString, decodeNumber, LetoError } from '../../core/base/index.js';
+import { type ByteString, decodeNumber, LetoError } from '../../core/base/index.ts';
 
 /**
  * Reads values in the order in which they were written.

@@ -1,6 +1,6 @@
 /** Writes the binary form of records and messages, which byte-reader.ts reads. */
 
-import { type ByteString, encodeNumber } from '../../core/base/index.js';
+import { type ByteString, encodeNumber } from '../../core/base/index.ts';
 
 /**
  * Accumulates bytes, and can be reused after `take` or `takeString`. It concatenates strings because V8 copies the

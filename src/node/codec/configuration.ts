@@ -7,9 +7,9 @@ import {
   membersMax,
   nodeId,
   type Term,
-} from '../../core/raft/index.js';
-import { type ByteReader, damaged } from './byte-reader.js';
-import type { ByteWriter } from './byte-writer.js';
+} from '../../core/raft/index.ts';
+import { type ByteReader, damaged } from './byte-reader.ts';
+import type { ByteWriter } from './byte-writer.ts';
 
 /** Writes the voters, the learners, and then pairs of id and address. */
 export function writeConfiguration(writer: ByteWriter, configuration: Configuration): void {

@@ -1,10 +1,10 @@
 /** The binary form of log entries, the same on the disk and on the wire. */
 
-import { type ByteString, encodeNumber } from '../../core/base/index.js';
-import type { Entry, EntryKind, LogIndex, Term } from '../../core/raft/index.js';
-import { type ByteReader, damaged } from './byte-reader.js';
-import type { ByteWriter } from './byte-writer.js';
-import { RecentRuns } from './recent-runs.js';
+import { type ByteString, encodeNumber } from '../../core/base/index.ts';
+import type { Entry, EntryKind, LogIndex, Term } from '../../core/raft/index.ts';
+import { type ByteReader, damaged } from './byte-reader.ts';
+import type { ByteWriter } from './byte-writer.ts';
+import { RecentRuns } from './recent-runs.ts';
 
 /** An entry's kind is encoded as its index in this array, so never reorder it; add new kinds at the end. */
 const kinds: readonly EntryKind[] = ['noop', 'command', 'configuration'];

@@ -5,8 +5,8 @@
  * Storing the encoded form with every entry is slower, because the garbage collector then has to copy it.
  */
 
-import type { ByteString } from '../../core/base/index.js';
-import type { Entry } from '../../core/raft/index.js';
+import type { ByteString } from '../../core/base/index.ts';
+import type { Entry } from '../../core/raft/index.ts';
 
 /** How many encoded batches of log entries to cache. A few are enough, because a batch is reused almost at once. */
 const runsMax = 8;

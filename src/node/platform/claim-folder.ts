@@ -11,7 +11,7 @@
 import { type BigIntStats, closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import { codeOf, isWindows } from './system.js';
+import { codeOf, isWindows } from './system.ts';
 
 export interface Lock {
   /** Gives the lock up. Further calls do nothing. */

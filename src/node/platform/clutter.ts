@@ -2,7 +2,7 @@
 
 import { readdir, rmdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { deleteFile } from './held-files.js';
+import { deleteFile } from './held-files.ts';
 
 /** The lowercase names of files and folders that operating systems create on their own. */
 const clutterNames = new Set([

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
-import { isWindows } from './system.js';
+import { isWindows } from './system.ts';
 
 /** The open file limit to assume when the real one cannot be read. It is the macOS default. */
 const defaultDescriptorsMax = 256;

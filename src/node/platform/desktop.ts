@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { homedir, release, tmpdir } from 'node:os';
-import { isMacOs, isWindows } from './system.js';
+import { isMacOs, isWindows } from './system.ts';
 
 /** True where files are opened with xdg-open. macOS, Windows and WSL use other commands. */
 export function usesXdgOpen(): boolean {

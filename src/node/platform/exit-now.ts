@@ -5,7 +5,7 @@
  */
 
 import { spawn } from 'node:child_process';
-import { isWindows } from './system.js';
+import { isWindows } from './system.ts';
 
 /** How long the exit may take. That is ample for the exit handlers, which restore the terminal and delete files. */
 const exitMsMax = 2000;

@@ -1,6 +1,6 @@
 /** Platform differences in file locking, which LevelDB uses on its LOCK file. */
 
-import { isWindows } from './system.js';
+import { isWindows } from './system.ts';
 
 /**
  * True on systems where LevelDB locks a file by opening it exclusively. There, opening the file from Node both tests

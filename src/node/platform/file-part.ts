@@ -1,8 +1,8 @@
 /** Reads parts of the files that are too large to read whole: backups and exports. */
 
 import type { FileHandle } from 'node:fs/promises';
-import { LetoError } from '../../core/base/index.js';
-import { codeOrMessageOf } from './system-errors.js';
+import { LetoError } from '../../core/base/index.ts';
+import { codeOrMessageOf } from './system-errors.ts';
 
 /** Reads `length` bytes, or fewer if the file ends first. `path` names the file in errors. */
 export async function readPart(path: string, file: FileHandle, position: number, length: number) {

@@ -1,7 +1,7 @@
 /** Finds out whether other users of this machine can read a file. */
 
 import type { Stats } from 'node:fs';
-import { isWindows } from './system.js';
+import { isWindows } from './system.ts';
 
 /**
  * True when the file is known to be accessible to users other than its owner. Always false on Windows, where Node

@@ -5,7 +5,7 @@
 
 import { closeSync, fdatasyncSync, fsyncSync, openSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { codeOf, isWindows } from './system.js';
+import { codeOf, isWindows } from './system.ts';
 
 /**
  * Errors to ignore when syncing a folder, because they do not mean that a write was lost: a write-only folder cannot be

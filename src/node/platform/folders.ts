@@ -3,8 +3,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { syncFolderInPool } from './flush.js';
-import { checkPathNames } from './special-paths.js';
+import { syncFolderInPool } from './flush.ts';
+import { checkPathNames } from './special-paths.ts';
 
 /** The mode that makes new folders private to this user. On Windows they inherit the parent's permissions instead. */
 const folderMode = 0o700;

@@ -8,8 +8,8 @@
 import { renameSync, unlinkSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { codeOf } from './system.js';
-import { isMissing } from './system-errors.js';
+import { codeOf } from './system.ts';
+import { isMissing } from './system-errors.ts';
 
 /** The retry delays for a busy file, 2 s in all. A real permission error looks the same, so it is retried too. */
 const pausesMs = [5, 15, 30, 50, 100, 200, 400, 400, 400, 400];

@@ -4,18 +4,18 @@
  * Only the code in `src/node/platform` checks which operating system it runs on.
  */
 
-export { loadCachedModule } from './cached-module.js';
-export { claimFolder, type Lock } from './claim-folder.js';
-export { deleteFolderIfEmpty, isClutter, listContent } from './clutter.js';
-export { deleteAtExit, keepAtExit } from './delete-at-exit.js';
-export { readDescriptorsMax } from './descriptor-limit.js';
-export { folderForBrowser, usesXdgOpen } from './desktop.js';
-export { exitNow } from './exit-now.js';
-export { locksByOpening } from './file-locks.js';
-export { orUnreadable, readPart } from './file-part.js';
-export { isOpenToOthers } from './file-privacy.js';
-export { isFlushing, skipFlushes, syncFile, syncFolder, syncFolderInPool } from './flush.js';
-export { createFolder } from './folders.js';
+export { loadCachedModule } from './cached-module.ts';
+export { claimFolder, type Lock } from './claim-folder.ts';
+export { deleteFolderIfEmpty, isClutter, listContent } from './clutter.ts';
+export { deleteAtExit, keepAtExit } from './delete-at-exit.ts';
+export { readDescriptorsMax } from './descriptor-limit.ts';
+export { folderForBrowser, usesXdgOpen } from './desktop.ts';
+export { exitNow } from './exit-now.ts';
+export { locksByOpening } from './file-locks.ts';
+export { orUnreadable, readPart } from './file-part.ts';
+export { isOpenToOthers } from './file-privacy.ts';
+export { isFlushing, skipFlushes, syncFile, syncFolder, syncFolderInPool } from './flush.ts';
+export { createFolder } from './folders.ts';
 export {
   deleteFile,
   deleteFileSync,
@@ -23,19 +23,19 @@ export {
   renamePath,
   renamePathSync,
   retryWhileHeld,
-} from './held-files.js';
-export { isOpenInProcess } from './is-open-in-process.js';
-export { listen, whyPortIsTaken } from './listen.js';
-export { connectLocally, fitsSocket, listenLocally } from './local-socket.js';
-export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.js';
-export { packageFile } from './package-file.js';
-export { ownProcess, stateOfProcess } from './process-name.js';
-export { type ProgramTree, startProgramTree } from './program-tree.js';
-export { relay } from './relay.js';
-export { afterNextPoll, RelayQueue } from './relay-queue.js';
-export { isSameFile } from './same-file.js';
-export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
-export { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
+} from './held-files.ts';
+export { isOpenInProcess } from './is-open-in-process.ts';
+export { listen, whyPortIsTaken } from './listen.ts';
+export { connectLocally, fitsSocket, listenLocally } from './local-socket.ts';
+export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.ts';
+export { packageFile } from './package-file.ts';
+export { ownProcess, stateOfProcess } from './process-name.ts';
+export { type ProgramTree, startProgramTree } from './program-tree.ts';
+export { relay } from './relay.ts';
+export { afterNextPoll, RelayQueue } from './relay-queue.ts';
+export { isSameFile } from './same-file.ts';
+export { endingSignals, hasJobControl, reloadSignal } from './signals.ts';
+export { checkPathNames, isDevice, writeToDevice } from './special-paths.ts';
 export {
   codeOrMessageOf,
   isDenied,
@@ -45,7 +45,7 @@ export {
   orUnwritable,
   pathExists,
   unwritableError,
-} from './system-errors.js';
+} from './system-errors.ts';
 export {
   encodeAs,
   type FileKind,
@@ -57,7 +57,7 @@ export {
   textOfFile,
   typedFileBytesMax,
   unreadableError,
-} from './text-file.js';
+} from './text-file.ts';
 export {
   isFromNpx,
   isOnPath,
@@ -65,7 +65,7 @@ export {
   redisInstallAdvice,
   runsRedis,
   shellWord,
-} from './typed-commands.js';
+} from './typed-commands.ts';
 export {
   choosePath,
   expandHome,
@@ -73,5 +73,5 @@ export {
   keepIfInUse,
   type PathCare,
   userPath,
-} from './user-path.js';
-export { writeWhole } from './write-whole.js';
+} from './user-path.ts';
+export { writeWhole } from './write-whole.ts';

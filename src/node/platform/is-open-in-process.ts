@@ -1,7 +1,7 @@
 /** Finds out whether any thread of this process has a file open, without opening it. */
 
 import { existsSync, fstatSync, readdirSync, statSync } from 'node:fs';
-import { isMacOs, isWindows } from './system.js';
+import { isMacOs, isWindows } from './system.ts';
 
 /** True if this process has the file open. False if descriptors cannot be listed, as on Windows or in a sandbox. */
 export function isOpenInProcess(path: string): boolean {

@@ -2,8 +2,8 @@
 
 import { once } from 'node:events';
 import type { AddressInfo, Server } from 'node:net';
-import { badOption, LetoError } from '../../core/base/index.js';
-import { isWindows } from './system.js';
+import { badOption, LetoError } from '../../core/base/index.ts';
+import { isWindows } from './system.ts';
 
 interface ListenOptions {
   readonly host: string;

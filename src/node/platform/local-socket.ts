@@ -6,9 +6,9 @@
 import { once } from 'node:events';
 import { chmod } from 'node:fs/promises';
 import { connect, type Server, type Socket } from 'node:net';
-import { connectToPipe, listenOnPipe, newPipeName } from './secret-pipe.js';
-import { codeOf, isWindows } from './system.js';
-import { isMissing } from './system-errors.js';
+import { connectToPipe, listenOnPipe, newPipeName } from './secret-pipe.ts';
+import { codeOf, isWindows } from './system.ts';
+import { isMissing } from './system-errors.ts';
 
 /** The longest socket path that works on every Unix system. */
 export const socketPathBytesMax = 103;

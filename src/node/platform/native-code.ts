@@ -1,6 +1,6 @@
 /** Platform limits and build advice for LevelDB, the only native dependency. */
 
-import { isMacOs, isWindows } from './system.js';
+import { isMacOs, isWindows } from './system.ts';
 
 /** On Windows, LevelDB uses legacy paths, which are limited to MAX_PATH. */
 export const nativePathLengthMax: number = isWindows ? 259 : Number.POSITIVE_INFINITY;

@@ -4,7 +4,7 @@ import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:chi
 import { statSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { delimiter, extname, join, resolve } from 'node:path';
-import { isWindows } from './system.js';
+import { isWindows } from './system.ts';
 
 export interface ProgramTree {
   readonly child: ChildProcess;

@@ -1,7 +1,7 @@
 /** Passes bytes between two sockets. */
 
 import type { Socket } from 'node:net';
-import type { RelayQueue } from './relay-queue.js';
+import type { RelayQueue } from './relay-queue.ts';
 
 /**
  * Copies each socket's bytes to the other, with backpressure, until one closes. Bytes are discarded while

@@ -1,7 +1,7 @@
 /** Tells files apart by what they are, rather than by their paths. */
 
 import type { BigIntStats } from 'node:fs';
-import { isWindows } from './system.js';
+import { isWindows } from './system.ts';
 
 /**
  * True if both describe one file or folder. The number of a deleted file may be reused unless the file is still open.

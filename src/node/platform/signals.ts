@@ -1,6 +1,6 @@
 /** The process signals for shutdown and reload on this platform, and whether it has job control. */
 
-import { isWindows } from './system.js';
+import { isWindows } from './system.ts';
 
 /** The signals that ask a program to end. Windows raises SIGHUP when the console closes, and SIGBREAK for Ctrl-Break. */
 export const endingSignals: readonly NodeJS.Signals[] = isWindows

@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { win32 } from 'node:path';
-import { isWindows } from './system.js';
+import { isWindows } from './system.ts';
 
 type Device = 'null' | 'stdout' | 'stderr';
 

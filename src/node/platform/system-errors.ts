@@ -1,8 +1,8 @@
 /** Classifies system errors consistently across platforms. */
 
 import { statSync } from 'node:fs';
-import { LetoError, thrownMessage } from '../../core/base/index.js';
-import { codeOf } from './system.js';
+import { LetoError, thrownMessage } from '../../core/base/index.ts';
+import { codeOf } from './system.ts';
 
 /** True when a path does not exist. If a parent is a file, Windows reports ENOENT and other systems ENOTDIR. */
 export function isMissing(error: unknown): boolean {

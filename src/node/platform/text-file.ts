@@ -10,8 +10,8 @@ import {
   LetoError,
   type TextEncoding,
   textFormOf,
-} from '../../core/base/index.js';
-import { codeOf } from './system.js';
+} from '../../core/base/index.ts';
+import { codeOf } from './system.ts';
 
 /** The size limit for a kind of file, and how to report errors about it. */
 export interface FileKind {

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { isMacOs, isWindows } from './system.js';
+import { isMacOs, isWindows } from './system.ts';
 
 /** Quotes a word where needed: for cmd and PowerShell on Windows, and for sh elsewhere. */
 export function shellWord(word: string, onWindows = isWindows): string {

@@ -6,8 +6,8 @@
 import { readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
-import { badOption } from '../../core/base/index.js';
-import { isClutter } from './clutter.js';
+import { badOption } from '../../core/base/index.ts';
+import { isClutter } from './clutter.ts';
 
 export interface PathCare {
   /** Warns that `~` was not expanded because a folder of that name holds data. Default: `process.emitWarning`. */

@@ -2,8 +2,8 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { realpath, writeFile } from 'node:fs/promises';
-import { deleteFile, renamePath } from './held-files.js';
-import { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
+import { deleteFile, renamePath } from './held-files.ts';
+import { checkPathNames, isDevice, writeToDevice } from './special-paths.ts';
 
 /**
  * Writes a file completely or not at all, so that a full disk leaves what was there before. A device

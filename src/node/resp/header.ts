@@ -1,6 +1,6 @@
 /** Reads the headers of RESP values, such as `*3` and `$64`. For whole lines see lines.ts. */
 
-import { carriageReturn, findLineBreak, invalid, lineFeed } from './lines.js';
+import { carriageReturn, findLineBreak, invalid, lineFeed } from './lines.ts';
 
 /** Returned for any negative number in a header; callers treat all negative numbers alike. */
 export const negative = -4;

@@ -1,8 +1,8 @@
 /** The public interface of resp: bytes to commands and replies, and back. */
-export { isPreAuthLimit } from './protocol-errors.js';
-export { ReplyDecoder } from './reply-decoder.js';
-export { encodeReply, encodeReplyPieces, longBulksOf, sizeOfReply } from './reply-encoder.js';
-export { readReply } from './reply-reader.js';
-export { type DecodedRequests, type RawRequest, RequestDecoder } from './request-decoder.js';
-export { encodeRequest, encodeRequestPieces } from './request-encoder.js';
-export { type RequestLimits, requestLimits, unauthenticatedLimits } from './request-limits.js';
+export { isPreAuthLimit } from './protocol-errors.ts';
+export { ReplyDecoder } from './reply-decoder.ts';
+export { encodeReply, encodeReplyPieces, longBulksOf, sizeOfReply } from './reply-encoder.ts';
+export { readReply } from './reply-reader.ts';
+export { type DecodedRequests, type RawRequest, RequestDecoder } from './request-decoder.ts';
+export { encodeRequest, encodeRequestPieces } from './request-encoder.ts';
+export { type RequestLimits, requestLimits, unauthenticatedLimits } from './request-limits.ts';

@@ -3,9 +3,9 @@
  * stretch. Other commands are parsed at once, in parse-commands.ts.
  */
 
-import type { ByteString } from '../../core/base/index.js';
-import { incomplete, invalid } from './lines.js';
-import type { RequestScanner } from './request-scanner.js';
+import type { ByteString } from '../../core/base/index.ts';
+import { incomplete, invalid } from './lines.ts';
+import type { RequestScanner } from './request-scanner.ts';
 
 /**
  * How much of an incomplete command is buffered before it is decoded. Strings of this size get pages of their own,

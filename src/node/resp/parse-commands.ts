@@ -5,7 +5,7 @@
 
 /// <reference path="./redis-parser.d.ts" />
 import Parser from 'redis-parser';
-import { assert, type ByteString } from '../../core/base/index.js';
+import { assert, type ByteString } from '../../core/base/index.ts';
 
 /** A command's name and arguments. Null if the client sent a RESP array of negative length, such as `*-1`. */
 type Words = readonly ByteString[] | null;

@@ -1,6 +1,6 @@
 /** The texts of protocol errors. After each of them the connection is closed. */
 
-import { printable } from '../../core/base/index.js';
+import { printable } from '../../core/base/index.ts';
 
 const prefix = 'ERR Protocol error: ';
 

@@ -1,10 +1,10 @@
 /** Decodes a server's RESP2 and RESP3 replies, for this project's own clients. */
 
-import { LetoError, printable, type Reply } from '../../core/base/index.js';
-import { incomplete, invalid } from './lines.js';
-import { PendingBytes } from './pending-bytes.js';
-import { ReplyReader } from './reply-reader.js';
-import { ReplyScanner } from './reply-scanner.js';
+import { LetoError, printable, type Reply } from '../../core/base/index.ts';
+import { incomplete, invalid } from './lines.ts';
+import { PendingBytes } from './pending-bytes.ts';
+import { ReplyReader } from './reply-reader.ts';
+import { ReplyScanner } from './reply-scanner.ts';
 
 /** How many bytes of an invalid reply are quoted in the error message. */
 const shownBytesMax = 32;

@@ -9,8 +9,8 @@ import {
   okReply,
   type Reply,
   unreachable,
-} from '../../core/base/index.js';
-import { replyBytesMax } from './reply-limits.js';
+} from '../../core/base/index.ts';
+import { replyBytesMax } from './reply-limits.ts';
 
 /** The longest simple string or error, in chars. A longer one is truncated. */
 const lineLengthMax = 1024;

@@ -15,8 +15,8 @@ import {
   nullArrayReply,
   nullReply,
   type Reply,
-} from '../../core/base/index.js';
-import { carriageReturn } from './lines.js';
+} from '../../core/base/index.ts';
+import { carriageReturn } from './lines.ts';
 
 /** Parses the reply at `start`, which `ReplyDecoder.split` has found. */
 export function readReply(bytes: Buffer, start: number): Reply {

@@ -3,10 +3,10 @@
  * knows all types but attributes and bulk errors, which Redis does not send.
  */
 
-import { valueBytesMax } from '../../core/base/index.js';
-import { HeaderReader, negative } from './header.js';
-import { findLineBreak, incomplete, invalid, lineBreakEnd } from './lines.js';
-import { replyBytesMax } from './reply-limits.js';
+import { valueBytesMax } from '../../core/base/index.ts';
+import { HeaderReader, negative } from './header.ts';
+import { findLineBreak, incomplete, invalid, lineBreakEnd } from './lines.ts';
+import { replyBytesMax } from './reply-limits.ts';
 
 /** The deepest nesting accepted. It exceeds the deepest reply that a script inside a transaction can return. */
 const nestingMax = 256;

@@ -3,14 +3,14 @@
  * Whether a command exists, and its arity, is checked in src/node/server.
  */
 
-import { type ByteString, splitWords } from '../../core/base/index.js';
-import { bufferedBytesMax, LargeRequest } from './large-request.js';
-import { carriageReturn, findLineFeed, incomplete, invalid, lineFeed } from './lines.js';
-import { parseCommands } from './parse-commands.js';
-import { PendingBytes } from './pending-bytes.js';
-import * as errors from './protocol-errors.js';
-import type { RequestLimits } from './request-limits.js';
-import { RequestScanner } from './request-scanner.js';
+import { type ByteString, splitWords } from '../../core/base/index.ts';
+import { bufferedBytesMax, LargeRequest } from './large-request.ts';
+import { carriageReturn, findLineFeed, incomplete, invalid, lineFeed } from './lines.ts';
+import { parseCommands } from './parse-commands.ts';
+import { PendingBytes } from './pending-bytes.ts';
+import * as errors from './protocol-errors.ts';
+import type { RequestLimits } from './request-limits.ts';
+import { RequestScanner } from './request-scanner.ts';
 
 /** A command as it was sent: its name, then its arguments. It is never empty. */
 export type RawRequest = readonly ByteString[];

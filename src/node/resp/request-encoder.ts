@@ -1,6 +1,6 @@
 /** Encodes the requests of this project's own clients. For replies see reply-encoder.ts. */
 
-import type { ByteString } from '../../core/base/index.js';
+import type { ByteString } from '../../core/base/index.ts';
 
 /** The approximate size of the pieces of a large request. */
 const pieceBytesMax = 64 * 1024;

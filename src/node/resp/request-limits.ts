@@ -2,7 +2,7 @@
  * The size limits of requests, before and after authentication. For replies see reply-limits.ts.
  */
 
-import { valueBytesMax } from '../../core/base/index.js';
+import { valueBytesMax } from '../../core/base/index.ts';
 
 export interface RequestLimits {
   /** The largest number of arguments of one command, including its name. */

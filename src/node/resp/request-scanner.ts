@@ -5,11 +5,11 @@
  * There is no faster path for short commands, because that would be a second parser to maintain.
  */
 
-import { commandBytesMax } from '../../core/base/index.js';
-import { HeaderReader, negative } from './header.js';
-import { incomplete, invalid, lineBreakEnd, tooLong } from './lines.js';
-import * as errors from './protocol-errors.js';
-import { type RequestLimits, requestLimits } from './request-limits.js';
+import { commandBytesMax } from '../../core/base/index.ts';
+import { HeaderReader, negative } from './header.ts';
+import { incomplete, invalid, lineBreakEnd, tooLong } from './lines.ts';
+import * as errors from './protocol-errors.ts';
+import { type RequestLimits, requestLimits } from './request-limits.ts';
 
 const dollar = 36;
 

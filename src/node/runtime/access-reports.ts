@@ -1,7 +1,7 @@
 /** Tells a node's operator when an ACL rule conflicts with the configured password, and when a running node stops asking for one. */
 
-import { passwordOverrideWarning } from '../../core/control/index.js';
-import type { AccessControl } from '../server/index.js';
+import { passwordOverrideWarning } from '../../core/control/index.ts';
+import type { AccessControl } from '../server/index.ts';
 
 export interface AccessHandlers {
   warn(message: string): void;

@@ -5,16 +5,16 @@
 
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
-import type { ByteString } from '../../core/base/index.js';
+import type { ByteString } from '../../core/base/index.ts';
 import {
   hiddenText,
   type KeysAnswer,
   type NodeAnswer,
   type NodeQuestion,
-} from '../../core/control/index.js';
-import type { Store } from '../../core/kv/index.js';
-import type { Replica } from '../../core/replica/index.js';
-import { findKeys, readLog } from '../../core/telemetry/index.js';
+} from '../../core/control/index.ts';
+import type { Store } from '../../core/kv/index.ts';
+import type { Replica } from '../../core/replica/index.ts';
+import { findKeys, readLog } from '../../core/telemetry/index.ts';
 
 export async function answerQuestion(
   replica: Replica,

@@ -3,9 +3,9 @@
  * backs up a running member, and src/node/storage/backup implements the file format.
  */
 
-import { crc32cOfString, LetoError, toErrorData } from '../../core/base/index.js';
-import { entryFailure, StateMachine, StateMachineRestorer } from '../../core/kv/index.js';
-import { beforeLog, type Entry } from '../../core/raft/index.js';
+import { crc32cOfString, LetoError, toErrorData } from '../../core/base/index.ts';
+import { entryFailure, StateMachine, StateMachineRestorer } from '../../core/kv/index.ts';
+import { beforeLog, type Entry } from '../../core/raft/index.ts';
 import {
   type BackupHeader,
   BackupReader,
@@ -14,7 +14,7 @@ import {
   restoreFolder,
   type StateVisitor,
   visitState,
-} from '../storage/index.js';
+} from '../storage/index.ts';
 
 const chunkBytesMax = 120 * 1024;
 

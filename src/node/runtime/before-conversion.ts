@@ -5,11 +5,11 @@
  */
 
 import { once } from 'node:events';
-import { type NodeSettings, parseAddress } from '../../core/control/index.js';
-import { beforeLog, type NodeId, noTerm } from '../../core/raft/index.js';
-import { formatVersion, readIdentity, verifyFolder } from '../storage/index.js';
-import { TcpTransport } from '../transport/index.js';
-import { noClientPorts, toTcpOptions } from './tcp-options.js';
+import { type NodeSettings, parseAddress } from '../../core/control/index.ts';
+import { beforeLog, type NodeId, noTerm } from '../../core/raft/index.ts';
+import { formatVersion, readIdentity, verifyFolder } from '../storage/index.ts';
+import { TcpTransport } from '../transport/index.ts';
+import { noClientPorts, toTcpOptions } from './tcp-options.ts';
 
 interface WaitOptions {
   readonly signal: AbortSignal;

@@ -7,8 +7,8 @@
  */
 
 import { fileURLToPath } from 'node:url';
-import { loadCachedModule } from '../platform/index.js';
-import type * as NodeWorker from './worker.js';
+import { loadCachedModule } from '../platform/index.ts';
+import type * as NodeWorker from './worker.ts';
 
 const bundle = loadCachedModule<typeof NodeWorker>(
   fileURLToPath(new URL('node.cjs', import.meta.url)),

@@ -1,7 +1,7 @@
 /** Passes the cluster's virtual time to a node's Raft core. Both real and simulated nodes use it. */
 
-import type { ClusterClock } from '../../core/control/index.js';
-import type { Replica } from '../../core/replica/index.js';
+import type { ClusterClock } from '../../core/control/index.ts';
+import type { Replica } from '../../core/replica/index.ts';
 
 export class ClockReader {
   readonly #clock: ClusterClock;

@@ -3,9 +3,9 @@
  * replayed, because only the state machine can detect entries written by a newer version.
  */
 
-import { LetoError } from '../../core/base/index.js';
-import { readOwner, verifyFolder } from '../storage/index.js';
-import { Replay } from './backup.js';
+import { LetoError } from '../../core/base/index.ts';
+import { readOwner, verifyFolder } from '../storage/index.ts';
+import { Replay } from './backup.ts';
 
 /**
  * Returns a description of the data of node `id` in `folder`, as lines. Changes nothing.

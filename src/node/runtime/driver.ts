@@ -11,8 +11,8 @@
  */
 
 import { performance } from 'node:perf_hooks';
-import { Fifo } from '../../core/base/index.js';
-import type { ClusterClock } from '../../core/control/index.js';
+import { Fifo } from '../../core/base/index.ts';
+import type { ClusterClock } from '../../core/control/index.ts';
 import {
   type ChunkRequest,
   diskWaitIntervalMs,
@@ -21,11 +21,11 @@ import {
   type RaftState,
   type SnapshotChunk,
   type SnapshotDrop,
-} from '../../core/raft/index.js';
-import type { AdminAnswer, Answer, Effects, Input, Replica } from '../../core/replica/index.js';
-import { ClockReader } from './clock-reader.js';
-import { type DriverRequest, GatheredRequests } from './gathered-requests.js';
-import type { HeldMessages } from './held-messages.js';
+} from '../../core/raft/index.ts';
+import type { AdminAnswer, Answer, Effects, Input, Replica } from '../../core/replica/index.ts';
+import { ClockReader } from './clock-reader.ts';
+import { type DriverRequest, GatheredRequests } from './gathered-requests.ts';
+import type { HeldMessages } from './held-messages.ts';
 
 /** Performs the I/O that the replica asks for. Inputs that a handler produces are processed in the next batch. */
 export interface EffectHandlers {

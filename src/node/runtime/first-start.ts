@@ -9,11 +9,11 @@
  */
 
 import { once } from 'node:events';
-import { LetoError } from '../../core/base/index.js';
-import { type Address, formatAddress, type NodeSettings } from '../../core/control/index.js';
-import type { NodeId } from '../../core/raft/index.js';
-import { type AdvertisedAddresses, TcpTransport } from '../transport/index.js';
-import { noClientPorts, toTcpOptions } from './tcp-options.js';
+import { LetoError } from '../../core/base/index.ts';
+import { type Address, formatAddress, type NodeSettings } from '../../core/control/index.ts';
+import type { NodeId } from '../../core/raft/index.ts';
+import { type AdvertisedAddresses, TcpTransport } from '../transport/index.ts';
+import { noClientPorts, toTcpOptions } from './tcp-options.ts';
 
 interface WaitOptions {
   readonly signal: AbortSignal;

@@ -3,11 +3,11 @@
  * state. The main thread, which manages the cluster, chooses the event.
  */
 
-import { unreachable } from '../../core/base/index.js';
-import { type ForcedEvent, heldShownMax, type StepReport } from '../../core/control/index.js';
-import type { Replica } from '../../core/replica/index.js';
-import type { FaultyTransport } from '../transport/index.js';
-import type { Driver } from './driver.js';
+import { unreachable } from '../../core/base/index.ts';
+import { type ForcedEvent, heldShownMax, type StepReport } from '../../core/control/index.ts';
+import type { Replica } from '../../core/replica/index.ts';
+import type { FaultyTransport } from '../transport/index.ts';
+import type { Driver } from './driver.ts';
 
 /** The components of a node that single-stepping acts on and reports about while time is stopped. */
 interface TimedParts {

@@ -12,7 +12,7 @@ import {
   LetoError,
   okReply,
   type Reply,
-} from '../../core/base/index.js';
+} from '../../core/base/index.ts';
 import {
   databaseCount,
   findCommand,
@@ -22,8 +22,8 @@ import {
   timeReply,
   unknownCommand,
   wrongArity,
-} from '../../core/kv/index.js';
-import type { SnapshotChunk } from '../../core/raft/index.js';
+} from '../../core/kv/index.ts';
+import type { SnapshotChunk } from '../../core/raft/index.ts';
 
 export class FrozenState {
   readonly label: string;

@@ -4,7 +4,7 @@
  * never delayed, nor is a write with at most one uncommitted entry ahead of it.
  */
 
-import type { Request } from '../../core/replica/index.js';
+import type { Request } from '../../core/replica/index.ts';
 
 /** The longest real time that a write waits to be batched, in case the log entries ahead of it never commit. */
 export const gatherMsMax = 4;

@@ -1,9 +1,9 @@
 /** The messages that arrive at a node while its clock is stopped, in order of arrival. */
 
-import type { HeldMessage } from '../../core/control/index.js';
-import type { Message } from '../../core/raft/index.js';
-import { toMessageNote } from '../../core/telemetry/index.js';
-import { payloadBytesOf } from '../transport/index.js';
+import type { HeldMessage } from '../../core/control/index.ts';
+import type { Message } from '../../core/raft/index.ts';
+import { toMessageNote } from '../../core/telemetry/index.ts';
+import { payloadBytesOf } from '../transport/index.ts';
 
 /** The most incoming messages that a node queues while the user has stopped time. Further ones are dropped. */
 export const heldMessagesMax = 10_000;

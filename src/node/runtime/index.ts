@@ -1,7 +1,7 @@
 /** The public interface of src/node/runtime: running a node in this process, and inspecting its data on disk. */
 
-export type { NodeActivity, NodeObserver } from '../server/index.js';
-export { loadHttp } from '../server/index.js';
+export type { NodeActivity, NodeObserver } from '../server/index.ts';
+export { loadHttp } from '../server/index.ts';
 export {
   type BackupHeader,
   type BackupWriter,
@@ -9,13 +9,13 @@ export {
   holdsNodeData,
   loadLevelDb,
   whileUnused,
-} from '../storage/index.js';
-export { probePort, toTlsDialOptions } from '../transport/index.js';
-export { type BackupContent, backupFolder, restoreBackup, writeBackup } from './backup.js';
-export { untilConversionIsSafe } from './before-conversion.js';
-export { clusterIdIn, describeData, nodeIdIn } from './data-report.js';
-export { untilAllAreBlank } from './first-start.js';
-export { FrozenState } from './frozen-state.js';
-export { type Node, startNode } from './node.js';
-export { realNowMs } from './real-time.js';
-export { activityText } from './telemetry/log-text.js';
+} from '../storage/index.ts';
+export { probePort, toTlsDialOptions } from '../transport/index.ts';
+export { type BackupContent, backupFolder, restoreBackup, writeBackup } from './backup.ts';
+export { untilConversionIsSafe } from './before-conversion.ts';
+export { clusterIdIn, describeData, nodeIdIn } from './data-report.ts';
+export { untilAllAreBlank } from './first-start.ts';
+export { FrozenState } from './frozen-state.ts';
+export { type Node, startNode } from './node.ts';
+export { realNowMs } from './real-time.ts';
+export { activityText } from './telemetry/log-text.ts';

@@ -8,9 +8,9 @@
  * addresses, two nodes that had both moved might each know only the other's old address.
  */
 
-import { type Address, formatAddress, parseAddress } from '../../core/control/index.js';
-import type { Configuration, NodeId } from '../../core/raft/index.js';
-import type { AdvertisedAddresses, TcpTransport } from '../transport/index.js';
+import { type Address, formatAddress, parseAddress } from '../../core/control/index.ts';
+import type { Configuration, NodeId } from '../../core/raft/index.ts';
+import type { AdvertisedAddresses, TcpTransport } from '../transport/index.ts';
 
 type AddressTable = Map<NodeId, Address>;
 type Links = Pick<TcpTransport, 'link' | 'stopRedialing' | 'isLinked'>;

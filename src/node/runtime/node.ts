@@ -4,7 +4,7 @@
  */
 
 import type { MessagePort } from 'node:worker_threads';
-import { assertPresent, type LetoError, unreachable } from '../../core/base/index.js';
+import { assertPresent, type LetoError, unreachable } from '../../core/base/index.ts';
 import {
   type Address,
   type ClusterClock,
@@ -19,7 +19,7 @@ import {
   type NodeStatus,
   type ToNode,
   toNodeStatus,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 import {
   beforeLog,
   bestTransferTarget,
@@ -29,20 +29,20 @@ import {
   noTerm,
   type Persist,
   type RaftEvent,
-} from '../../core/raft/index.js';
+} from '../../core/raft/index.ts';
 import {
   type AdminAnswer,
   defaultReplicaOptions,
   type Effects,
   Replica,
   type ReplicaOptions,
-} from '../../core/replica/index.js';
+} from '../../core/replica/index.ts';
 import {
   describeEntry,
   LedgerWriter,
   RowWriter,
   toNodeReport,
-} from '../../core/telemetry/index.js';
+} from '../../core/telemetry/index.ts';
 import {
   answerRequests,
   ClientService,
@@ -56,21 +56,21 @@ import {
   type Passwords,
   RespServer,
   restoreDefaultUser,
-} from '../server/index.js';
-import { DiskClient } from '../storage/index.js';
-import type { HistoryClaim } from '../transport/index.js';
-import { type AccessHandlers, AccessReports } from './access-reports.js';
-import { answerQuestion } from './answer-question.js';
-import { Driver, type EffectHandlers } from './driver.js';
-import { forceEvent, nextTimerAtMs } from './force-event.js';
-import { HeldMessages } from './held-messages.js';
-import { IdleCollector } from './idle-collector.js';
-import { openPeerNetwork, type PeerNetwork } from './peer-network.js';
-import { eventNowMs } from './real-time.js';
-import { type Recovered, recover } from './recover.js';
-import { ClientWatch } from './telemetry/client-watch.js';
-import { NodeTelemetry } from './telemetry/node-telemetry.js';
-import { timerReadingMs } from './telemetry/timer-reading.js';
+} from '../server/index.ts';
+import { DiskClient } from '../storage/index.ts';
+import type { HistoryClaim } from '../transport/index.ts';
+import { type AccessHandlers, AccessReports } from './access-reports.ts';
+import { answerQuestion } from './answer-question.ts';
+import { Driver, type EffectHandlers } from './driver.ts';
+import { forceEvent, nextTimerAtMs } from './force-event.ts';
+import { HeldMessages } from './held-messages.ts';
+import { IdleCollector } from './idle-collector.ts';
+import { openPeerNetwork, type PeerNetwork } from './peer-network.ts';
+import { eventNowMs } from './real-time.ts';
+import { type Recovered, recover } from './recover.ts';
+import { ClientWatch } from './telemetry/client-watch.ts';
+import { NodeTelemetry } from './telemetry/node-telemetry.ts';
+import { timerReadingMs } from './telemetry/timer-reading.ts';
 
 /** How long a shutdown waits for its snapshot, in real time. The next start discards an unfinished snapshot. */
 const stopSnapshotMsMax = 2000;

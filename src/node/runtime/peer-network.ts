@@ -5,7 +5,7 @@
  */
 
 import type { MessagePort } from 'node:worker_threads';
-import { Prng } from '../../core/base/index.js';
+import { Prng } from '../../core/base/index.ts';
 import {
   type Address,
   type ClusterClock,
@@ -13,11 +13,11 @@ import {
   type NodePorts,
   type NodeSettings,
   type ToNode,
-} from '../../core/control/index.js';
-import { firstRuleSet, longCopyUs } from '../../core/kv/index.js';
-import type { Configuration, NodeId } from '../../core/raft/index.js';
-import type { Replica } from '../../core/replica/index.js';
-import { type ClientService, healthCheckIntervalMs } from '../server/index.js';
+} from '../../core/control/index.ts';
+import { firstRuleSet, longCopyUs } from '../../core/kv/index.ts';
+import type { Configuration, NodeId } from '../../core/raft/index.ts';
+import type { Replica } from '../../core/replica/index.ts';
+import { type ClientService, healthCheckIntervalMs } from '../server/index.ts';
 import {
   type DigestReport,
   FaultyTransport,
@@ -28,13 +28,13 @@ import {
   type TcpHandlers,
   TcpTransport,
   type Transport,
-} from '../transport/index.js';
-import { AdaptiveTimer } from './adaptive-timer.js';
-import { type ClientAddresses, MemberLinks } from './member-links.js';
-import { comparisonIntervalMs, StateComparison } from './state-comparison.js';
-import { toTcpOptions } from './tcp-options.js';
-import type { NodeTelemetry } from './telemetry/node-telemetry.js';
-import { UnreachedMembers } from './unreached-members.js';
+} from '../transport/index.ts';
+import { AdaptiveTimer } from './adaptive-timer.ts';
+import { type ClientAddresses, MemberLinks } from './member-links.ts';
+import { comparisonIntervalMs, StateComparison } from './state-comparison.ts';
+import { toTcpOptions } from './tcp-options.ts';
+import type { NodeTelemetry } from './telemetry/node-telemetry.ts';
+import { UnreachedMembers } from './unreached-members.ts';
 
 type LinkMessage = Extract<ToNode<MessagePort>, { type: 'link' | 'peerAddress' }>;
 

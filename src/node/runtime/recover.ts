@@ -1,9 +1,9 @@
 /** Loads a node's state at startup: the log, and the state machine restored from the current snapshot. */
 
-import { assertPresent } from '../../core/base/index.js';
-import { type StateMachine, StateMachineRestorer } from '../../core/kv/index.js';
-import type { DurableState } from '../../core/raft/index.js';
-import type { DiskClient } from '../storage/index.js';
+import { assertPresent } from '../../core/base/index.ts';
+import { type StateMachine, StateMachineRestorer } from '../../core/kv/index.ts';
+import type { DurableState } from '../../core/raft/index.ts';
+import type { DiskClient } from '../storage/index.ts';
 
 export interface Recovered {
   readonly durable: DurableState;

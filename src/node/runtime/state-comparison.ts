@@ -5,11 +5,11 @@
  * The leader's digest has no extra weight, because the leader may be the faulty node.
  */
 
-import { joinNames, LetoError } from '../../core/base/index.js';
-import { firstRuleSet } from '../../core/kv/index.js';
-import { isMember, type LogIndex, majority, type NodeId, peersOf } from '../../core/raft/index.js';
-import type { Replica } from '../../core/replica/index.js';
-import type { DigestReport } from '../transport/index.js';
+import { joinNames, LetoError } from '../../core/base/index.ts';
+import { firstRuleSet } from '../../core/kv/index.ts';
+import { isMember, type LogIndex, majority, type NodeId, peersOf } from '../../core/raft/index.ts';
+import type { Replica } from '../../core/replica/index.ts';
+import type { DigestReport } from '../transport/index.ts';
 
 /** How often digests are sent, in real time. They double as liveness signals for member-health.ts. */
 export const comparisonIntervalMs = 500;

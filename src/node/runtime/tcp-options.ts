@@ -1,8 +1,8 @@
 /** Translates a node's settings into options for its Raft port over TCP. */
 
-import type { Address, NodePorts, NodeSettings } from '../../core/control/index.js';
-import { allRuleSets, firstRuleSet } from '../../core/kv/index.js';
-import type { AdvertisedAddresses, TcpTransportOptions } from '../transport/index.js';
+import type { Address, NodePorts, NodeSettings } from '../../core/control/index.ts';
+import { allRuleSets, firstRuleSet } from '../../core/kv/index.ts';
+import type { AdvertisedAddresses, TcpTransportOptions } from '../transport/index.ts';
 
 /** The ports for clients; null for a port that is not open. */
 type ClientPorts = { readonly respPort: number | null } & Pick<NodePorts, 'httpPort'>;

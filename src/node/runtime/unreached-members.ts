@@ -3,8 +3,8 @@
  * diagnosed in node/transport/tcp-outbound-connection.ts.
  */
 
-import { formatAddress } from '../../core/control/index.js';
-import type { MemberLink } from './member-links.js';
+import { formatAddress } from '../../core/control/index.ts';
+import type { MemberLink } from './member-links.ts';
 
 /** How long members must be unreachable before the first warning. Long enough for a full cluster restart. */
 export const unreachedMsMin = 5000;

@@ -5,7 +5,7 @@
 
 import { debuglog } from 'node:util';
 import { type MessagePort, threadId } from 'node:worker_threads';
-import { toErrorData } from '../../core/base/index.js';
+import { toErrorData } from '../../core/base/index.ts';
 import {
   type ClockMemory,
   ClusterClock,
@@ -18,11 +18,11 @@ import {
   type NodeSettings,
   type RowsMemory,
   type ToNode,
-} from '../../core/control/index.js';
-import { loadHttp } from '../server/index.js';
-import { startNode } from './node.js';
-import { realNowMs } from './real-time.js';
-import { LogForwarder } from './telemetry/log-forwarder.js';
+} from '../../core/control/index.ts';
+import { loadHttp } from '../server/index.ts';
+import { startNode } from './node.ts';
+import { realNowMs } from './real-time.ts';
+import { LogForwarder } from './telemetry/log-forwarder.ts';
 
 /** The data that the supervisor passes to the thread to start a node. */
 export interface NodeTask {

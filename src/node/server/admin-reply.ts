@@ -1,13 +1,13 @@
 /** Submits admin commands (membership changes, leadership transfer, snapshot) and turns outcomes into replies. */
 
-import { errorReply, okReply, type Reply, unreachable } from '../../core/base/index.js';
-import { nothingNewText } from '../../core/control/index.js';
-import type { AdminCommand, AdminOutcome, AdminRefusal, NodeId } from '../../core/raft/index.js';
-import type { Connection } from './client/connection.js';
-import { PendingReply } from './client/pending-command.js';
-import { leaderWithAddress } from './forward/known-leader.js';
-import { notLeaderReply } from './forward/redirection.js';
-import type { NodeContext } from './node-context.js';
+import { errorReply, okReply, type Reply, unreachable } from '../../core/base/index.ts';
+import { nothingNewText } from '../../core/control/index.ts';
+import type { AdminCommand, AdminOutcome, AdminRefusal, NodeId } from '../../core/raft/index.ts';
+import type { Connection } from './client/connection.ts';
+import { PendingReply } from './client/pending-command.ts';
+import { leaderWithAddress } from './forward/known-leader.ts';
+import { notLeaderReply } from './forward/redirection.ts';
+import type { NodeContext } from './node-context.ts';
 
 const refusals = {
   notMember: errorReply('ERR no such voter in this cluster; see RAFT STATUS'),

@@ -1,6 +1,6 @@
 /** Reads the current snapshot for backups. Concurrent reads are limited, because replication needs the disk too. */
 
-import type { LogIndex, SnapshotChunk } from '../../core/raft/index.js';
+import type { LogIndex, SnapshotChunk } from '../../core/raft/index.ts';
 
 const readsMax = 4;
 

@@ -10,35 +10,35 @@ import {
   ConnectionMarks,
   memoryBudget,
   type NodeSettings,
-} from '../../core/control/index.js';
-import { findCommand } from '../../core/kv/index.js';
-import { isCaughtUp, type NodeId, type RaftState } from '../../core/raft/index.js';
-import type { Replica } from '../../core/replica/index.js';
-import { AccessControl } from './access/access-control.js';
-import { BackupReads, type ReadSnapshotChunk } from './backup-reads.js';
-import { ClientPause } from './client/client-pause.js';
-import { ClientState } from './client/client-state.js';
-import { Connection, type ConnectionHandlers } from './client/connection.js';
-import { DemotedPrimary } from './client/demoted-primary.js';
-import type { PendingCommand } from './client/pending-command.js';
-import { ReplicaWaits } from './client/replica-waits.js';
-import { WaitingClients } from './client/waiting-clients.js';
-import { CommandRouter } from './command-router.js';
-import { commandTable, findServerCommand } from './commands/server-commands.js';
-import { dispatch } from './dispatch.js';
-import { MemberHealth } from './forward/member-health.js';
-import { SentinelEvents, switchMasterChannel } from './forward/sentinel-events.js';
-import { masterNamesOf, topologyOf } from './forward/topology.js';
-import { type NodeObserver, toCommandActivity } from './node-activity.js';
-import type { Counters, NodeContext, RaftCounters } from './node-context.js';
-import { KeyNotifications } from './pubsub/key-notifications.js';
-import { Subscriptions } from './pubsub/subscriptions.js';
-import { clientsMax } from './server-limits.js';
-import { ClientMemory, smallBytesMax } from './sockets/client-memory.js';
-import { ConnectionTurns } from './sockets/connection-turns.js';
-import { LastSave } from './statistics/last-save.js';
-import { Monitors } from './statistics/monitors.js';
-import { Statistics } from './statistics/statistics.js';
+} from '../../core/control/index.ts';
+import { findCommand } from '../../core/kv/index.ts';
+import { isCaughtUp, type NodeId, type RaftState } from '../../core/raft/index.ts';
+import type { Replica } from '../../core/replica/index.ts';
+import { AccessControl } from './access/access-control.ts';
+import { BackupReads, type ReadSnapshotChunk } from './backup-reads.ts';
+import { ClientPause } from './client/client-pause.ts';
+import { ClientState } from './client/client-state.ts';
+import { Connection, type ConnectionHandlers } from './client/connection.ts';
+import { DemotedPrimary } from './client/demoted-primary.ts';
+import type { PendingCommand } from './client/pending-command.ts';
+import { ReplicaWaits } from './client/replica-waits.ts';
+import { WaitingClients } from './client/waiting-clients.ts';
+import { CommandRouter } from './command-router.ts';
+import { commandTable, findServerCommand } from './commands/server-commands.ts';
+import { dispatch } from './dispatch.ts';
+import { MemberHealth } from './forward/member-health.ts';
+import { SentinelEvents, switchMasterChannel } from './forward/sentinel-events.ts';
+import { masterNamesOf, topologyOf } from './forward/topology.ts';
+import { type NodeObserver, toCommandActivity } from './node-activity.ts';
+import type { Counters, NodeContext, RaftCounters } from './node-context.ts';
+import { KeyNotifications } from './pubsub/key-notifications.ts';
+import { Subscriptions } from './pubsub/subscriptions.ts';
+import { clientsMax } from './server-limits.ts';
+import { ClientMemory, smallBytesMax } from './sockets/client-memory.ts';
+import { ConnectionTurns } from './sockets/connection-turns.ts';
+import { LastSave } from './statistics/last-save.ts';
+import { Monitors } from './statistics/monitors.ts';
+import { Statistics } from './statistics/statistics.ts';
 
 type GivenContext =
   'settings' | 'replica' | 'submit' | 'admin' | 'raftCounters' | 'sendToPeers' | 'runLong';

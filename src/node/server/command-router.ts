@@ -3,20 +3,20 @@
  * the leader is in forward/leader-proxy.ts.
  */
 
-import type { Reply } from '../../core/base/index.js';
-import type { NodeId } from '../../core/raft/index.js';
-import type { Outcome } from '../../core/replica/index.js';
-import { requestBehind } from './access/forwarded-client.js';
-import { withCheckedCalls, withScriptsAs } from './access/script-permissions.js';
-import type { ClientState } from './client/client-state.js';
-import type { PendingCommand, Router, WaitingRequest } from './client/pending-command.js';
-import { ForwardingSessions } from './forward/forwarding-sessions.js';
-import { leaderWithAddress } from './forward/known-leader.js';
-import { LeaderRoutes } from './forward/leader-routes.js';
-import { LeaderSearch } from './forward/leader-search.js';
-import { replyTo } from './forward/outcome-reply.js';
-import type { NodeContext } from './node-context.js';
-import type { ConnectionTurns } from './sockets/connection-turns.js';
+import type { Reply } from '../../core/base/index.ts';
+import type { NodeId } from '../../core/raft/index.ts';
+import type { Outcome } from '../../core/replica/index.ts';
+import { requestBehind } from './access/forwarded-client.ts';
+import { withCheckedCalls, withScriptsAs } from './access/script-permissions.ts';
+import type { ClientState } from './client/client-state.ts';
+import type { PendingCommand, Router, WaitingRequest } from './client/pending-command.ts';
+import { ForwardingSessions } from './forward/forwarding-sessions.ts';
+import { leaderWithAddress } from './forward/known-leader.ts';
+import { LeaderRoutes } from './forward/leader-routes.ts';
+import { LeaderSearch } from './forward/leader-search.ts';
+import { replyTo } from './forward/outcome-reply.ts';
+import type { NodeContext } from './node-context.ts';
+import type { ConnectionTurns } from './sockets/connection-turns.ts';
 
 export class CommandRouter implements Router {
   readonly #node: NodeContext;

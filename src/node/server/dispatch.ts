@@ -3,7 +3,7 @@
  * Server commands such as INFO are in ./commands; state machine commands such as SET are in src/core/kv.
  */
 
-import { type ByteString, errorReply, printable, type Reply } from '../../core/base/index.js';
+import { type ByteString, errorReply, printable, type Reply } from '../../core/base/index.ts';
 import {
   type Command,
   type CommandSpec,
@@ -11,23 +11,23 @@ import {
   hasRightArity,
   unknownCommand,
   wrongArity,
-} from '../../core/kv/index.js';
-import type { RawRequest } from '../resp/index.js';
-import type { Verdict } from './access/gate.js';
-import { loginNameIn } from './access/login.js';
-import { withScriptsAs } from './access/script-permissions.js';
-import { noDatabaseReply } from './client/client-state.js';
-import type { Connection } from './client/connection.js';
-import { type PendingCommand, PendingReply } from './client/pending-command.js';
-import { pendingAlone } from './client/pending-transaction.js';
-import { discarded, reportRefusal, reportRefusalAtExec } from './client/refusals.js';
-import { queuedReply, TransactionQueue } from './client/transaction-queue.js';
-import { refuseRdbCommand } from './commands/operator-commands.js';
-import type { CommandContext, NodeCommand } from './commands/server-command.js';
-import { findServerCommand } from './commands/server-commands.js';
-import { followerServiceOf, scriptAsRead } from './forward/follower-service.js';
-import { readonlyReply } from './forward/redirection.js';
-import type { NodeContext } from './node-context.js';
+} from '../../core/kv/index.ts';
+import type { RawRequest } from '../resp/index.ts';
+import type { Verdict } from './access/gate.ts';
+import { loginNameIn } from './access/login.ts';
+import { withScriptsAs } from './access/script-permissions.ts';
+import { noDatabaseReply } from './client/client-state.ts';
+import type { Connection } from './client/connection.ts';
+import { type PendingCommand, PendingReply } from './client/pending-command.ts';
+import { pendingAlone } from './client/pending-transaction.ts';
+import { discarded, reportRefusal, reportRefusalAtExec } from './client/refusals.ts';
+import { queuedReply, TransactionQueue } from './client/transaction-queue.ts';
+import { refuseRdbCommand } from './commands/operator-commands.ts';
+import type { CommandContext, NodeCommand } from './commands/server-command.ts';
+import { findServerCommand } from './commands/server-commands.ts';
+import { followerServiceOf, scriptAsRead } from './forward/follower-service.ts';
+import { readonlyReply } from './forward/redirection.ts';
+import type { NodeContext } from './node-context.ts';
 
 const notInTransaction = errorReply('ERR Command not allowed inside a transaction');
 const printedCharsMax = 128;

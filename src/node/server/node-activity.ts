@@ -3,11 +3,11 @@
  * happens in Raft is a NodeEvent instead.
  */
 
-import type { ByteString } from '../../core/base/index.js';
-import { findCommand, firstKeyOf } from '../../core/kv/index.js';
-import type { NodeId } from '../../core/raft/index.js';
-import type { RawRequest } from '../resp/index.js';
-import { findServerCommand } from './commands/server-commands.js';
+import type { ByteString } from '../../core/base/index.ts';
+import { findCommand, firstKeyOf } from '../../core/kv/index.ts';
+import type { NodeId } from '../../core/raft/index.ts';
+import type { RawRequest } from '../resp/index.ts';
+import { findServerCommand } from './commands/server-commands.ts';
 
 export type NodeActivity =
   | { readonly type: 'clientConnected'; readonly client: number; readonly from: string }

@@ -1,24 +1,24 @@
 /** The node state and services that the RESP and HTTP handlers can use. ClientService implements the interface. */
 
-import type { AdminOutcome } from '../../core/raft/index.js';
-import type { AdminRequest } from '../../core/replica/index.js';
-import type { Publication } from '../transport/index.js';
-import type { AccessControl } from './access/access-control.js';
-import type { BackupReads } from './backup-reads.js';
-import type { ClientPause } from './client/client-pause.js';
-import type { Connection } from './client/connection.js';
-import type { DemotedPrimary } from './client/demoted-primary.js';
-import type { ReplicaWaits } from './client/replica-waits.js';
-import type { WaitingClients } from './client/waiting-clients.js';
-import type { MemberContext } from './forward/known-leader.js';
-import type { NodeRequest } from './node-request.js';
-import type { KeyNotifications } from './pubsub/key-notifications.js';
-import type { Subscriptions } from './pubsub/subscriptions.js';
-import type { ClientMemory } from './sockets/client-memory.js';
-import type { RunLong } from './sockets/long-copies.js';
-import type { LastSave } from './statistics/last-save.js';
-import type { Monitors } from './statistics/monitors.js';
-import type { CommandCounters, Statistics } from './statistics/statistics.js';
+import type { AdminOutcome } from '../../core/raft/index.ts';
+import type { AdminRequest } from '../../core/replica/index.ts';
+import type { Publication } from '../transport/index.ts';
+import type { AccessControl } from './access/access-control.ts';
+import type { BackupReads } from './backup-reads.ts';
+import type { ClientPause } from './client/client-pause.ts';
+import type { Connection } from './client/connection.ts';
+import type { DemotedPrimary } from './client/demoted-primary.ts';
+import type { ReplicaWaits } from './client/replica-waits.ts';
+import type { WaitingClients } from './client/waiting-clients.ts';
+import type { MemberContext } from './forward/known-leader.ts';
+import type { NodeRequest } from './node-request.ts';
+import type { KeyNotifications } from './pubsub/key-notifications.ts';
+import type { Subscriptions } from './pubsub/subscriptions.ts';
+import type { ClientMemory } from './sockets/client-memory.ts';
+import type { RunLong } from './sockets/long-copies.ts';
+import type { LastSave } from './statistics/last-save.ts';
+import type { Monitors } from './statistics/monitors.ts';
+import type { CommandCounters, Statistics } from './statistics/statistics.ts';
 
 export interface NodeContext extends MemberContext {
   readonly connections: ReadonlySet<Connection>;

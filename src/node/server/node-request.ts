@@ -1,8 +1,8 @@
 /** A client's request to the replica, and the delivery of its outcome, common to RESP and HTTP. */
 
-import type { Command } from '../../core/kv/index.js';
-import { beforeLog } from '../../core/raft/index.js';
-import type { Answer, Outcome, Request, RequestClient } from '../../core/replica/index.js';
+import type { Command } from '../../core/kv/index.ts';
+import { beforeLog } from '../../core/raft/index.ts';
+import type { Answer, Outcome, Request, RequestClient } from '../../core/replica/index.ts';
 
 /** A version of RESP. */
 export type Protocol = 2 | 3;

@@ -1,13 +1,13 @@
 /** The RESP port of a node. It listens, admits or refuses each client, and leaves the rest to ClientService. */
 
 import type { Socket } from 'node:net';
-import { listen, readDescriptorsMax } from '../platform/index.js';
-import { createServer, withLeanReads } from '../transport/index.js';
-import type { ClientService } from './client-service.js';
-import { clientsMax, handshakesMax, tooManyClients } from './server-limits.js';
-import { ClientPort } from './sockets/client-port.js';
-import { admit, clientsWithin, descriptorOf, keepReserve } from './sockets/descriptors.js';
-import { endThenDestroy } from './sockets/end-then-destroy.js';
+import { listen, readDescriptorsMax } from '../platform/index.ts';
+import { createServer, withLeanReads } from '../transport/index.ts';
+import type { ClientService } from './client-service.ts';
+import { clientsMax, handshakesMax, tooManyClients } from './server-limits.ts';
+import { ClientPort } from './sockets/client-port.ts';
+import { admit, clientsWithin, descriptorOf, keepReserve } from './sockets/descriptors.ts';
+import { endThenDestroy } from './sockets/end-then-destroy.ts';
 
 /** The idle time before TCP keep-alive probes start to detect a dead client, as in Redis. */
 const keepAliveDelayMs = 300_000;

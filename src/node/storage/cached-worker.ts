@@ -2,8 +2,8 @@
 
 import { fileURLToPath } from 'node:url';
 import { parentPort } from 'node:worker_threads';
-import { loadCachedModule } from '../platform/index.js';
-import type { DiskCommand, DiskThreadCommand } from './thread/disk-messages.js';
+import { loadCachedModule } from '../platform/index.ts';
+import type { DiskCommand, DiskThreadCommand } from './thread/disk-messages.ts';
 
 const bundle = loadCachedModule(fileURLToPath(new URL('disk.cjs', import.meta.url)));
 

@@ -3,15 +3,15 @@
  * and says what the user can do.
  */
 
-import { LetoError, printable, thrownMessage } from '../../core/base/index.js';
-import { diskFailedError } from '../../core/control/index.js';
+import { LetoError, printable, thrownMessage } from '../../core/base/index.ts';
+import { diskFailedError } from '../../core/control/index.ts';
 import {
   isDescriptorShortage,
   isDiskFull,
   isMissing,
   nativeBuildAdvice,
   nativeTarget,
-} from '../platform/index.js';
+} from '../platform/index.ts';
 
 const textLengthMax = 500;
 

@@ -7,8 +7,8 @@
 import { randomBytes } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { LetoError } from '../../core/base/index.js';
-import { type AddressesById, beforeLog, nodeId, noTerm } from '../../core/raft/index.js';
+import { LetoError } from '../../core/base/index.ts';
+import { type AddressesById, beforeLog, nodeId, noTerm } from '../../core/raft/index.ts';
 import {
   createFolder,
   deleteFile,
@@ -20,23 +20,23 @@ import {
   renamePath,
   retryWhileHeld,
   syncFolder,
-} from '../platform/index.js';
-import { dataDamaged, dataRemoved, dataUnwritable, toDataError } from './data-errors.js';
-import { DiskStore } from './disk-store.js';
-import { BlockingFile } from './files/blocking-file.js';
-import { exists } from './files/exists.js';
+} from '../platform/index.ts';
+import { dataDamaged, dataRemoved, dataUnwritable, toDataError } from './data-errors.ts';
+import { DiskStore } from './disk-store.ts';
+import { BlockingFile } from './files/blocking-file.ts';
+import { exists } from './files/exists.ts';
 import {
   checkOwner,
   type Identity,
   identityPath,
   readIdentity,
   writeIdentity,
-} from './identity.js';
-import { databaseName, loadLevelDb } from './leveldb/database.js';
-import { lacksLog } from './leveldb/database-files.js';
-import { claimData, whileUnused } from './leveldb/database-lock.js';
-import { inspectUnlocked } from './verify/inspect-store.js';
-import { nothingExpected } from './verify/verify-content.js';
+} from './identity.ts';
+import { databaseName, loadLevelDb } from './leveldb/database.ts';
+import { lacksLog } from './leveldb/database-files.ts';
+import { claimData, whileUnused } from './leveldb/database-lock.ts';
+import { inspectUnlocked } from './verify/inspect-store.ts';
+import { nothingExpected } from './verify/verify-content.ts';
 
 /** The location of a node's data, and its initial contents if it has to be created. */
 export interface DataOptions {

@@ -5,8 +5,8 @@
  */
 
 import { join } from 'node:path';
-import { assert, crc32c, LetoError } from '../../core/base/index.js';
-import type { DiskFault } from '../../core/control/index.js';
+import { assert, crc32c, LetoError } from '../../core/base/index.ts';
+import type { DiskFault } from '../../core/control/index.ts';
 import {
   type DurableState,
   type LogBase,
@@ -16,35 +16,35 @@ import {
   type SnapshotDrop,
   type SnapshotInstall,
   successor,
-} from '../../core/raft/index.js';
-import { ByteWriter, damaged } from '../codec/index.js';
-import { isFlushing } from '../platform/index.js';
-import { dataRemoved, diskFailed, toDataError, toReadError } from './data-errors.js';
-import { waitOutShortage } from './files/descriptor-shortage.js';
-import { type DiskChange, FaultyDisk } from './files/faulty-disk.js';
-import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.js';
-import { encodeMeta, newMeta } from './leveldb/meta-record.js';
+} from '../../core/raft/index.ts';
+import { ByteWriter, damaged } from '../codec/index.ts';
+import { isFlushing } from '../platform/index.ts';
+import { dataRemoved, diskFailed, toDataError, toReadError } from './data-errors.ts';
+import { waitOutShortage } from './files/descriptor-shortage.ts';
+import { type DiskChange, FaultyDisk } from './files/faulty-disk.ts';
+import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.ts';
+import { encodeMeta, newMeta } from './leveldb/meta-record.ts';
 import {
   type EncodedPersist,
   type EncodedSnapshotPersist,
   encodePersist,
   encodeSnapshotPersist,
-} from './log/encoded-persist.js';
-import { gatherParts, type LogPart } from './log/log-part.js';
-import { storeMarkOf } from './log/log-record.js';
-import type { Run } from './log/run-list.js';
-import { createSegments, segmentsName } from './log/segment-file.js';
-import type { SegmentLog } from './log/segment-log.js';
-import { type Synced, SyncedMark } from './log/synced-mark.js';
-import type { LogStore } from './log-store.js';
-import { type OpenStore, openStore, reopenContent } from './open-store.js';
-import { ChunkFiles } from './snapshots/chunk-files.js';
-import { hasRoomFor, isPoolFree } from './snapshots/headroom.js';
-import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshots/snapshot-chunk.js';
-import { filedBytesOf, otherSlot } from './snapshots/snapshot-slots.js';
-import type { StoreContent } from './snapshots/store-content.js';
-import { checkChunks, checkWrite, type StoredState, toCheckedWrite } from './verify/check-write.js';
-import { type Expected, nothingExpected } from './verify/verify-content.js';
+} from './log/encoded-persist.ts';
+import { gatherParts, type LogPart } from './log/log-part.ts';
+import { storeMarkOf } from './log/log-record.ts';
+import type { Run } from './log/run-list.ts';
+import { createSegments, segmentsName } from './log/segment-file.ts';
+import type { SegmentLog } from './log/segment-log.ts';
+import { type Synced, SyncedMark } from './log/synced-mark.ts';
+import type { LogStore } from './log-store.ts';
+import { type OpenStore, openStore, reopenContent } from './open-store.ts';
+import { ChunkFiles } from './snapshots/chunk-files.ts';
+import { hasRoomFor, isPoolFree } from './snapshots/headroom.ts';
+import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshots/snapshot-chunk.ts';
+import { filedBytesOf, otherSlot } from './snapshots/snapshot-slots.ts';
+import type { StoreContent } from './snapshots/store-content.ts';
+import { checkChunks, checkWrite, type StoredState, toCheckedWrite } from './verify/check-write.ts';
+import { type Expected, nothingExpected } from './verify/verify-content.ts';
 
 /** At startup, the log is loaded in pieces of about this many bytes. A piece may exceed this size. */
 const partBytesMax = 1024 * 1024;

@@ -1,10 +1,10 @@
 /** The entry point of a disk thread, which serves the storage of one or more nodes. */
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { assertPresent, unreachable } from '../../core/base/index.js';
-import { skipFlushes } from '../platform/index.js';
-import type { DiskThreadCommand } from './thread/disk-messages.js';
-import { DiskServer } from './thread/disk-server.js';
+import { assertPresent, unreachable } from '../../core/base/index.ts';
+import { skipFlushes } from '../platform/index.ts';
+import type { DiskThreadCommand } from './thread/disk-messages.ts';
+import { DiskServer } from './thread/disk-server.ts';
 
 if (workerData === 'temporary disks') skipFlushes();
 

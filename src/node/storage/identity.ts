@@ -5,11 +5,11 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { crc32c, decodeText, jsonFields } from '../../core/base/index.js';
-import { isMissing } from '../platform/index.js';
-import { dataDamaged, dataForeign, dataOfNewerVersion, toDataError } from './data-errors.js';
-import { replaceFile } from './files/durable-file.js';
-import { formatVersion } from './leveldb/format-version.js';
+import { crc32c, decodeText, jsonFields } from '../../core/base/index.ts';
+import { isMissing } from '../platform/index.ts';
+import { dataDamaged, dataForeign, dataOfNewerVersion, toDataError } from './data-errors.ts';
+import { replaceFile } from './files/durable-file.ts';
+import { formatVersion } from './leveldb/format-version.ts';
 
 /**
  * The content of node.json. Its counts reveal lost files, which would otherwise go unnoticed: LevelDB treats a database

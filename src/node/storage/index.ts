@@ -3,16 +3,16 @@
  * them, talk to it with the messages in thread/disk-messages.ts.
  */
 
-export type { BackupHeader } from './backup/backup-format.js';
-export { BackupReader } from './backup/backup-reader.js';
-export { BackupWriter } from './backup/backup-writer.js';
-export { restoreFolder } from './backup/restore-folder.js';
-export { type DataOptions, deleteUnusedData, holdsNodeData, readOwner } from './data-folder.js';
-export { readIdentity } from './identity.js';
-export { loadLevelDb } from './leveldb/database.js';
-export { whileUnused } from './leveldb/database-lock.js';
-export { formatVersion } from './leveldb/format-version.js';
-export { DiskClient } from './thread/disk-client.js';
-export type { DiskCommand, DiskReport } from './thread/disk-messages.js';
-export { verifyFolder } from './verify/verify-folder.js';
-export { type StateVisitor, visitState } from './verify/visit-state.js';
+export type { BackupHeader } from './backup/backup-format.ts';
+export { BackupReader } from './backup/backup-reader.ts';
+export { BackupWriter } from './backup/backup-writer.ts';
+export { restoreFolder } from './backup/restore-folder.ts';
+export { type DataOptions, deleteUnusedData, holdsNodeData, readOwner } from './data-folder.ts';
+export { readIdentity } from './identity.ts';
+export { loadLevelDb } from './leveldb/database.ts';
+export { whileUnused } from './leveldb/database-lock.ts';
+export { formatVersion } from './leveldb/format-version.ts';
+export { DiskClient } from './thread/disk-client.ts';
+export type { DiskCommand, DiskReport } from './thread/disk-messages.ts';
+export { verifyFolder } from './verify/verify-folder.ts';
+export { type StateVisitor, visitState } from './verify/visit-state.ts';

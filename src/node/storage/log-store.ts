@@ -3,7 +3,7 @@
  * disk, and test/node/storage/memory-store.ts in memory.
  */
 
-import type { DurableState, LogIndex, Persist, SnapshotChunk } from '../../core/raft/index.js';
+import type { DurableState, LogIndex, Persist, SnapshotChunk } from '../../core/raft/index.ts';
 
 /**
  * Stores the state that survives a crash of the node. `persist` is atomic, and durable once it

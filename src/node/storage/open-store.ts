@@ -2,27 +2,27 @@
 
 import { truncate } from 'node:fs/promises';
 import { join } from 'node:path';
-import { deleteFile, isDiskFull, isFlushing } from '../platform/index.js';
-import { syncPath } from './files/blocking-file.js';
-import { type Database, metaKey, openDatabase, readAheadBytes } from './leveldb/database.js';
-import { logPathsIn, type StoredDatabase } from './leveldb/database-files.js';
-import { upgradeDatabase } from './leveldb/upgrade.js';
-import { storeMarkOf } from './log/log-record.js';
-import { hasGrown } from './log/read-segments.js';
-import { segmentPath, segmentsName, syncSegments } from './log/segment-file.js';
-import { SegmentLog } from './log/segment-log.js';
-import { SyncedMark } from './log/synced-mark.js';
-import { chunkFileNames } from './snapshots/chunk-files.js';
-import { otherSlot } from './snapshots/snapshot-slots.js';
-import { StoreContent } from './snapshots/store-content.js';
-import { inspectUnlocked } from './verify/inspect-store.js';
+import { deleteFile, isDiskFull, isFlushing } from '../platform/index.ts';
+import { syncPath } from './files/blocking-file.ts';
+import { type Database, metaKey, openDatabase, readAheadBytes } from './leveldb/database.ts';
+import { logPathsIn, type StoredDatabase } from './leveldb/database-files.ts';
+import { upgradeDatabase } from './leveldb/upgrade.ts';
+import { storeMarkOf } from './log/log-record.ts';
+import { hasGrown } from './log/read-segments.ts';
+import { segmentPath, segmentsName, syncSegments } from './log/segment-file.ts';
+import { SegmentLog } from './log/segment-log.ts';
+import { SyncedMark } from './log/synced-mark.ts';
+import { chunkFileNames } from './snapshots/chunk-files.ts';
+import { otherSlot } from './snapshots/snapshot-slots.ts';
+import { StoreContent } from './snapshots/store-content.ts';
+import { inspectUnlocked } from './verify/inspect-store.ts';
 import {
   type Expected,
   metaRecordIn,
   nothingExpected,
   type VerifiedContent,
   verifyContent,
-} from './verify/verify-content.js';
+} from './verify/verify-content.ts';
 
 interface OpenContent {
   readonly content: StoreContent;

@@ -6,11 +6,11 @@
  * close connections either.
  */
 
-import type { Prng } from '../../core/base/index.js';
-import type { LinkFault } from '../../core/control/index.js';
-import type { NodeId } from '../../core/raft/index.js';
-import type { PeerMessage } from './peer-message.js';
-import type { Transport } from './transport.js';
+import type { Prng } from '../../core/base/index.ts';
+import type { LinkFault } from '../../core/control/index.ts';
+import type { NodeId } from '../../core/raft/index.ts';
+import type { PeerMessage } from './peer-message.ts';
+import type { Transport } from './transport.ts';
 
 /** Called once per message, when it is passed to the underlying transport or dropped. */
 type MessageListener = (message: PeerMessage, isLost: boolean) => void;

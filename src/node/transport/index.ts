@@ -1,13 +1,13 @@
 /** The network between nodes: MessagePorts within one process, or TCP. */
 
-export { FaultyTransport, payloadBytesOf } from './faults.js';
-export { withLeanReads } from './lean-reads.js';
-export { paceHandshakes } from './paced-handshakes.js';
-export { type DigestReport, isOfRaft, type PeerMessage, type Publication } from './peer-message.js';
-export { PortTransport } from './port-transport.js';
-export type { AdvertisedAddresses, HistoryClaim } from './tcp-hello.js';
-export { probePort } from './tcp-probe.js';
-export { type TcpHandlers, TcpTransport, type TcpTransportOptions } from './tcp-transport.js';
+export { FaultyTransport, payloadBytesOf } from './faults.ts';
+export { withLeanReads } from './lean-reads.ts';
+export { paceHandshakes } from './paced-handshakes.ts';
+export { type DigestReport, isOfRaft, type PeerMessage, type Publication } from './peer-message.ts';
+export { PortTransport } from './port-transport.ts';
+export type { AdvertisedAddresses, HistoryClaim } from './tcp-hello.ts';
+export { probePort } from './tcp-probe.ts';
+export { type TcpHandlers, TcpTransport, type TcpTransportOptions } from './tcp-transport.ts';
 export {
   createServer,
   dial,
@@ -16,5 +16,5 @@ export {
   renewCertificates,
   toTlsDialOptions,
   toTlsServerOptions,
-} from './tls.js';
-export type { Transport, TransportHandlers } from './transport.js';
+} from './tls.ts';
+export type { Transport, TransportHandlers } from './transport.ts';

@@ -1,7 +1,7 @@
 /** The messages between nodes: Raft messages, pub/sub messages, and state digests. */
 
-import type { ByteString } from '../../core/base/index.js';
-import type { LogIndex, Message, NodeId, Term } from '../../core/raft/index.js';
+import type { ByteString } from '../../core/base/index.ts';
+import type { LogIndex, Message, NodeId, Term } from '../../core/raft/index.ts';
 
 /** A PUBLISH or SPUBLISH message for another node's subscribers. It bypasses Raft and may be lost, as in Redis. */
 export interface Publication {

@@ -9,12 +9,12 @@
  */
 
 import type { MessagePort } from 'node:worker_threads';
-import type { ByteString } from '../../core/base/index.js';
-import type { NodeId } from '../../core/raft/index.js';
-import { ByteReader, ByteWriter } from '../codec/index.js';
-import type { PeerMessage } from './peer-message.js';
-import type { Transport, TransportHandlers } from './transport.js';
-import { encodeFrames, readMessages } from './wire.js';
+import type { ByteString } from '../../core/base/index.ts';
+import type { NodeId } from '../../core/raft/index.ts';
+import { ByteReader, ByteWriter } from '../codec/index.ts';
+import type { PeerMessage } from './peer-message.ts';
+import type { Transport, TransportHandlers } from './transport.ts';
+import { encodeFrames, readMessages } from './wire.ts';
 
 /** The most bytes queued for an unresponsive peer. Further messages are dropped, as on any network. */
 const queueBytesMax = 128 * 1024 * 1024;

@@ -3,9 +3,9 @@
  * (pulses). The other direction is in tcp-hello.ts.
  */
 
-import { LetoError } from '../../core/base/index.js';
-import { damaged } from '../codec/index.js';
-import { nonceBytes, proofBytes } from './tcp-proof.js';
+import { LetoError } from '../../core/base/index.ts';
+import { damaged } from '../codec/index.ts';
+import { nonceBytes, proofBytes } from './tcp-proof.ts';
 
 /** Why a node may refuse a peer's connection. On the wire, a reason is its index, so the order must not change. */
 const refusalReasons = [
@@ -28,11 +28,11 @@ const answerTypes = ['pulse', 'nonce', 'proof', 'refusal'] as const;
 
 /** Thrown to refuse a peer's connection. `reason` is sent to the peer, and `peer` names it in the error message. */
 export class Refusal extends LetoError {
-  constructor(
-    readonly reason: RefusalReason,
-    peer: string,
-  ) {
+  readonly reason: RefusalReason;
+
+  constructor(reason: RefusalReason, peer: string) {
     super('LETO_DATA_FOREIGN', `the Raft port refused ${peer}`);
+    this.reason = reason;
   }
 }
 

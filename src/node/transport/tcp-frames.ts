@@ -3,7 +3,7 @@
  * in tcp-hello.ts, tcp-answers.ts and wire.ts.
  */
 
-import { type ByteString, commandBytesMax, crc32c, LetoError } from '../../core/base/index.js';
+import { type ByteString, commandBytesMax, crc32c, LetoError } from '../../core/base/index.ts';
 
 /** A header is the length and the CRC-32C of the payload, four bytes each, little-endian. */
 const headerBytes = 8;
@@ -25,12 +25,15 @@ export function encodeFrame(payload: ByteString | Uint8Array): Buffer {
 }
 
 export class FrameDecoder {
+  public payloadBytesMax: number;
   #chunks: Buffer[] = [];
   #bytes = 0;
   #neededBytes = headerBytes;
 
   /** The frame size limit may be changed at any time. It is kept small until the peer completes the handshake. */
-  constructor(public payloadBytesMax: number) {}
+  constructor(payloadBytesMax: number) {
+    this.payloadBytesMax = payloadBytesMax;
+  }
 
   /** Returns the size of the partly received frame if `chunk` completes it, and otherwise 0. */
   bytesCompletedBy(chunk: Buffer): number {

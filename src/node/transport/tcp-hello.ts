@@ -7,12 +7,12 @@
  * both nodes have a version in common.
  */
 
-import { LetoError } from '../../core/base/index.js';
-import { type Address, portMax } from '../../core/control/index.js';
-import { type NodeId, nodeId } from '../../core/raft/index.js';
-import { ByteReader, ByteWriter, damaged } from '../codec/index.js';
-import { Refusal } from './tcp-answers.js';
-import { nonceBytes } from './tcp-proof.js';
+import { LetoError } from '../../core/base/index.ts';
+import { type Address, portMax } from '../../core/control/index.ts';
+import { type NodeId, nodeId } from '../../core/raft/index.ts';
+import { ByteReader, ByteWriter, damaged } from '../codec/index.ts';
+import { Refusal } from './tcp-answers.ts';
+import { nonceBytes } from './tcp-proof.ts';
 
 /**
  * The addresses of a node: `raft` for its peers, `resp` and `http` for clients that its peers

@@ -4,16 +4,16 @@
  */
 
 import type { Socket } from 'node:net';
-import { LetoError } from '../../core/base/index.js';
-import type { NodeId } from '../../core/raft/index.js';
-import { ByteReader } from '../codec/index.js';
-import type { PeerMessage } from './peer-message.js';
-import { encodeHelloAnswer, type HelloAnswer, Refusal } from './tcp-answers.js';
-import { encodeFrame, FrameDecoder, frameBytesMax } from './tcp-frames.js';
-import { decodeHello, helloBytesMax, type ReceivedHello } from './tcp-hello.js';
-import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from './tcp-proof.js';
-import type { Protection } from './tls.js';
-import { readMessages } from './wire.js';
+import { LetoError } from '../../core/base/index.ts';
+import type { NodeId } from '../../core/raft/index.ts';
+import { ByteReader } from '../codec/index.ts';
+import type { PeerMessage } from './peer-message.ts';
+import { encodeHelloAnswer, type HelloAnswer, Refusal } from './tcp-answers.ts';
+import { encodeFrame, FrameDecoder, frameBytesMax } from './tcp-frames.ts';
+import { decodeHello, helloBytesMax, type ReceivedHello } from './tcp-hello.ts';
+import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from './tcp-proof.ts';
+import type { Protection } from './tls.ts';
+import { readMessages } from './wire.ts';
 
 /** The interval between keep-alive frames, which let the peer detect a dead connection. */
 const pulseIntervalMs = 1000;

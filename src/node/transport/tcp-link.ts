@@ -3,11 +3,11 @@
  * connection is handled by tcp-outbound-connection.ts.
  */
 
-import type { ByteString } from '../../core/base/index.js';
-import { type Address, formatAddress } from '../../core/control/index.js';
-import type { Hello } from './tcp-hello.js';
-import { refusals, TcpOutboundConnection } from './tcp-outbound-connection.js';
-import type { Protection } from './tls.js';
+import type { ByteString } from '../../core/base/index.ts';
+import { type Address, formatAddress } from '../../core/control/index.ts';
+import type { Hello } from './tcp-hello.ts';
+import { refusals, TcpOutboundConnection } from './tcp-outbound-connection.ts';
+import type { Protection } from './tls.ts';
 
 const backoffMsMin = 20;
 const backoffMsMax = 1000;

@@ -7,13 +7,13 @@
  */
 
 import type { Socket } from 'node:net';
-import { type ByteString, LetoError, unreachable } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
-import { type HelloAnswer, type RefusalReason, readHelloAnswer } from './tcp-answers.js';
-import { encodeFrame, FrameDecoder } from './tcp-frames.js';
-import { encodeHello, type Hello, helloBytesMax } from './tcp-hello.js';
-import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from './tcp-proof.js';
-import { dial, onceReady, type Protection } from './tls.js';
+import { type ByteString, LetoError, unreachable } from '../../core/base/index.ts';
+import type { Address } from '../../core/control/index.ts';
+import { type HelloAnswer, type RefusalReason, readHelloAnswer } from './tcp-answers.ts';
+import { encodeFrame, FrameDecoder } from './tcp-frames.ts';
+import { encodeHello, type Hello, helloBytesMax } from './tcp-hello.ts';
+import { FrameSeal, isSameDigest, makeNonce, makeProof, type Transcript } from './tcp-proof.ts';
+import { dial, onceReady, type Protection } from './tls.ts';
 
 /** The largest queue for a slow peer; messages beyond it are lost, as on any network. */
 const queueBytesMax = 64 * 1024 * 1024;

@@ -1,11 +1,11 @@
 /** Finds out whether an address is the Raft port of a running node. */
 
-import type { Address, TlsSettings } from '../../core/control/index.js';
-import { nodeId } from '../../core/raft/index.js';
-import { readHelloAnswer } from './tcp-answers.js';
-import { encodeFrame, FrameDecoder } from './tcp-frames.js';
-import { encodeHello, helloBytesMax } from './tcp-hello.js';
-import { dial } from './tls.js';
+import type { Address, TlsSettings } from '../../core/control/index.ts';
+import { nodeId } from '../../core/raft/index.ts';
+import { readHelloAnswer } from './tcp-answers.ts';
+import { encodeFrame, FrameDecoder } from './tcp-frames.ts';
+import { encodeHello, helloBytesMax } from './tcp-hello.ts';
+import { dial } from './tls.ts';
 
 const answerMsMax = 2000;
 

@@ -7,7 +7,7 @@
  */
 
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
-import { LetoError } from '../../core/base/index.js';
+import { LetoError } from '../../core/base/index.ts';
 
 export const nonceBytes = 32;
 export const proofBytes = 32;

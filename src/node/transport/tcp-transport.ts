@@ -6,25 +6,25 @@
 
 import { once } from 'node:events';
 import type { Server, Socket } from 'node:net';
-import type { Address } from '../../core/control/index.js';
-import type { NodeId } from '../../core/raft/index.js';
-import { ByteWriter } from '../codec/index.js';
-import { listen } from '../platform/index.js';
-import { withLeanReads } from './lean-reads.js';
-import type { PeerMessage } from './peer-message.js';
+import type { Address } from '../../core/control/index.ts';
+import type { NodeId } from '../../core/raft/index.ts';
+import { ByteWriter } from '../codec/index.ts';
+import { listen } from '../platform/index.ts';
+import { withLeanReads } from './lean-reads.ts';
+import type { PeerMessage } from './peer-message.ts';
 import {
   type AdvertisedAddresses,
   type Hello,
   type HistoryClaim,
   pingVersion,
   type ReceivedHello,
-} from './tcp-hello.js';
-import { TcpInboundConnection } from './tcp-inbound-connection.js';
-import { TcpLink } from './tcp-link.js';
-import { PendingHandshakes } from './tcp-pending-handshakes.js';
-import { createServer, type Protection, renewCertificates } from './tls.js';
-import type { Transport, TransportHandlers } from './transport.js';
-import { encodeFrames } from './wire.js';
+} from './tcp-hello.ts';
+import { TcpInboundConnection } from './tcp-inbound-connection.ts';
+import { TcpLink } from './tcp-link.ts';
+import { PendingHandshakes } from './tcp-pending-handshakes.ts';
+import { createServer, type Protection, renewCertificates } from './tls.ts';
+import type { Transport, TransportHandlers } from './transport.ts';
+import { encodeFrames } from './wire.ts';
 
 export interface TcpTransportOptions extends Pick<Hello, 'tokenHash'> {
   readonly id: NodeId;

@@ -20,8 +20,8 @@ import {
   type TlsOptions,
   Server as TlsServer,
 } from 'node:tls';
-import type { Address, TlsSettings } from '../../core/control/index.js';
-import { handshakeMsMax, paceHandshakes } from './paced-handshakes.js';
+import type { Address, TlsSettings } from '../../core/control/index.ts';
+import { handshakeMsMax, paceHandshakes } from './paced-handshakes.ts';
 
 /** The security settings for a node's ports. With `secret` and `tls` both null, the ports are unprotected. */
 export interface Protection {

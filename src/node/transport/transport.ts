@@ -3,8 +3,8 @@
  * tcp-transport.ts implement it; faults.ts wraps it.
  */
 
-import type { NodeId } from '../../core/raft/index.js';
-import type { PeerMessage } from './peer-message.js';
+import type { NodeId } from '../../core/raft/index.ts';
+import type { PeerMessage } from './peer-message.ts';
 
 /**
  * Carries messages to the peers. Like any network, it may lose, delay and reorder them, which Raft

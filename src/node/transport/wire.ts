@@ -4,7 +4,7 @@
  * forge them.
  */
 
-import { assert, type ByteString } from '../../core/base/index.js';
+import { assert, type ByteString } from '../../core/base/index.ts';
 import {
   type LogIndex,
   type NodeId,
@@ -12,7 +12,7 @@ import {
   noTerm,
   type Rejection,
   type Term,
-} from '../../core/raft/index.js';
+} from '../../core/raft/index.ts';
 import {
   type ByteReader,
   type ByteWriter,
@@ -21,8 +21,8 @@ import {
   readLogBase,
   writeEntryRun,
   writeLogBase,
-} from '../codec/index.js';
-import type { PeerMessage } from './peer-message.js';
+} from '../codec/index.ts';
+import type { PeerMessage } from './peer-message.ts';
 
 type Type = PeerMessage['type'];
 type OfType<T extends Type> = Extract<PeerMessage, { type: T }>;

@@ -4,9 +4,9 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { type ByteString, LetoError, percentile } from '../../core/base/index.js';
-import { type Address, isTransient } from '../../core/control/index.js';
-import { ClientConnection } from '../../node/client/index.js';
+import { type ByteString, LetoError, percentile } from '../../core/base/index.ts';
+import { type Address, isTransient } from '../../core/control/index.ts';
+import { ClientConnection } from '../../node/client/index.ts';
 
 /** Finds the server to load; it is called again after a pipeline has failed. */
 export type FindServer = () => Promise<Address>;

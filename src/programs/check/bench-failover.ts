@@ -1,11 +1,11 @@
 /** Measures how long a cluster takes to acknowledge a write after its leader was killed. */
 
-import { LetoError } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
-import { ClientConnection } from '../../node/client/index.js';
-import { addressesOf, type ClusterUnderTest, untilReady } from './cluster-under-test.js';
-import { Inserter } from './inserter.js';
-import { sleep } from './sleep.js';
+import { LetoError } from '../../core/base/index.ts';
+import type { Address } from '../../core/control/index.ts';
+import { ClientConnection } from '../../node/client/index.ts';
+import { addressesOf, type ClusterUnderTest, untilReady } from './cluster-under-test.ts';
+import { Inserter } from './inserter.ts';
+import { sleep } from './sleep.ts';
 
 const writers = 4;
 const replyTimeoutMs = 10_000;

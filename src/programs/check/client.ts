@@ -3,15 +3,15 @@
  * outcomes (requester.ts), and finds the leader by following redirects.
  */
 
-import type { Prng } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
-import type { Operation } from '../../core/linearizability/index.js';
-import type { RespAddresses } from './cluster-under-test.js';
-import type { HistoryRecorder } from './history-recorder.js';
-import { Requester } from './requester.js';
-import { type PlannedOperation, parseLeaderAddress } from './requests.js';
-import { sleep } from './sleep.js';
-import type { Workload } from './workload.js';
+import type { Prng } from '../../core/base/index.ts';
+import type { Address } from '../../core/control/index.ts';
+import type { Operation } from '../../core/linearizability/index.ts';
+import type { RespAddresses } from './cluster-under-test.ts';
+import type { HistoryRecorder } from './history-recorder.ts';
+import { Requester } from './requester.ts';
+import { type PlannedOperation, parseLeaderAddress } from './requests.ts';
+import { sleep } from './sleep.ts';
+import type { Workload } from './workload.ts';
 
 /** The longest pause between a client's operations. Pausing leaves the cluster time for elections and recovery. */
 const thinkMsMax = 5;

@@ -1,15 +1,15 @@
 /** The cluster that `check`, `stress` and `bench` run against: its addresses, and waits until it serves. */
 
-import { LetoError } from '../../core/base/index.js';
+import { LetoError } from '../../core/base/index.ts';
 import {
   type Address,
   type HostedCluster,
   isSupported,
   type Status,
   type Supporting,
-} from '../../core/control/index.js';
-import { Inserter } from './inserter.js';
-import { sleep } from './sleep.js';
+} from '../../core/control/index.ts';
+import { Inserter } from './inserter.ts';
+import { sleep } from './sleep.ts';
 
 /** The cluster API for checks and benchmarks. It omits `watch`, which makes the nodes report every message. */
 export type ClusterUnderTest = Pick<HostedCluster, 'status' | 'dispatch' | 'onEvent'> & Supporting;

@@ -4,8 +4,8 @@
  * cluster's clock is slowed, expires later.
  */
 
-import type { Expiry, Operation } from '../../core/linearizability/index.js';
-import { writeTimesNs } from './write-gaps.js';
+import type { Expiry, Operation } from '../../core/linearizability/index.ts';
+import { writeTimesNs } from './write-gaps.ts';
 
 /** A change in the speed of the cluster's clock at time `fromNs`. 1 is real time, and 0 is stopped. */
 export interface SpeedChange {

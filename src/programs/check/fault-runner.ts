@@ -1,11 +1,11 @@
 /** Injects the faults of faults.ts into a cluster at random times, and undoes every one of them. */
 
 import { setMaxListeners } from 'node:events';
-import { LetoError, type Prng } from '../../core/base/index.js';
-import type { Intent } from '../../core/control/index.js';
-import type { ClusterUnderTest } from './cluster-under-test.js';
-import { type FaultName, faultGenerators } from './faults.js';
-import { sleep } from './sleep.js';
+import { LetoError, type Prng } from '../../core/base/index.ts';
+import type { Intent } from '../../core/control/index.ts';
+import type { ClusterUnderTest } from './cluster-under-test.ts';
+import { type FaultName, faultGenerators } from './faults.ts';
+import { sleep } from './sleep.ts';
 
 const idleMsMin = 300;
 /** The maximum pause between faults grows by this much per enabled fault kind, to let the cluster make progress. */

@@ -3,7 +3,7 @@
  * undoes them. fault-runner.ts schedules them.
  */
 
-import type { Prng } from '../../core/base/index.js';
+import type { Prng } from '../../core/base/index.ts';
 import {
   checkSupported,
   type Intent,
@@ -11,7 +11,7 @@ import {
   type NodeIntent,
   type Status,
   type Supporting,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 
 /** The cluster actions that inject a fault, such as a kill, and the action that undoes it, if one is needed. */
 interface FaultInjection {

@@ -1,6 +1,6 @@
 /** Records the operations of all clients, timed on one clock, for the linearizability check. */
 
-import type { Operation } from '../../core/linearizability/index.js';
+import type { Operation } from '../../core/linearizability/index.ts';
 
 /** The maximum number of operations in one history, to bound memory. */
 export const operationsMax = 2_000_000;

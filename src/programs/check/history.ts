@@ -1,5 +1,5 @@
-import type { ByteString } from '../../core/base/index.js';
-import type { Operation } from '../../core/linearizability/index.js';
+import type { ByteString } from '../../core/base/index.ts';
+import type { Operation } from '../../core/linearizability/index.ts';
 
 /** An operation in the format of history files and reports. */
 export interface HistoryRecord

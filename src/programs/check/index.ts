@@ -1,18 +1,18 @@
 /** Load generation, fault injection and verification for the `check`, `stress` and `bench` subcommands. */
 
-export type { BenchCell, CellResult } from './bench-cell.js';
-export type { ClusterUnderTest } from './cluster-under-test.js';
-export { untilFirstWrite } from './cluster-under-test.js';
-export { defaultFaults, type FaultName, faultNames } from './faults.js';
-export { type HistoryRecord, toHistoryLine, toHistoryRecord } from './history.js';
-export type { StressOptions } from './insert-entries.js';
-export { type BenchRun, runBench } from './run-bench.js';
+export type { BenchCell, CellResult } from './bench-cell.ts';
+export type { ClusterUnderTest } from './cluster-under-test.ts';
+export { untilFirstWrite } from './cluster-under-test.ts';
+export { defaultFaults, type FaultName, faultNames } from './faults.ts';
+export { type HistoryRecord, toHistoryLine, toHistoryRecord } from './history.ts';
+export type { StressOptions } from './insert-entries.ts';
+export { type BenchRun, runBench } from './run-bench.ts';
 export {
   type CheckOptions,
   type CheckProgress,
   type CheckRun,
   runCheck,
-} from './run-check.js';
-export { runStress, type StressPhase, type StressRun } from './run-stress.js';
-export type { StressProgress } from './stress-progress.js';
-export type { LongestGap } from './write-gaps.js';
+} from './run-check.ts';
+export { runStress, type StressPhase, type StressRun } from './run-stress.ts';
+export type { StressProgress } from './stress-progress.ts';
+export type { LongestGap } from './write-gaps.ts';

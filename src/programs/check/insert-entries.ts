@@ -1,10 +1,10 @@
 /** Writes the test data of `leto-cluster stress` to the cluster, using several concurrent clients (inserter.ts). */
 
 import { setMaxListeners } from 'node:events';
-import type { Address } from '../../core/control/index.js';
-import { Inserter } from './inserter.js';
-import { stressEntries } from './stress-entries.js';
-import type { StressProgress } from './stress-progress.js';
+import type { Address } from '../../core/control/index.ts';
+import { Inserter } from './inserter.ts';
+import { stressEntries } from './stress-entries.ts';
+import type { StressProgress } from './stress-progress.ts';
 
 export interface StressOptions {
   readonly entries: number;

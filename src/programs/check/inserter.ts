@@ -3,12 +3,12 @@
  * Unlike requester.ts it records nothing, and resends until every entry is acknowledged.
  */
 
-import { LetoError } from '../../core/base/index.js';
-import { type Address, isTransient } from '../../core/control/index.js';
-import { ClientConnection, type RespReply } from '../../node/client/index.js';
-import { parseLeaderAddress } from './requests.js';
-import { sleep } from './sleep.js';
-import type { StressEntry } from './stress-entries.js';
+import { LetoError } from '../../core/base/index.ts';
+import { type Address, isTransient } from '../../core/control/index.ts';
+import { ClientConnection, type RespReply } from '../../node/client/index.ts';
+import { parseLeaderAddress } from './requests.ts';
+import { sleep } from './sleep.ts';
+import type { StressEntry } from './stress-entries.ts';
 
 /** The reply timeout: twice the 5 s after which a node without a quorum gives up with an UNCERTAIN error. */
 const replyTimeoutMs = 10_000;

@@ -3,7 +3,7 @@
  * short name, such as `v17*600000`; clients send and compare the full bytes.
  */
 
-import { type ByteString, crc32cOfString } from '../../core/base/index.js';
+import { type ByteString, crc32cOfString } from '../../core/base/index.ts';
 
 /** Values of at least this size are recorded in the operation history as a placeholder, such as `v17*600000`. */
 const largeBytesMin = 64 * 1024;

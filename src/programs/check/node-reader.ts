@@ -4,11 +4,11 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises';
-import { type ByteString, LetoError } from '../../core/base/index.js';
-import { type Address, isTransient } from '../../core/control/index.js';
-import { ClientConnection, type RespReply } from '../../node/client/index.js';
-import type { LoggedEntry, NodeLogSlice } from './compare-logs.js';
-import type { RaftStatus } from './compare-raft-statuses.js';
+import { type ByteString, LetoError } from '../../core/base/index.ts';
+import { type Address, isTransient } from '../../core/control/index.ts';
+import { ClientConnection, type RespReply } from '../../node/client/index.ts';
+import type { LoggedEntry, NodeLogSlice } from './compare-logs.ts';
+import type { RaftStatus } from './compare-raft-statuses.ts';
 
 /** The reply timeout: twice the 5 s after which a node that cannot serve a command replies with an error. */
 const replyTimeoutMs = 10_000;

@@ -3,11 +3,11 @@
  * client.ts chooses the operation and the node.
  */
 
-import type { Address } from '../../core/control/index.js';
-import type { Operation } from '../../core/linearizability/index.js';
-import { ClientConnection } from '../../node/client/index.js';
-import type { HistoryRecorder } from './history-recorder.js';
-import { commandOf, outcomeOf, type PlannedOperation } from './requests.js';
+import type { Address } from '../../core/control/index.ts';
+import type { Operation } from '../../core/linearizability/index.ts';
+import { ClientConnection } from '../../node/client/index.ts';
+import type { HistoryRecorder } from './history-recorder.ts';
+import { commandOf, outcomeOf, type PlannedOperation } from './requests.ts';
 
 /** A logical client (a `process` in the history), with at most one operation in flight. */
 export class Requester {

@@ -1,10 +1,10 @@
 /** Translates operations to Redis commands, and replies to outcomes. */
 
-import { type ByteString, unreachable } from '../../core/base/index.js';
-import { type Address, notLeaderText } from '../../core/control/index.js';
-import type { Operation, OperationKind } from '../../core/linearizability/index.js';
-import type { RespReply } from '../../node/client/index.js';
-import { toSentValue, toShortValue } from './large-values.js';
+import { type ByteString, unreachable } from '../../core/base/index.ts';
+import { type Address, notLeaderText } from '../../core/control/index.ts';
+import type { Operation, OperationKind } from '../../core/linearizability/index.ts';
+import type { RespReply } from '../../node/client/index.ts';
+import { toSentValue, toShortValue } from './large-values.ts';
 
 /** An operation before it is sent. */
 export interface PlannedOperation extends Pick<Operation, 'key' | 'value' | 'expected' | 'ttlMs'> {

@@ -1,17 +1,17 @@
 /** Implements `leto-cluster bench`: measures each workload several times, and then measures failover time. */
 
-import { assertPresent, percentile } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { assertPresent, percentile } from '../../core/base/index.ts';
+import type { Address } from '../../core/control/index.ts';
 import {
   type BenchCell,
   benchCells,
   type CellResult,
   type FindServer,
   runCell,
-} from './bench-cell.js';
-import { measureFailover } from './bench-failover.js';
-import { type ClusterUnderTest, leaderAddressOf, untilReady } from './cluster-under-test.js';
-import type { StressProgress } from './stress-progress.js';
+} from './bench-cell.ts';
+import { measureFailover } from './bench-failover.ts';
+import { type ClusterUnderTest, leaderAddressOf, untilReady } from './cluster-under-test.ts';
+import type { StressProgress } from './stress-progress.ts';
 
 interface BenchOptions {
   readonly secondsPerCell: number;

@@ -5,20 +5,20 @@
 
 import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
-import { Prng } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
-import type { Operation } from '../../core/linearizability/index.js';
-import { Client } from './client.js';
-import { type ClusterUnderTest, RespAddresses } from './cluster-under-test.js';
-import { type FaultChange, type SpeedChange, withExpiries } from './expiry-times.js';
-import { FaultRunner } from './fault-runner.js';
-import { type FaultName, faultsFor } from './faults.js';
-import { HistoryRecorder, type Tally } from './history-recorder.js';
-import { noNodeError } from './inserter.js';
-import { Requester } from './requester.js';
-import { sleep } from './sleep.js';
-import { Workload } from './workload.js';
-import { type LongestGap, WriteGaps } from './write-gaps.js';
+import { Prng } from '../../core/base/index.ts';
+import type { Address } from '../../core/control/index.ts';
+import type { Operation } from '../../core/linearizability/index.ts';
+import { Client } from './client.ts';
+import { type ClusterUnderTest, RespAddresses } from './cluster-under-test.ts';
+import { type FaultChange, type SpeedChange, withExpiries } from './expiry-times.ts';
+import { FaultRunner } from './fault-runner.ts';
+import { type FaultName, faultsFor } from './faults.ts';
+import { HistoryRecorder, type Tally } from './history-recorder.ts';
+import { noNodeError } from './inserter.ts';
+import { Requester } from './requester.ts';
+import { sleep } from './sleep.ts';
+import { Workload } from './workload.ts';
+import { type LongestGap, WriteGaps } from './write-gaps.ts';
 
 export interface CheckOptions {
   readonly seconds: number;

@@ -3,14 +3,14 @@
  * restart and after the loss of a disk. Faults under load belong to run-check.ts.
  */
 
-import { LetoError } from '../../core/base/index.js';
-import type { Address, Status } from '../../core/control/index.js';
-import { deleteFolder } from '../../node/platform/index.js';
-import { addressesOf, type ClusterUnderTest, untilReady } from './cluster-under-test.js';
-import { type Insertion, insertEntries, type StressOptions } from './insert-entries.js';
-import { NodeReader } from './node-reader.js';
-import type { StressProgress } from './stress-progress.js';
-import { type Verification, verify } from './verify.js';
+import { LetoError } from '../../core/base/index.ts';
+import type { Address, Status } from '../../core/control/index.ts';
+import { deleteFolder } from '../../node/platform/index.ts';
+import { addressesOf, type ClusterUnderTest, untilReady } from './cluster-under-test.ts';
+import { type Insertion, insertEntries, type StressOptions } from './insert-entries.ts';
+import { NodeReader } from './node-reader.ts';
+import type { StressProgress } from './stress-progress.ts';
+import { type Verification, verify } from './verify.ts';
 
 /** One phase of a stress run: what was done to the cluster, and how the nodes compared afterwards. */
 export interface StressPhase extends Verification {

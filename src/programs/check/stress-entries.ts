@@ -1,6 +1,6 @@
 /** Generates the key-value pairs that `stress` writes. They are deterministic, so verifying can regenerate them. */
 
-import type { ByteString } from '../../core/base/index.js';
+import type { ByteString } from '../../core/base/index.ts';
 
 /** The size of each value: the most that RAFT LOG shows untruncated, so that log comparisons cover whole values. */
 const valueBytes = 64;

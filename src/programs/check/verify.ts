@@ -3,13 +3,13 @@
  * and the same keys. It reads through node-reader.ts and compares logs and statuses with compare-*.ts.
  */
 
-import { type ByteString, printable } from '../../core/base/index.js';
-import { LogComparison } from './compare-logs.js';
-import { compareRaftStatuses } from './compare-raft-statuses.js';
-import type { NodeReader } from './node-reader.js';
-import { sleep } from './sleep.js';
-import { type StressEntry, stressEntries } from './stress-entries.js';
-import type { StressProgress } from './stress-progress.js';
+import { type ByteString, printable } from '../../core/base/index.ts';
+import { LogComparison } from './compare-logs.ts';
+import { compareRaftStatuses } from './compare-raft-statuses.ts';
+import type { NodeReader } from './node-reader.ts';
+import { sleep } from './sleep.ts';
+import { type StressEntry, stressEntries } from './stress-entries.ts';
+import type { StressProgress } from './stress-progress.ts';
 
 /** Without writes, healthy nodes converge within this time. */
 const convergeMsMax = 60_000;

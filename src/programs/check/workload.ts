@@ -1,9 +1,9 @@
 /** Generates the random operations that the clients of a `check` run perform. */
 
-import type { ByteString, Prng } from '../../core/base/index.js';
-import type { OperationKind } from '../../core/linearizability/index.js';
-import { nameLargeValue } from './large-values.js';
-import type { PlannedOperation } from './requests.js';
+import type { ByteString, Prng } from '../../core/base/index.ts';
+import type { OperationKind } from '../../core/linearizability/index.ts';
+import { nameLargeValue } from './large-values.ts';
+import type { PlannedOperation } from './requests.ts';
 
 /** The chance that a test SET writes a value large enough to be split over several log entries of 256 KiB each. */
 const largeValueChance = 0.01;

@@ -1,7 +1,7 @@
 /** Finds the longest time without an acknowledged write, and how much of it the lack of a majority explains. */
 
-import { type Status, serviceOf } from '../../core/control/index.js';
-import type { Operation } from '../../core/linearizability/index.js';
+import { type Status, serviceOf } from '../../core/control/index.ts';
+import type { Operation } from '../../core/linearizability/index.ts';
 
 export interface LongestGap {
   readonly longestMsWithoutWrite: number;

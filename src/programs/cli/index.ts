@@ -9,13 +9,13 @@ export async function runLetoCluster(argv: readonly string[]): Promise<void> {
   process.env.NODE_ENV = 'production';
   // With DEV=true, ink tries to load React's developer tools and fails.
   delete process.env.DEV;
-  const { main } = await import('./cluster/main.js').catch(explainMissing('leto-cluster'));
+  const { main } = await import('./cluster/main.ts').catch(explainMissing('leto-cluster'));
   await main(argv);
 }
 
 /** Runs `leto` with `process.argv`; sets the exit code. */
 export async function runLeto(argv: readonly string[]): Promise<void> {
-  const { leto } = await import('./leto/main.js').catch(explainMissing('leto'));
+  const { leto } = await import('./leto/main.ts').catch(explainMissing('leto'));
   await leto(argv);
 }
 

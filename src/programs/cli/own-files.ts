@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { packageFile } from '../../node/platform/index.js';
+import { packageFile } from '../../node/platform/index.ts';
 
 export const packageFolder = resolve(fileURLToPath(packageFile('./')));
 

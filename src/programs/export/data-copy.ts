@@ -1,6 +1,6 @@
 /** Copies Redis data from a source to a target in three passes: a dry run, the copy, and a check of the key counts. */
 
-import { LetoError } from '../../core/base/index.js';
+import { LetoError } from '../../core/base/index.ts';
 import {
   bytesOfWords,
   type CommandWords,
@@ -12,7 +12,7 @@ import {
   type Omission,
   pieceBytesMax,
   quotedName,
-} from './steps.js';
+} from './steps.ts';
 
 interface CopyProgress {
   readonly step: 'checking' | 'copying';

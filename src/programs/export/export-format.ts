@@ -3,7 +3,7 @@
  * of JSON, which changes nothing on a server. The first names the format, and the last has the counts and a checksum.
  */
 
-import type { CommandWords } from './steps.js';
+import type { CommandWords } from './steps.ts';
 
 export const exportFormatName = 'leto-export';
 export const exportFormatVersion = 1;

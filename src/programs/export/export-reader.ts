@@ -9,18 +9,18 @@ import {
   jsonFields,
   LetoError,
   lineEndAdvice,
-} from '../../core/base/index.js';
-import { orUnreadable, readPart } from '../../node/platform/index.js';
-import { encodeRequest, RequestDecoder, requestLimits } from '../../node/resp/index.js';
+} from '../../core/base/index.ts';
+import { orUnreadable, readPart } from '../../node/platform/index.ts';
+import { encodeRequest, RequestDecoder, requestLimits } from '../../node/resp/index.ts';
 import {
   type ExportTotals,
   exportFormatName,
   exportFormatVersion,
   exportTrailer,
   isExportCommand,
-} from './export-format.js';
-import { describeDataFile } from './file-kinds.js';
-import { type CommandWords, type CopySource, pieceBytesMax } from './steps.js';
+} from './export-format.ts';
+import { describeDataFile } from './file-kinds.ts';
+import { type CommandWords, type CopySource, pieceBytesMax } from './steps.ts';
 
 const headerBytesMax = 4096;
 

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { type FileHandle, link, open } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { crc32c, LetoError } from '../../core/base/index.js';
+import { crc32c, LetoError } from '../../core/base/index.ts';
 import {
   checkPathNames,
   deleteAtExit,
@@ -14,11 +14,11 @@ import {
   orUnwritable,
   renamePath,
   syncFolderInPool,
-} from '../../node/platform/index.js';
-import { encodeRequest } from '../../node/resp/index.js';
-import { exportHeader, exportTrailer } from './export-format.js';
-import { ExportReader } from './export-reader.js';
-import type { CommandWords, CopyTarget } from './steps.js';
+} from '../../node/platform/index.ts';
+import { encodeRequest } from '../../node/resp/index.ts';
+import { exportHeader, exportTrailer } from './export-format.ts';
+import { ExportReader } from './export-reader.ts';
+import type { CommandWords, CopyTarget } from './steps.ts';
 
 interface ExportOptions {
   readonly replaces: boolean;

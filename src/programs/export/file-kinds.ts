@@ -1,8 +1,8 @@
 /** Detects easily confused data files (RDB, backup, export, raw RESP), and names the command that loads each. */
 
 import { open } from 'node:fs/promises';
-import { decodeText } from '../../core/base/index.js';
-import { readPart } from '../../node/platform/index.js';
+import { decodeText } from '../../core/base/index.ts';
+import { readPart } from '../../node/platform/index.ts';
 
 const headBytes = 256;
 

@@ -1,9 +1,9 @@
 /** Reads keys from a server and yields the commands that recreate them. Many small keys share one round trip. */
 
-import type { ByteString } from '../../core/base/index.js';
-import type { RespReply } from '../../node/client/index.js';
-import { readStream } from './read-stream.js';
-import { dateOfTime, errorTextOf, replyItems, replyNumber, replyText } from './replies.js';
+import type { ByteString } from '../../core/base/index.ts';
+import type { RespReply } from '../../node/client/index.ts';
+import { readStream } from './read-stream.ts';
+import { dateOfTime, errorTextOf, replyItems, replyNumber, replyText } from './replies.ts';
 import {
   askAboutKey,
   checkKeyReply,
@@ -11,7 +11,7 @@ import {
   knowsCommand,
   probeKey,
   type Responder,
-} from './responder.js';
+} from './responder.ts';
 import {
   type CommandWords,
   copyError,
@@ -19,8 +19,8 @@ import {
   pieceElementsMax,
   quotedName,
   type Steps,
-} from './steps.js';
-import { type FoundKey, type PieceForm, valueForms, writingCommands } from './value-forms.js';
+} from './steps.ts';
+import { type FoundKey, type PieceForm, valueForms, writingCommands } from './value-forms.ts';
 
 interface SizedKey extends FoundKey {
   /** The estimated bytes that the first read of this key returns. A large value takes several reads. */

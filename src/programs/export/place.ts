@@ -1,7 +1,7 @@
 /** Parses the URL or file argument of `export` and `import`. Errors never quote a URL: it may hold a password. */
 
-import { badOption } from '../../core/base/index.js';
-import { type Address, parseAddress } from '../../core/control/index.js';
+import { badOption } from '../../core/base/index.ts';
+import { type Address, parseAddress } from '../../core/control/index.ts';
 
 export interface RedisUrl extends Address {
   readonly usesTls: boolean;

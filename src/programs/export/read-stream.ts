@@ -3,12 +3,12 @@
  * then counters. Redis 7 features go into separate commands, so that an older server can accept the rest.
  */
 
-import type { ByteString } from '../../core/base/index.js';
-import type { RespReply } from '../../node/client/index.js';
-import { dateOfTime, replyFields, replyItems, replyNumber, replyText } from './replies.js';
-import { askAboutKey, checkKeyReply, type Responder } from './responder.js';
-import { type CommandWords, pieceElementsMax, type Steps } from './steps.js';
-import type { FoundKey } from './value-forms.js';
+import type { ByteString } from '../../core/base/index.ts';
+import type { RespReply } from '../../node/client/index.ts';
+import { dateOfTime, replyFields, replyItems, replyNumber, replyText } from './replies.ts';
+import { askAboutKey, checkKeyReply, type Responder } from './responder.ts';
+import { type CommandWords, pieceElementsMax, type Steps } from './steps.ts';
+import type { FoundKey } from './value-forms.ts';
 
 type Fields = ReadonlyMap<string, RespReply>;
 

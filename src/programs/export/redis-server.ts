@@ -1,18 +1,18 @@
 /** A connection to Redis, Valkey or a leto node for export and import. Detects the server's kind and clock offset. */
 
 import type { ConnectionOptions } from 'node:tls';
-import { badOption, printable, thrownMessage } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { badOption, printable, thrownMessage } from '../../core/base/index.ts';
+import type { Address } from '../../core/control/index.ts';
 import {
   ClientConnection,
   ConnectionClosed,
   type Credentials,
   logIn,
   type RespReply,
-} from '../../node/client/index.js';
-import { dateOfTime, errorTextOf, helloFields, type InfoFields, infoFields } from './replies.js';
-import { askOrFail, errorOf, type Responder, refusalBy } from './responder.js';
-import { type CommandWords, copyError } from './steps.js';
+} from '../../node/client/index.ts';
+import { dateOfTime, errorTextOf, helloFields, type InfoFields, infoFields } from './replies.ts';
+import { askOrFail, errorOf, type Responder, refusalBy } from './responder.ts';
+import { type CommandWords, copyError } from './steps.ts';
 
 export interface ServerAccess extends Address, Credentials {
   readonly label: string;

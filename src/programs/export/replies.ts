@@ -1,8 +1,8 @@
 /** Extracts text, numbers, lists and fields from RESP2 replies. */
 
-import type { ByteString } from '../../core/base/index.js';
-import { fieldsIn, type RespReply, stringIn } from '../../node/client/index.js';
-import { copyError } from './steps.js';
+import type { ByteString } from '../../core/base/index.ts';
+import { fieldsIn, type RespReply, stringIn } from '../../node/client/index.ts';
+import { copyError } from './steps.ts';
 
 type Given = RespReply | undefined;
 

@@ -1,9 +1,9 @@
 /** A common interface and queries for anything that answers Redis commands: a live server, or a loaded snapshot. */
 
-import { printable } from '../../core/base/index.js';
-import type { RespReply } from '../../node/client/index.js';
-import { errorTextOf, replyNumber } from './replies.js';
-import { type CommandWords, copyError } from './steps.js';
+import { printable } from '../../core/base/index.ts';
+import type { RespReply } from '../../node/client/index.ts';
+import { errorTextOf, replyNumber } from './replies.ts';
+import { type CommandWords, copyError } from './steps.ts';
 
 export interface Responder {
   readonly label: string;

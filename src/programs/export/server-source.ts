@@ -1,17 +1,17 @@
 /** Reads all data from a running server or a cluster's snapshot, using only ordinary client commands. */
 
-import { KeyReader } from './key-reader.js';
-import { RedisServer } from './redis-server.js';
-import { type InfoFields, replyFields, replyItems, replyNumber, replyText } from './replies.js';
-import { askOrFail, errorOf, keysByDatabase, type Responder } from './responder.js';
-import { changedBetween, readState } from './source-state.js';
+import { KeyReader } from './key-reader.ts';
+import { RedisServer } from './redis-server.ts';
+import { type InfoFields, replyFields, replyItems, replyNumber, replyText } from './replies.ts';
+import { askOrFail, errorOf, keysByDatabase, type Responder } from './responder.ts';
+import { changedBetween, readState } from './source-state.ts';
 import {
   type CopySource,
   type CopyStep,
   copyError,
   pieceElementsMax,
   type Steps,
-} from './steps.js';
+} from './steps.ts';
 
 const databaseCountDefault = 16;
 

@@ -1,12 +1,12 @@
 /** Copies data into a server or cluster as Redis commands, checks every reply, and counts the keys at the end. */
 
-import { badOption } from '../../core/base/index.js';
-import type { RespReply } from '../../node/client/index.js';
-import { claimDateAt } from './export-format.js';
-import { KeyTally } from './key-tally.js';
-import type { RedisServer } from './redis-server.js';
-import { type InfoFields, replyItems, replyNumber } from './replies.js';
-import { askOrFail, errorOf, keysByDatabase, refusalBy } from './responder.js';
+import { badOption } from '../../core/base/index.ts';
+import type { RespReply } from '../../node/client/index.ts';
+import { claimDateAt } from './export-format.ts';
+import { KeyTally } from './key-tally.ts';
+import type { RedisServer } from './redis-server.ts';
+import { type InfoFields, replyItems, replyNumber } from './replies.ts';
+import { askOrFail, errorOf, keysByDatabase, refusalBy } from './responder.ts';
 import {
   type CommandWords,
   type CopySource,
@@ -14,8 +14,8 @@ import {
   type CopyTarget,
   copyError,
   quotedName,
-} from './steps.js';
-import { TargetFit } from './target-fit.js';
+} from './steps.ts';
+import { TargetFit } from './target-fit.ts';
 
 /** Source and target clocks within this tolerance count as equal, so expiry times are copied without a shift. */
 const sameClockMsMax = 100;

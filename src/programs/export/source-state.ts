@@ -1,8 +1,8 @@
 /** Uses INFO to find out whether a running source has all its data, and whether that changes while it is read. */
 
-import type { RedisServer } from './redis-server.js';
-import { type InfoFields, infoFields, replyItems, replyText } from './replies.js';
-import { copyError } from './steps.js';
+import type { RedisServer } from './redis-server.ts';
+import { type InfoFields, infoFields, replyItems, replyText } from './replies.ts';
+import { copyError } from './steps.ts';
 
 /**
  * Returns the server's INFO, with the added field `writes` if it has a count of writes that no save resets.

@@ -5,7 +5,7 @@
  * written twice, and ends with PEXPIREAT if it expires, so that it cannot expire while it is half written.
  */
 
-import { type ByteString, LetoError, printable } from '../../core/base/index.js';
+import { type ByteString, LetoError, printable } from '../../core/base/index.ts';
 
 export type CommandWords = readonly ByteString[];
 

@@ -1,10 +1,10 @@
 /** Adapts commands to the Redis version of a copy's target, and checks that the data fits the target's limits. */
 
-import { commandBytesMax, valueBytesMax } from '../../core/base/index.js';
-import { requestLimits } from '../../node/resp/index.js';
-import type { RedisServer } from './redis-server.js';
-import { keysByDatabase, knowsCommand, probeKey } from './responder.js';
-import { bytesOfWords, type CommandWords, type CopyStep, copyError, quotedName } from './steps.js';
+import { commandBytesMax, valueBytesMax } from '../../core/base/index.ts';
+import { requestLimits } from '../../node/resp/index.ts';
+import type { RedisServer } from './redis-server.ts';
+import { keysByDatabase, knowsCommand, probeKey } from './responder.ts';
+import { bytesOfWords, type CommandWords, type CopyStep, copyError, quotedName } from './steps.ts';
 
 /** The memory that a leto node counts for each key, besides its name and value. */
 const nodeKeyBytes = 120;

@@ -1,10 +1,10 @@
 /** The commands with which export and import copy a value chunk by chunk, for each Redis type except streams. */
 
-import type { ByteString } from '../../core/base/index.js';
-import type { RespReply } from '../../node/client/index.js';
-import { replyItems, replyText } from './replies.js';
-import { KeyChanged } from './responder.js';
-import { bytesOfWords, type CommandWords, pieceBytesMax } from './steps.js';
+import type { ByteString } from '../../core/base/index.ts';
+import type { RespReply } from '../../node/client/index.ts';
+import { replyItems, replyText } from './replies.ts';
+import { KeyChanged } from './responder.ts';
+import { bytesOfWords, type CommandWords, pieceBytesMax } from './steps.ts';
 
 /** A key with its type and length, measured just before its value is read. */
 export interface FoundKey {

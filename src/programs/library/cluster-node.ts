@@ -8,8 +8,8 @@ import {
   type LogEntryView,
   type NodeStatus,
   type Question,
-} from '../../core/control/index.js';
-import type { ClusterVerbs, MetNodes } from '../../engines/cluster/index.js';
+} from '../../core/control/index.ts';
+import type { ClusterVerbs, MetNodes } from '../../engines/cluster/index.ts';
 
 export interface NodeOwner {
   readonly verbs: ClusterVerbs;

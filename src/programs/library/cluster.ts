@@ -4,7 +4,7 @@
  */
 
 import type { Redis, RedisOptions } from 'ioredis';
-import { badOption, LetoError } from '../../core/base/index.js';
+import { badOption, LetoError } from '../../core/base/index.ts';
 import {
   type AnswerTo,
   type Biography,
@@ -25,23 +25,23 @@ import {
   servingLeaderOf,
   toNodeStatus,
   toStatus,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 import {
   type ClientSettings,
   type MetNodes,
   type ReplyFaults,
   ReplyLoss,
   type TestCluster,
-} from '../../engines/cluster/index.js';
-import { ClusterNode, type NodeOwner, withNodeIds } from './cluster-node.js';
-import { allowEarlyAwait, DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.js';
-import { eventStream } from './event-stream.js';
-import { FaultWarnings } from './fault-warnings.js';
-import { FollowingClients } from './following-client.js';
-import { toLibraryError } from './library-words.js';
-import { type LoseReplyOptions, loseReply, toAim } from './lost-replies.js';
-import { closeCluster, keepAliveDuring, placeOfCaller, subscribe } from './open-clusters.js';
-import { resetCluster, warnOfOtherUsers } from './reset.js';
+} from '../../engines/cluster/index.ts';
+import { ClusterNode, type NodeOwner, withNodeIds } from './cluster-node.ts';
+import { allowEarlyAwait, DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.ts';
+import { eventStream } from './event-stream.ts';
+import { FaultWarnings } from './fault-warnings.ts';
+import { FollowingClients } from './following-client.ts';
+import { toLibraryError } from './library-words.ts';
+import { type LoseReplyOptions, loseReply, toAim } from './lost-replies.ts';
+import { closeCluster, keepAliveDuring, placeOfCaller, subscribe } from './open-clusters.ts';
+import { resetCluster, warnOfOtherUsers } from './reset.ts';
 
 const waitMsDefault = 30_000;
 

@@ -1,13 +1,13 @@
 /** Connects a user of the library to a cluster that runs elsewhere. */
 
-import { LetoError } from '../../core/base/index.js';
-import { checkName, checkOptionNames, defaultClusterName } from '../../core/control/index.js';
-import { ConnectedCluster } from '../../engines/cluster/index.js';
-import { Cluster } from './cluster.js';
-import { toLibraryError } from './library-words.js';
-import { replyFaultsOf } from './lost-replies.js';
-import { keepAliveDuring } from './open-clusters.js';
-import { checkOptions } from './options.js';
+import { LetoError } from '../../core/base/index.ts';
+import { checkName, checkOptionNames, defaultClusterName } from '../../core/control/index.ts';
+import { ConnectedCluster } from '../../engines/cluster/index.ts';
+import { Cluster } from './cluster.ts';
+import { toLibraryError } from './library-words.ts';
+import { replyFaultsOf } from './lost-replies.ts';
+import { keepAliveDuring } from './open-clusters.ts';
+import { checkOptions } from './options.ts';
 
 export interface ConnectOptions {
   /** The `name` that was given to `startCluster`, or the `--name` of `leto-cluster up`. The default is `default`. */

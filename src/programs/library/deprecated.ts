@@ -3,7 +3,7 @@
  * documents its replacement, and new code must not use them.
  */
 
-import { badOption } from '../../core/base/index.js';
+import { badOption } from '../../core/base/index.ts';
 import type {
   AnswerTo,
   ClusterEvent,
@@ -13,7 +13,7 @@ import type {
   Question,
   Status,
   Telemetry,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 import {
   ControlClient as Client,
   ClusterVerbs,
@@ -28,9 +28,9 @@ import {
   readHomeRecord as readRecord,
   ControlServer as Server,
   type TestCluster,
-} from '../../engines/cluster/index.js';
-import { keepAliveDuring, subscribe } from './open-clusters.js';
-import { unshareName } from './shared-clusters.js';
+} from '../../engines/cluster/index.ts';
+import { keepAliveDuring, subscribe } from './open-clusters.ts';
+import { unshareName } from './shared-clusters.ts';
 
 /** A change of the view, as `cluster.watch` reports it. */
 export type ViewChange =

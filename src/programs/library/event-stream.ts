@@ -2,8 +2,8 @@
  * Exposes a cluster's events as an async iterator. They are buffered, so consumer code never runs inside the cluster.
  */
 
-import { type ClusterEvent, isEndOfCluster } from '../../core/control/index.js';
-import type { TestCluster } from '../../engines/cluster/index.js';
+import { type ClusterEvent, isEndOfCluster } from '../../core/control/index.ts';
+import type { TestCluster } from '../../engines/cluster/index.ts';
 
 /** The buffer size. A consumer that falls further behind loses the oldest events. */
 export const unreadEventsMax = 10_000;

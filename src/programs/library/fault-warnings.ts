@@ -1,15 +1,15 @@
 /** Warns when `loseNextReply` cannot hit, or has not hit, what a test probably meant. That test could pass untested. */
 
-import { type ClientAccess, isSupported, leaderOf } from '../../core/control/index.js';
-import { findCommand } from '../../core/kv/index.js';
+import { type ClientAccess, isSupported, leaderOf } from '../../core/control/index.ts';
+import { findCommand } from '../../core/kv/index.ts';
 import {
   type Aim,
   type Board,
   type FaultEnd,
   namesBlockingCommand,
-} from '../../engines/cluster/index.js';
-import { itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
-import { answerMsMax, withConnection } from './node-connection.js';
+} from '../../engines/cluster/index.ts';
+import { itemsIn, type RespReply, stringIn } from '../../node/client/index.ts';
+import { answerMsMax, withConnection } from './node-connection.ts';
 
 export interface ArmedFault {
   readonly aim: Aim;

@@ -6,11 +6,11 @@
 
 import { createRequire } from 'node:module';
 import type { Redis, RedisOptions } from 'ioredis';
-import { badOption } from '../../core/base/index.js';
-import { type FollowerMode, isSupported } from '../../core/control/index.js';
-import { type Board, delay, type ReplyLoss } from '../../engines/cluster/index.js';
-import type { FaultWarnings } from './fault-warnings.js';
-import { closedMessage, leaderConnector } from './leader-connector.js';
+import { badOption } from '../../core/base/index.ts';
+import { type FollowerMode, isSupported } from '../../core/control/index.ts';
+import { type Board, delay, type ReplyLoss } from '../../engines/cluster/index.ts';
+import type { FaultWarnings } from './fault-warnings.ts';
+import { closedMessage, leaderConnector } from './leader-connector.ts';
 import {
   type Command,
   isRefusal,
@@ -18,7 +18,7 @@ import {
   type QueuedCommand,
   resendIfRefused,
   UnansweredCommands,
-} from './unanswered-commands.js';
+} from './unanswered-commands.ts';
 
 /** The shortest time between two connections of a client. A leader refuses writes throughout a transfer. */
 const reconnectIntervalMs = 20;

@@ -11,7 +11,7 @@
  * console.log(`${leader.id} leads now, at ${leader.url}`);
  */
 
-export { ErrorCode, LetoError } from '../../core/base/index.js';
+export { ErrorCode, LetoError } from '../../core/base/index.ts';
 export type {
   Act,
   AnswerTo,
@@ -34,12 +34,12 @@ export type {
   PeerReport,
   Question,
   Status,
-} from '../../core/control/index.js';
-export type { MetNodes } from '../../engines/cluster/index.js';
-export type { Cluster, LeaderWaitOptions, WaitOptions } from './cluster.js';
-export type { ClusterNode } from './cluster-node.js';
-export { type ConnectOptions, connectCluster } from './connect-cluster.js';
-export type { ViewChange } from './deprecated.js';
+} from '../../core/control/index.ts';
+export type { MetNodes } from '../../engines/cluster/index.ts';
+export type { Cluster, LeaderWaitOptions, WaitOptions } from './cluster.ts';
+export type { ClusterNode } from './cluster-node.ts';
+export { type ConnectOptions, connectCluster } from './connect-cluster.ts';
+export type { ViewChange } from './deprecated.ts';
 export {
   ControlClient,
   ControlServer,
@@ -50,7 +50,7 @@ export {
   knownNames,
   logPath,
   readHomeRecord,
-} from './deprecated.js';
-export type { LoseReplyOptions } from './lost-replies.js';
-export type { StartOptions } from './options.js';
-export { startCluster } from './start-cluster.js';
+} from './deprecated.ts';
+export type { LoseReplyOptions } from './lost-replies.ts';
+export type { StartOptions } from './options.ts';
+export { startCluster } from './start-cluster.ts';

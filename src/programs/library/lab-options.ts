@@ -2,16 +2,16 @@
 
 import { statSync } from 'node:fs';
 import * as v from 'valibot';
-import { badOption } from '../../core/base/index.js';
+import { badOption } from '../../core/base/index.ts';
 import {
   type LabCheckOptions,
   type LabReplayOptions,
   labSeedMax,
   labTimeoutMsMax,
-} from '../../lab/grader/index.js';
-import { labStages } from '../../lab/harness/index.js';
-import { labTraceSchema } from '../../lab/page/index.js';
-import { abortSignalOption, optionComplaint } from './option-checks.js';
+} from '../../lab/grader/index.ts';
+import { labStages } from '../../lab/harness/index.ts';
+import { labTraceSchema } from '../../lab/page/index.ts';
+import { abortSignalOption, optionComplaint } from './option-checks.ts';
 
 function checked<Value>(schema: v.GenericSchema, wanted: string) {
   return v.custom<Value>((value) => v.is(schema, value), wanted);

@@ -17,10 +17,10 @@ import {
   type LabReplay,
   type LabReplayOptions,
   replayOnProgram,
-} from '../../lab/grader/index.js';
-import { readCheckOptions, readReplayOptions } from './lab-options.js';
+} from '../../lab/grader/index.ts';
+import { readCheckOptions, readReplayOptions } from './lab-options.ts';
 
-export { ErrorCode, LetoError } from '../../core/base/index.js';
+export { ErrorCode, LetoError } from '../../core/base/index.ts';
 export type {
   LabCheckOptions,
   LabDeparture,
@@ -31,7 +31,7 @@ export type {
   LabReplay,
   LabReplayOptions,
   LabStageGrade,
-} from '../../lab/grader/index.js';
+} from '../../lab/grader/index.ts';
 export type {
   Guarantee,
   LabReach,
@@ -39,7 +39,7 @@ export type {
   LabStep,
   LabTrace,
   LikelyCause,
-} from '../../lab/harness/index.js';
+} from '../../lab/harness/index.ts';
 
 /**
  * Grades a program, and resolves with what `lab check --json` prints. A program that is missing, crashes or hangs gets

@@ -3,9 +3,9 @@
 import { connect, Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { AbstractConnector, RedisOptions } from 'ioredis';
-import { isEndOfCluster, type NodeView, servingLeaderOf } from '../../core/control/index.js';
-import { type Board, connectToLeader, delay, findLeader } from '../../engines/cluster/index.js';
-import { keepAliveDuring } from './open-clusters.js';
+import { isEndOfCluster, type NodeView, servingLeaderOf } from '../../core/control/index.ts';
+import { type Board, connectToLeader, delay, findLeader } from '../../engines/cluster/index.ts';
+import { keepAliveDuring } from './open-clusters.ts';
 
 /** How long `disconnect()` waits for a node to close the connection. A paused node never does. */
 const disconnectMsMax = 50;

@@ -3,7 +3,7 @@
  * options and methods of the same names.
  */
 
-import { LetoError } from '../../core/base/index.js';
+import { LetoError } from '../../core/base/index.ts';
 
 /** Rewords a LetoError to name library options and methods instead of CLI flags. Other errors pass through. */
 export function toLibraryError(error: unknown): unknown {

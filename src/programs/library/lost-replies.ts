@@ -1,7 +1,7 @@
 /** The library's side of `loseNextReply`. engines/cluster/primary/reply-loss.ts decides which reply is lost. */
 
 import * as v from 'valibot';
-import { badOption, LetoError } from '../../core/base/index.js';
+import { badOption, LetoError } from '../../core/base/index.ts';
 import {
   type Aim,
   type Board,
@@ -11,10 +11,10 @@ import {
   fetchesItems,
   type ReplyFaults,
   ReplyLoss,
-} from '../../engines/cluster/index.js';
-import type { ArmedFault, FaultWarnings } from './fault-warnings.js';
-import { awaitBeforeExit } from './open-clusters.js';
-import { optionComplaint } from './option-checks.js';
+} from '../../engines/cluster/index.ts';
+import type { ArmedFault, FaultWarnings } from './fault-warnings.ts';
+import { awaitBeforeExit } from './open-clusters.ts';
+import { optionComplaint } from './option-checks.ts';
 
 /** Which command loses its reply. It must fit all the options that you give. */
 export interface LoseReplyOptions {

@@ -1,8 +1,8 @@
 /** Short connections over which the library itself sends commands to a node. */
 
-import type { ClientAccess, NodeView } from '../../core/control/index.js';
-import { timeoutMsMax } from '../../engines/cluster/index.js';
-import { ClientConnection, logIn } from '../../node/client/index.js';
+import type { ClientAccess, NodeView } from '../../core/control/index.ts';
+import { timeoutMsMax } from '../../engines/cluster/index.ts';
+import { ClientConnection, logIn } from '../../node/client/index.ts';
 
 /** A node that takes longer to answer counts as stuck. */
 export const answerMsMax = 2000;

@@ -3,9 +3,9 @@
  * attached, so a test that fails before `close()` does not hang. Clusters left open are closed before exit.
  */
 
-import { isEndOfCluster, nodesMax } from '../../core/control/index.js';
-import type { TestCluster } from '../../engines/cluster/index.js';
-import { unshareCluster } from './shared-clusters.js';
+import { isEndOfCluster, nodesMax } from '../../core/control/index.ts';
+import type { TestCluster } from '../../engines/cluster/index.ts';
+import { unshareCluster } from './shared-clusters.ts';
 
 /** Each node has a thread and at most one for its disk, and the primary port has one. */
 const threadsMax = 2 * nodesMax + 1;

@@ -1,7 +1,7 @@
 /** Shared helpers for validating the options of the library's functions. */
 
 import * as v from 'valibot';
-import { nearestWord } from '../../core/control/index.js';
+import { nearestWord } from '../../core/control/index.ts';
 
 export const abortSignalOption = v.custom<AbortSignal>(
   (value) => value !== null && typeof value === 'object' && 'aborted' in value,

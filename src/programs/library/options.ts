@@ -1,7 +1,7 @@
 /** Defines the options of `startCluster`, and validates their names and types. src/core/control checks ranges. */
 
 import * as v from 'valibot';
-import { badOption } from '../../core/base/index.js';
+import { badOption } from '../../core/base/index.ts';
 import {
   type ClusterOptions,
   engineNames,
@@ -11,8 +11,8 @@ import {
   readModes,
   type TlsSettings,
   transportKinds,
-} from '../../core/control/index.js';
-import { abortSignalOption, optionComplaint } from './option-checks.js';
+} from '../../core/control/index.ts';
+import { abortSignalOption, optionComplaint } from './option-checks.ts';
 
 /** The options of `startCluster`. Each has a default; `port` is 0, which takes free ports. */
 export interface StartOptions extends ClusterOptions {

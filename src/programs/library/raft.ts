@@ -63,4 +63,4 @@ export {
   type SnapshotInstall,
   type SnapshotPersist,
   type Term,
-} from '../../core/raft/index.js';
+} from '../../core/raft/index.ts';

@@ -25,14 +25,14 @@
  * @module leto-cluster/replica
  */
 
-export type { Reply } from '../../core/base/index.js';
+export type { Reply } from '../../core/base/index.ts';
 export {
   type Command,
   type CommandSpec,
   findCommand,
   type SessionSerial,
   StateMachine,
-} from '../../core/kv/index.js';
+} from '../../core/kv/index.ts';
 export {
   type AdminAnswer,
   type AdminRequest,
@@ -46,4 +46,4 @@ export {
   type ReplicaOptions,
   type Request,
   type RequestClient,
-} from '../../core/replica/index.js';
+} from '../../core/replica/index.ts';

@@ -1,6 +1,6 @@
 /** Brings a cluster back to a clean state between two tests. */
 
-import { LetoError, thrownMessage } from '../../core/base/index.js';
+import { LetoError, thrownMessage } from '../../core/base/index.ts';
 import {
   type ClientAccess,
   type ClusterView,
@@ -9,10 +9,10 @@ import {
   leaderOf,
   type NodeView,
   whyNotReady,
-} from '../../core/control/index.js';
-import { delay, type TestCluster, timeoutMsMax } from '../../engines/cluster/index.js';
-import { ConnectionClosed, itemsIn, stringIn } from '../../node/client/index.js';
-import { type Ask, answerMsMax, withConnection } from './node-connection.js';
+} from '../../core/control/index.ts';
+import { delay, type TestCluster, timeoutMsMax } from '../../engines/cluster/index.ts';
+import { ConnectionClosed, itemsIn, stringIn } from '../../node/client/index.ts';
+import { type Ask, answerMsMax, withConnection } from './node-connection.ts';
 
 const retryMs = 20;
 /** The share of the remaining time for which a reset waits for clients, so that one that never stops cannot fail it. */

@@ -1,7 +1,7 @@
 /** Lets other processes find a cluster of the library by its name, as they find one of `leto-cluster up`. */
 
-import { thrownMessage } from '../../core/base/index.js';
-import { ControlServer, type LocalCluster, serveWithinRun } from '../../engines/cluster/index.js';
+import { thrownMessage } from '../../core/base/index.ts';
+import { ControlServer, type LocalCluster, serveWithinRun } from '../../engines/cluster/index.ts';
 
 type Release = () => Promise<void>;
 

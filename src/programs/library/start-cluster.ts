@@ -4,14 +4,14 @@ import {
   findPasswordOverride,
   isReadyBesideFailed,
   planCluster,
-} from '../../core/control/index.js';
-import { LocalCluster } from '../../engines/cluster/index.js';
-import { Cluster } from './cluster.js';
-import { toLibraryError } from './library-words.js';
-import { replyFaultsOf } from './lost-replies.js';
-import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.js';
-import { checkOptions, type StartOptions } from './options.js';
-import { shareCluster } from './shared-clusters.js';
+} from '../../core/control/index.ts';
+import { LocalCluster } from '../../engines/cluster/index.ts';
+import { Cluster } from './cluster.ts';
+import { toLibraryError } from './library-words.ts';
+import { replyFaultsOf } from './lost-replies.ts';
+import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.ts';
+import { checkOptions, type StartOptions } from './options.ts';
+import { shareCluster } from './shared-clusters.ts';
 
 /** The timeout for a new cluster to become ready. A cluster with slow elections gets a longer timeout. */
 const readyMsMax = 30_000;

@@ -6,9 +6,9 @@
 
 import type { Socket } from 'node:net';
 import type { Redis } from 'ioredis';
-import { noLeaderText, notLeaderText, readonlyText } from '../../core/control/index.js';
-import type { Outcome, ReplyLoss, ReportHit, Verdict } from '../../engines/cluster/index.js';
-import { keepAlive } from './open-clusters.js';
+import { noLeaderText, notLeaderText, readonlyText } from '../../core/control/index.ts';
+import type { Outcome, ReplyLoss, ReportHit, Verdict } from '../../engines/cluster/index.ts';
+import { keepAlive } from './open-clusters.ts';
 
 export type Command = Parameters<Redis['sendCommand']>[0];
 

@@ -16,8 +16,8 @@
  * write.reply; // { type: 'simple', text: 'OK' }
  */
 
-export type { Reply } from '../../core/base/index.js';
-export { ErrorCode, LetoError } from '../../core/base/index.js';
+export type { Reply } from '../../core/base/index.ts';
+export { ErrorCode, LetoError } from '../../core/base/index.ts';
 export type {
   Act,
   AnswerTo,
@@ -42,9 +42,9 @@ export type {
   PeerReport,
   Question,
   Telemetry,
-} from '../../core/control/index.js';
-export { foldTelemetry, isReady, leaderOf } from '../../core/control/index.js';
-export type { SessionSerial } from '../../core/kv/index.js';
+} from '../../core/control/index.ts';
+export { foldTelemetry, isReady, leaderOf } from '../../core/control/index.ts';
+export type { SessionSerial } from '../../core/kv/index.ts';
 export {
   createWorld,
   type MessageOnItsWay,
@@ -55,4 +55,4 @@ export {
   type WorldOptions,
   type WorldRecipe,
   type WorldRequest,
-} from '../../engines/world/index.js';
+} from '../../engines/world/index.ts';

@@ -3,12 +3,12 @@
  * reported and left to the caller (step-run.ts) to retry; an unexpected reply fails the lesson.
  */
 
-import { LetoError, toErrorData } from '../../core/base/index.js';
-import { expandWord, isTransient } from '../../core/control/index.js';
-import { shellCommandOf } from './actions.js';
-import type { Action, CommandAction, IntentAction } from './lesson.js';
-import type { LessonCluster, LessonUi, SentCommands } from './lesson-environment.js';
-import { type StepPlayback, settle } from './playback.js';
+import { LetoError, toErrorData } from '../../core/base/index.ts';
+import { expandWord, isTransient } from '../../core/control/index.ts';
+import { shellCommandOf } from './actions.ts';
+import type { Action, CommandAction, IntentAction } from './lesson.ts';
+import type { LessonCluster, LessonUi, SentCommands } from './lesson-environment.ts';
+import { type StepPlayback, settle } from './playback.ts';
 
 const transientCodes: readonly string[] = [
   'LETO_NODE_STATE',

@@ -6,8 +6,8 @@ import {
   commandLineFor,
   commandLineOf,
   writeSendLine,
-} from '../../core/control/index.js';
-import type { Action, CommandAction } from './lesson.js';
+} from '../../core/control/index.ts';
+import type { Action, CommandAction } from './lesson.ts';
 
 /** Returns the shell command with which a user performs the same action. */
 export function shellCommandOf(action: Action, view: ClusterView): string {

@@ -3,9 +3,9 @@
  * name never appears in a lesson event.
  */
 
-import { LetoError } from '../../core/base/index.js';
-import type { LessonEvent } from './lesson-events.js';
-import type { Score } from './predictions.js';
+import { LetoError } from '../../core/base/index.ts';
+import type { LessonEvent } from './lesson-events.ts';
+import type { Score } from './predictions.ts';
 
 /** How many different students may vote on the multiple-choice questions of one lesson. */
 export const votersMax = 1000;

@@ -5,11 +5,11 @@
  * Commands are compared as they are typed on the screen (typed-command.ts), such as `:kill n1` or `:n1> set x 1`.
  */
 
-import { shortened } from '../../core/base/index.js';
-import { hiddenText, shownClientLine } from '../../core/control/index.js';
-import { isBackgroundCommand } from '../picture/index.js';
-import type { LessonCluster, StudentAction } from './lesson-environment.js';
-import { typedHere } from './typed-command.js';
+import { shortened } from '../../core/base/index.ts';
+import { hiddenText, shownClientLine } from '../../core/control/index.ts';
+import { isBackgroundCommand } from '../picture/index.ts';
+import type { LessonCluster, StudentAction } from './lesson-environment.ts';
+import { typedHere } from './typed-command.ts';
 
 const timeVerb = /^:(?:speed|step|run)\b/;
 const linkVerb = /^:(?:isolate|partition|cut)\b/;

@@ -3,8 +3,8 @@
  * sees only what nodes report; the full invariant checks are in test/core/sim.
  */
 
-import type { LogEntryView } from '../../core/control/index.js';
-import { type LessonScene, runningIn } from './lesson-scene.js';
+import type { LogEntryView } from '../../core/control/index.ts';
+import { type LessonScene, runningIn } from './lesson-scene.ts';
 
 /** The maximum number of applied entries to remember. No lesson creates this many. */
 const entriesMax = 10_000;

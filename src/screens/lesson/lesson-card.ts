@@ -3,17 +3,17 @@
  * lesson's events and the user's choices. Plain console output is in programs/cli/cluster/lesson/lesson-text.ts.
  */
 
-import { unreachable } from '../../core/base/index.js';
-import type { ClusterView } from '../../core/control/index.js';
-import { keyOf } from '../../core/control/index.js';
-import type { Direction } from '../picture/index.js';
-import type { Look } from './lesson.js';
-import type { Activity, LessonRequest } from './lesson-environment.js';
-import type { LessonEvent, LessonEventOf } from './lesson-events.js';
-import { corePathEndText } from './lesson-transcript.js';
-import { type Score, scoreText } from './predictions.js';
-import { typedHere } from './typed-command.js';
-import { workshop } from './workshop.js';
+import { unreachable } from '../../core/base/index.ts';
+import type { ClusterView } from '../../core/control/index.ts';
+import { keyOf } from '../../core/control/index.ts';
+import type { Direction } from '../picture/index.ts';
+import type { Look } from './lesson.ts';
+import type { Activity, LessonRequest } from './lesson-environment.ts';
+import type { LessonEvent, LessonEventOf } from './lesson-events.ts';
+import { corePathEndText } from './lesson-transcript.ts';
+import { type Score, scoreText } from './predictions.ts';
+import { typedHere } from './typed-command.ts';
+import { workshop } from './workshop.ts';
 
 export interface LessonCard {
   readonly title: string;

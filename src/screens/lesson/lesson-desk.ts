@@ -3,20 +3,20 @@
  * handles the student's requests, and publishes the state to show. run-lesson.ts runs each lesson.
  */
 
-import { LetoError, Listeners, toErrorData, unreachable } from '../../core/base/index.js';
-import type { Audience, ViewerRequest } from './audience.js';
-import type { ClassVotes } from './class-votes.js';
-import type { Lesson, Step } from './lesson.js';
-import { isDriving, type LessonCard } from './lesson-card.js';
-import { LessonDisplay } from './lesson-display.js';
-import type { LessonCluster, LessonRequest } from './lesson-environment.js';
-import type { LessonOutcome, TimedLessonEvent } from './lesson-events.js';
-import type { LessonPace } from './lesson-pace.js';
-import type { Course } from './lesson-transcript.js';
-import type { PredictionsByStep } from './predictions.js';
-import { renderLessonReport } from './report.js';
-import { runLesson } from './run-lesson.js';
-import { workshopIn } from './workshop.js';
+import { LetoError, Listeners, toErrorData, unreachable } from '../../core/base/index.ts';
+import type { Audience, ViewerRequest } from './audience.ts';
+import type { ClassVotes } from './class-votes.ts';
+import type { Lesson, Step } from './lesson.ts';
+import { isDriving, type LessonCard } from './lesson-card.ts';
+import { LessonDisplay } from './lesson-display.ts';
+import type { LessonCluster, LessonRequest } from './lesson-environment.ts';
+import type { LessonOutcome, TimedLessonEvent } from './lesson-events.ts';
+import type { LessonPace } from './lesson-pace.ts';
+import type { Course } from './lesson-transcript.ts';
+import type { PredictionsByStep } from './predictions.ts';
+import { renderLessonReport } from './report.ts';
+import { runLesson } from './run-lesson.ts';
+import { workshopIn } from './workshop.ts';
 
 /** The lesson state that the web page renders. */
 export interface DeskState {

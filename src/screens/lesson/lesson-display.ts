@@ -3,9 +3,9 @@
  * page both render the card derived from this state (lesson-card.ts).
  */
 
-import { LetoError, Listeners } from '../../core/base/index.js';
-import type { ClusterView } from '../../core/control/index.js';
-import { type Direction, stepStartOf } from '../picture/index.js';
+import { LetoError, Listeners } from '../../core/base/index.ts';
+import type { ClusterView } from '../../core/control/index.ts';
+import { type Direction, stepStartOf } from '../picture/index.ts';
 import {
   type CardAction,
   type Choosing,
@@ -14,13 +14,13 @@ import {
   type Sequel,
   withDetour,
   withSequel,
-} from './lesson-card.js';
-import type { Activity, LessonRequest, LessonUi } from './lesson-environment.js';
-import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
-import type { LessonPace } from './lesson-pace.js';
-import { type Course, LessonTranscript } from './lesson-transcript.js';
-import { scoreOf } from './predictions.js';
-import { PressGuard } from './press-guard.js';
+} from './lesson-card.ts';
+import type { Activity, LessonRequest, LessonUi } from './lesson-environment.ts';
+import type { LessonEvent, TimedLessonEvent } from './lesson-events.ts';
+import type { LessonPace } from './lesson-pace.ts';
+import { type Course, LessonTranscript } from './lesson-transcript.ts';
+import { scoreOf } from './predictions.ts';
+import { PressGuard } from './press-guard.ts';
 
 interface DisplayOptions {
   readonly view: () => ClusterView;

@@ -3,7 +3,7 @@
  * list items of the form `- key: value`. parse-lesson.ts says what the keys mean.
  */
 
-import { keyResembledBy } from './near-items.js';
+import { keyResembledBy } from './near-items.ts';
 
 /** A mistake in a lesson file. Lines count from 1. */
 export interface Mistake {

@@ -1,10 +1,10 @@
 /** The interfaces that the lesson runner depends on: the cluster and the user interface. */
 
-import type { ClusterHandle, NodeId } from '../../core/control/index.js';
-import type { Direction } from '../picture/index.js';
-import type { LessonSettings } from './lesson.js';
-import type { LessonEvent } from './lesson-events.js';
-import type { NodeContents } from './lesson-scene.js';
+import type { ClusterHandle, NodeId } from '../../core/control/index.ts';
+import type { Direction } from '../picture/index.ts';
+import type { LessonSettings } from './lesson.ts';
+import type { LessonEvent } from './lesson-events.ts';
+import type { NodeContents } from './lesson-scene.ts';
 
 export interface LessonCluster extends Pick<ClusterHandle, 'view' | 'dispatch'> {
   /** Reads a node's log entries and key values. Resolves with null when the node does not answer. */

@@ -3,8 +3,8 @@
  * as JSON lines with `--json`.
  */
 
-import type { NodeId } from '../../core/control/index.js';
-import type { Look } from './lesson.js';
+import type { NodeId } from '../../core/control/index.ts';
+import type { Look } from './lesson.ts';
 
 export type LessonEvent =
   | {

@@ -1,6 +1,6 @@
 /** Size limits for lesson files, which are untrusted input. The limits are far above what teaching needs. */
 
-import type { Mistake, Section } from './lesson-document.js';
+import type { Mistake, Section } from './lesson-document.ts';
 
 export const lessonLimits = {
   stepsMax: 200,

@@ -1,6 +1,6 @@
 /** The timer that advances a lesson at a fixed pace with `--auto`, in place of a student. */
 
-import type { LessonEvent } from './lesson-events.js';
+import type { LessonEvent } from './lesson-events.ts';
 
 export class LessonPace {
   readonly #paceMs: number;

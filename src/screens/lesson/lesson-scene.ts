@@ -3,7 +3,7 @@
  * run on it. scene-reader.ts collects the scenes.
  */
 
-import { joinNames } from '../../core/base/index.js';
+import { joinNames } from '../../core/base/index.ts';
 import {
   type ClusterEvent,
   type ClusterView,
@@ -13,7 +13,7 @@ import {
   type NodeId,
   type NodeReport,
   type NodeView,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 
 /** The state of the cluster and the lesson at one moment, against which conditions are evaluated. */
 export interface LessonScene {

@@ -3,10 +3,10 @@
  * viewers' votes. Every lesson UI keeps a transcript.
  */
 
-import { ClassVotes } from './class-votes.js';
-import type { Lesson } from './lesson.js';
-import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
-import { Predictions, type PredictionsByStep, scoreOf } from './predictions.js';
+import { ClassVotes } from './class-votes.ts';
+import type { Lesson } from './lesson.ts';
+import type { LessonEvent, TimedLessonEvent } from './lesson-events.ts';
+import { Predictions, type PredictionsByStep, scoreOf } from './predictions.ts';
 
 /** The lessons that can be taken, in their order. */
 export type Course = readonly Pick<Lesson, 'name' | 'title' | 'track'>[];

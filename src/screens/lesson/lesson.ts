@@ -3,9 +3,9 @@
  * knows nothing about any particular lesson.
  */
 
-import type { ClusterOptions, Intent, LessonOption, NodeId } from '../../core/control/index.js';
-import type { Direction, Target } from '../picture/index.js';
-import type { LessonScene } from './lesson-scene.js';
+import type { ClusterOptions, Intent, LessonOption, NodeId } from '../../core/control/index.ts';
+import type { Direction, Target } from '../picture/index.ts';
+import type { LessonScene } from './lesson-scene.ts';
 
 /** How the cluster of a lesson is started. */
 export type LessonSettings = Pick<

@@ -3,7 +3,7 @@
  * another block.
  */
 
-import { unreachable, withVisibleControls } from '../../core/base/index.js';
+import { unreachable, withVisibleControls } from '../../core/base/index.ts';
 
 /** Text within a Markdown block. A plain string is fully escaped; `prose` keeps its code spans and emphasis. */
 export type Inline = string | { readonly prose: string };

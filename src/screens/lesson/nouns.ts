@@ -1,7 +1,7 @@
 /** The words by which a lesson file names nodes, such as `leader` or `n2`. */
 
-import { matchName, type NodeId, type NodeView } from '../../core/control/index.js';
-import { isCutOff, type LessonScene, leaderIn, runningIn } from './lesson-scene.js';
+import { matchName, type NodeId, type NodeView } from '../../core/control/index.ts';
+import { isCutOff, type LessonScene, leaderIn, runningIn } from './lesson-scene.ts';
 
 interface Noun {
   readonly means: string;

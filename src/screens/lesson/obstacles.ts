@@ -3,8 +3,8 @@
  * they have deviated from the lesson's instructions.
  */
 
-import { majority } from '../../core/control/index.js';
-import { type LessonScene, leaderIn, runningIn, subjectOf } from './lesson-scene.js';
+import { majority } from '../../core/control/index.ts';
+import { type LessonScene, leaderIn, runningIn, subjectOf } from './lesson-scene.ts';
 
 /** Describes the nodes that are not running, or returns null if all are. */
 function missingNodes({ view }: LessonScene): string | null {

@@ -1,16 +1,16 @@
 /** Parses the actions of a lesson step: leto-cluster subcommands, and Redis commands sent to a node. */
 
-import { badOption } from '../../core/base/index.js';
+import { badOption } from '../../core/base/index.ts';
 import {
   checkAmounts,
   type Intent,
   nodeNamesOf,
   parseVerbLine,
   withNodesReplaced,
-} from '../../core/control/index.js';
-import type { Action, CommandAction } from './lesson.js';
-import { type LessonScene, leaderIn } from './lesson-scene.js';
-import { idsCalled } from './nouns.js';
+} from '../../core/control/index.ts';
+import type { Action, CommandAction } from './lesson.ts';
+import { type LessonScene, leaderIn } from './lesson-scene.ts';
+import { idsCalled } from './nouns.ts';
 
 /** Resolves a lesson line such as `kill leader` to actions on specific nodes. Null if no node matches right now. */
 export type ActionLine = (scene: LessonScene) => readonly Action[] | null;

@@ -1,9 +1,9 @@
 /** Parses the items with which a lesson step directs the eye: `reveal`, `hide` and `point`. */
 
-import { badOption } from '../../core/base/index.js';
-import { type Layer, layers, messageKinds, type Target } from '../picture/index.js';
-import type { StepPointer } from './lesson.js';
-import { lessonLimits } from './lesson-limits.js';
+import { badOption } from '../../core/base/index.ts';
+import { type Layer, layers, messageKinds, type Target } from '../picture/index.ts';
+import type { StepPointer } from './lesson.ts';
+import { lessonLimits } from './lesson-limits.ts';
 
 const examples =
   'n1, n2 | entry 3 | entries 1 to 5 of n1 | last entry of n1 | heartbeat to n2 | check of n2 | vote for n3 | majority for n3 | majority with entry 2 | client';

@@ -1,7 +1,7 @@
 /** Parses the item `formerly`, which keeps the links to a step working after steps or choices have been reordered. */
 
-import { badOption } from '../../core/base/index.js';
-import type { FormerChoices, FormerNumber, Step } from './lesson.js';
+import { badOption } from '../../core/base/index.ts';
+import type { FormerChoices, FormerNumber, Step } from './lesson.ts';
 
 const numberForm = /^(?:v([1-9]) )?([1-9]\d*)(?: of ([\w-]+))?$/;
 const choicesForm = /^v([1-9]) choices (.+)$/;

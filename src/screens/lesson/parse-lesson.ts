@@ -11,9 +11,9 @@ import {
   shortened,
   shortMessage,
   toErrorData,
-} from '../../core/base/index.js';
-import { matchName, nodesMax } from '../../core/control/index.js';
-import { parseCondition } from './conditions/parse-condition.js';
+} from '../../core/base/index.ts';
+import { matchName, nodesMax } from '../../core/control/index.ts';
+import { parseCondition } from './conditions/parse-condition.ts';
 import {
   type Action,
   type Cue,
@@ -25,21 +25,21 @@ import {
   plays,
   type Step,
   tracks,
-} from './lesson.js';
-import { type Item, type Mistake, readLessonDocument, type Section } from './lesson-document.js';
-import { firstExcess, lessonLimits } from './lesson-limits.js';
-import type { LessonScene } from './lesson-scene.js';
-import { nouns } from './nouns.js';
+} from './lesson.ts';
+import { type Item, type Mistake, readLessonDocument, type Section } from './lesson-document.ts';
+import { firstExcess, lessonLimits } from './lesson-limits.ts';
+import type { LessonScene } from './lesson-scene.ts';
+import { nouns } from './nouns.ts';
 import {
   type ActionLine,
   checkLineOnRedis,
   type Expectation,
   parseActionLine,
-} from './parse-actions.js';
-import { parseLayers, parsePointer } from './parse-direction.js';
-import { parseFormerly } from './parse-formerly.js';
-import { parseClusterItem, parseNodesItem } from './parse-settings.js';
-import { expectedReply, replyCondition } from './replies.js';
+} from './parse-actions.ts';
+import { parseLayers, parsePointer } from './parse-direction.ts';
+import { parseFormerly } from './parse-formerly.ts';
+import { parseClusterItem, parseNodesItem } from './parse-settings.ts';
+import { expectedReply, replyCondition } from './replies.ts';
 
 /** The latest version of the lesson file format. A file without a `version` item has version 1. */
 const lessonVersion = 6;

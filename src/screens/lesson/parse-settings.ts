@@ -1,8 +1,8 @@
 /** Parses the `nodes` and `cluster` items of a lesson file, which configure the lesson's cluster. */
 
-import { badOption } from '../../core/base/index.js';
-import { checkDashes, clusterDefaults, nodesMax } from '../../core/control/index.js';
-import type { LessonSettings } from './lesson.js';
+import { badOption } from '../../core/base/index.ts';
+import { checkDashes, clusterDefaults, nodesMax } from '../../core/control/index.ts';
+import type { LessonSettings } from './lesson.ts';
 
 /** The flags allowed in the `cluster` line of a lesson file, and what each sets. `default` resets all of them. */
 const clusterFlags: Readonly<Record<string, LessonSettings>> = {

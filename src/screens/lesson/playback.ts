@@ -3,11 +3,11 @@
  * so a step ends at exactly the event that completes it, however slow the machine or the student is.
  */
 
-import { LetoError, toErrorData } from '../../core/base/index.js';
-import type { ClusterView, HeldEvent } from '../../core/control/index.js';
-import { isRoutine, type Layer } from '../picture/index.js';
-import type { Play } from './lesson.js';
-import type { LessonCluster } from './lesson-environment.js';
+import { LetoError, toErrorData } from '../../core/base/index.ts';
+import type { ClusterView, HeldEvent } from '../../core/control/index.ts';
+import { isRoutine, type Layer } from '../picture/index.ts';
+import type { Play } from './lesson.ts';
+import type { LessonCluster } from './lesson-environment.ts';
 
 /** A slow-motion lesson's pauses, in units of ~50 ms: for a state change, and for timers and routine messages. */
 const pauses = { news: 18, routine: 2 } as const;

@@ -3,8 +3,8 @@
  * of each step counts towards the score.
  */
 
-import type { Lesson } from './lesson.js';
-import type { LessonEvent, LessonEventOf } from './lesson-events.js';
+import type { Lesson } from './lesson.ts';
+import type { LessonEvent, LessonEventOf } from './lesson-events.ts';
 
 /** Maps a step number to the zero-based index of the chosen answer. */
 export type PredictionsByStep = Readonly<Record<number, number>>;

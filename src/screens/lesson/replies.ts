@@ -1,6 +1,6 @@
 /** Compares what nodes reply with what a lesson expects. */
 
-import type { Condition } from './lesson.js';
+import type { Condition } from './lesson.ts';
 
 /** Matches any reply except an error. */
 const anySuccess = /^(?!\(error\))/;

@@ -1,10 +1,10 @@
 /** Renders the events of a lesson as a Markdown report, which a student can hand in. */
 
-import { unreachable } from '../../core/base/index.js';
-import type { LessonEventOf, LessonOutcome, TimedLessonEvent } from './lesson-events.js';
-import { type Inline, type MarkdownBlock, toMarkdown } from './markdown.js';
-import { scoreOf, scoreText } from './predictions.js';
-import { proseBlocks } from './prose.js';
+import { unreachable } from '../../core/base/index.ts';
+import type { LessonEventOf, LessonOutcome, TimedLessonEvent } from './lesson-events.ts';
+import { type Inline, type MarkdownBlock, toMarkdown } from './markdown.ts';
+import { scoreOf, scoreText } from './predictions.ts';
+import { proseBlocks } from './prose.ts';
 
 /** Renders a lesson as Markdown: for each step, the student's prediction, the actions taken and the observed result. */
 export function renderLessonReport(events: readonly TimedLessonEvent[]): string {

@@ -3,15 +3,15 @@
  * The student can then advance, go back or repeat the step.
  */
 
-import { LetoError } from '../../core/base/index.js';
-import { type ClusterView, isSupported } from '../../core/control/index.js';
-import { ActionRunner } from './action-runner.js';
-import type { Lesson, LessonSettings, Step } from './lesson.js';
-import type { LessonCluster, LessonUi } from './lesson-environment.js';
-import type { LessonOutcome } from './lesson-events.js';
-import { StepPlayback, settle } from './playback.js';
-import { abortable, SceneReader } from './scene-reader.js';
-import { type LessonOptions, type StepExit, StepRun } from './step-run.js';
+import { LetoError } from '../../core/base/index.ts';
+import { type ClusterView, isSupported } from '../../core/control/index.ts';
+import { ActionRunner } from './action-runner.ts';
+import type { Lesson, LessonSettings, Step } from './lesson.ts';
+import type { LessonCluster, LessonUi } from './lesson-environment.ts';
+import type { LessonOutcome } from './lesson-events.ts';
+import { StepPlayback, settle } from './playback.ts';
+import { abortable, SceneReader } from './scene-reader.ts';
+import { type LessonOptions, type StepExit, StepRun } from './step-run.ts';
 
 /** How often a step is set up on a new cluster while the student keeps changing that cluster too. */
 const setUpTriesMax = 5;

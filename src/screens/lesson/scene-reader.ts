@@ -1,13 +1,13 @@
 /** Reads the cluster's state for a lesson, and checks Raft's guarantees (guarantee-checker.ts) on every read. */
 
-import { LetoError } from '../../core/base/index.js';
-import { type ClusterView, isSupported } from '../../core/control/index.js';
-import { noPast, pastAfter } from '../picture/index.js';
-import { DetourWatcher } from './detour-watcher.js';
-import { GuaranteeChecker } from './guarantee-checker.js';
-import type { LessonCluster } from './lesson-environment.js';
-import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.js';
-import { StrayFaults } from './stray-faults.js';
+import { LetoError } from '../../core/base/index.ts';
+import { type ClusterView, isSupported } from '../../core/control/index.ts';
+import { noPast, pastAfter } from '../picture/index.ts';
+import { DetourWatcher } from './detour-watcher.ts';
+import { GuaranteeChecker } from './guarantee-checker.ts';
+import type { LessonCluster } from './lesson-environment.ts';
+import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.ts';
+import { StrayFaults } from './stray-faults.ts';
 
 export class SceneReader {
   readonly cluster: LessonCluster;

@@ -3,20 +3,20 @@
  * program to perform it (action-runner.ts). detour-watcher.ts notices what the step does not ask for.
  */
 
-import { LetoError, toErrorData } from '../../core/base/index.js';
-import { heldName } from '../../core/control/index.js';
-import { type Direction, type Layer, momentOf, showsLayer, stepStartOf } from '../picture/index.js';
-import type { ActionRunner } from './action-runner.js';
-import { shellCommandOf } from './actions.js';
-import type { Action, Finding, Step } from './lesson.js';
-import type { LessonRequest, LessonUi } from './lesson-environment.js';
-import type { DoneBy } from './lesson-events.js';
-import type { LessonScene } from './lesson-scene.js';
-import { idsCalled } from './nouns.js';
-import { StepPlayback, settle, stopTime } from './playback.js';
-import { abortable, type SceneReader } from './scene-reader.js';
-import { StudentProgress } from './student-progress.js';
-import { typedHere } from './typed-command.js';
+import { LetoError, toErrorData } from '../../core/base/index.ts';
+import { heldName } from '../../core/control/index.ts';
+import { type Direction, type Layer, momentOf, showsLayer, stepStartOf } from '../picture/index.ts';
+import type { ActionRunner } from './action-runner.ts';
+import { shellCommandOf } from './actions.ts';
+import type { Action, Finding, Step } from './lesson.ts';
+import type { LessonRequest, LessonUi } from './lesson-environment.ts';
+import type { DoneBy } from './lesson-events.ts';
+import type { LessonScene } from './lesson-scene.ts';
+import { idsCalled } from './nouns.ts';
+import { StepPlayback, settle, stopTime } from './playback.ts';
+import { abortable, type SceneReader } from './scene-reader.ts';
+import { StudentProgress } from './student-progress.ts';
+import { typedHere } from './typed-command.ts';
 
 export interface LessonOptions {
   /** True if every step is performed automatically (`--auto`), even one whose goal is already met. */

@@ -4,10 +4,10 @@
  * still runs into its time limit, which any such fault shortens.
  */
 
-import { majority, type NodeId, nodeNamesOf } from '../../core/control/index.js';
-import { diskFaultOf } from './conditions/states.js';
-import type { Action, Step } from './lesson.js';
-import { isCutOff, type LessonScene, leaderIn } from './lesson-scene.js';
+import { majority, type NodeId, nodeNamesOf } from '../../core/control/index.ts';
+import { diskFaultOf } from './conditions/states.ts';
+import type { Action, Step } from './lesson.ts';
+import { isCutOff, type LessonScene, leaderIn } from './lesson-scene.ts';
 
 /** For each kind of fault, the verbs that cause it, and those after which it no longer matters. */
 const verbs = {

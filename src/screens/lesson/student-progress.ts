@@ -1,10 +1,10 @@
 /** Tracks what the student has done in one lesson step, and whether that is enough to start the cluster's clock. */
 
-import type { ClusterView } from '../../core/control/index.js';
-import { shellCommandOf } from './actions.js';
-import type { Action } from './lesson.js';
-import type { StudentAction } from './lesson-environment.js';
-import { typedHere } from './typed-command.js';
+import type { ClusterView } from '../../core/control/index.ts';
+import { shellCommandOf } from './actions.ts';
+import type { Action } from './lesson.ts';
+import type { StudentAction } from './lesson-environment.ts';
+import { typedHere } from './typed-command.ts';
 
 const timeVerb = /^leto-cluster (?:--name \S+ )?(?:speed|step|run|delay)\b/;
 

@@ -1,6 +1,6 @@
 /** Converts a lesson's shell commands to the syntax of the command line in the terminal UI and the web page. */
 
-import { type ClusterView, clientLineText, namesNode } from '../../core/control/index.js';
+import { type ClusterView, clientLineText, namesNode } from '../../core/control/index.ts';
 
 /**
  * Converts a lesson's shell command to what the user types in the UI: `leto-cluster kill n1` becomes `:kill n1`. The

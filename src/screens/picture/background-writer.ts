@@ -3,18 +3,18 @@
  * back at once, and again from every new leader. The lab has no sets, so there each write gets a key.
  */
 
-import { thrownMessage } from '../../core/base/index.js';
+import { thrownMessage } from '../../core/base/index.ts';
 import {
   type ClusterHandle,
   type ClusterView,
   isSupported,
   leaderOf,
   type NodeView,
-} from '../../core/control/index.js';
-import { isAnotherCluster, isCaughtUp } from './leader-history.js';
-import type { LineReply } from './reply-lines.js';
-import { writeEveryMs, writeSteadily } from './steady-writer.js';
-import { noWrites, WriteLedger, type WriteTally } from './write-tally.js';
+} from '../../core/control/index.ts';
+import { isAnotherCluster, isCaughtUp } from './leader-history.ts';
+import type { LineReply } from './reply-lines.ts';
+import { writeEveryMs, writeSteadily } from './steady-writer.ts';
+import { noWrites, WriteLedger, type WriteTally } from './write-tally.ts';
 
 /** After this many writes, which take over five hours, the set is deleted and the tally starts again. */
 const writesMax = 100_000;

@@ -1,4 +1,4 @@
-import type { DiskFault } from '../../core/control/index.js';
+import type { DiskFault } from '../../core/control/index.ts';
 
 /** The disk faults that the UIs offer, with their labels on the web page. Only the CLI can set a custom delay. */
 export const diskChoices: readonly { readonly label: string; readonly fault: DiskFault }[] = [

@@ -4,10 +4,10 @@
  * a node reports its latest commands (`lastCommands`), and its older ones are cached per node.
  */
 
-import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.js';
-import { reportedCommand } from './log-facts.js';
-import { isFold, type LogGrid, type LogRow } from './log-grid.js';
-import type { CommandOf } from './log-labels.js';
+import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.ts';
+import { reportedCommand } from './log-facts.ts';
+import { isFold, type LogGrid, type LogRow } from './log-grid.ts';
+import type { CommandOf } from './log-labels.ts';
 
 const commandsKeptMax = 2000;
 /** The delay before fetching more log entries' commands: after a success, and after a node failed to answer. */

@@ -6,7 +6,7 @@ import {
   isSupported,
   nodeId,
   type Observation,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 import {
   causeSentence,
   type Events,
@@ -15,9 +15,9 @@ import {
   recoverySentence,
   type Sentence,
   sentence,
-} from './episode-words.js';
-import { isFaultOrLoss } from './event-marks.js';
-import { PastCluster } from './past-cluster.js';
+} from './episode-words.ts';
+import { isFaultOrLoss } from './event-marks.ts';
+import { PastCluster } from './past-cluster.ts';
 
 export interface Draft {
   readonly cause: ClusterEvent;

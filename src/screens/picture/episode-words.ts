@@ -1,15 +1,15 @@
 /** The sentences of episodes. They are shorter than an event's own text, which is the fallback. */
 
-import { joinNames } from '../../core/base/index.js';
+import { joinNames } from '../../core/base/index.ts';
 import {
   type ClusterEvent,
   describeFault,
   isEndOfCluster,
   type Observation,
-} from '../../core/control/index.js';
-import { isFaultOrLoss } from './event-marks.js';
-import { groupsApart } from './partition.js';
-import type { PastCluster } from './past-cluster.js';
+} from '../../core/control/index.ts';
+import { isFaultOrLoss } from './event-marks.ts';
+import { groupsApart } from './partition.ts';
+import type { PastCluster } from './past-cluster.ts';
 
 export type Events = readonly [ClusterEvent, ...ClusterEvent[]];
 

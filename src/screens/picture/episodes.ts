@@ -7,10 +7,10 @@ import {
   leaderOf,
   majority,
   type NodeView,
-} from '../../core/control/index.js';
-import { type Draft, EpisodeBuilder, isAside, msBetween } from './episode-builder.js';
-import { importances, type Sentence, sentence } from './episode-words.js';
-import { isFaultOrLoss } from './event-marks.js';
+} from '../../core/control/index.ts';
+import { type Draft, EpisodeBuilder, isAside, msBetween } from './episode-builder.ts';
+import { importances, type Sentence, sentence } from './episode-words.ts';
+import { isFaultOrLoss } from './event-marks.ts';
 
 export interface Episode {
   readonly at: string;

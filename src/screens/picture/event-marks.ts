@@ -1,7 +1,7 @@
 /** How diagrams mark events: a glyph, a short label, and red for a fault or a loss. */
 
-import type { ClusterEvent } from '../../core/control/index.js';
-import type { EventRun } from './event-runs.js';
+import type { ClusterEvent } from '../../core/control/index.ts';
+import type { EventRun } from './event-runs.ts';
 
 interface EventMark {
   readonly glyph: string;

@@ -1,7 +1,7 @@
 /** Drops routine events and collapses repeated ones into groups, so that important events stay visible. */
 
-import { type ClusterEvent, describeLink, isRepeatOf } from '../../core/control/index.js';
-import { pluralize } from './pluralize.js';
+import { type ClusterEvent, describeLink, isRepeatOf } from '../../core/control/index.ts';
+import { pluralize } from './pluralize.ts';
 
 /** Events shown as one line: a node repeating itself, or the same change made to several links or nodes. */
 export interface EventRun {

@@ -1,7 +1,7 @@
 /** Polls the nodes for the history of one log entry, which can grow while a panel shows it. */
 
-import { toErrorData } from '../../core/base/index.js';
-import type { Biography, ClusterHandle } from '../../core/control/index.js';
+import { toErrorData } from '../../core/base/index.ts';
+import type { Biography, ClusterHandle } from '../../core/control/index.ts';
 
 const askEveryMs = 1000;
 

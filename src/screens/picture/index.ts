@@ -1,19 +1,19 @@
 /** Code shared by the terminal UI, the web page and the HTML report: labels, layouts and background writes. */
 
-export { BackgroundWriter } from './background-writer.js';
-export { diskChoices } from './disk-choices.js';
-export { commandsIn, EntryCommands } from './entry-commands.js';
-export { delayText, type Episode, type EpisodeLine, episodesOf } from './episodes.js';
-export { isFaultOrLoss } from './event-marks.js';
-export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
-export { cut, cutStart, widthOf, wrap, wrapIndented } from './fit-text.js';
-export { HistoryReader } from './history-reader.js';
-export { type Interval, IntervalBuilder } from './intervals.js';
-export { leaderChangesIn } from './leader-history.js';
-export { type LeaderHistory, type LeaderTimeline, TimelineSampler } from './leader-timeline.js';
-export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.js';
-export type { IndexRange } from './log-columns.js';
-export { dropsOf, reportedTerm, termDigitsOf } from './log-facts.js';
+export { BackgroundWriter } from './background-writer.ts';
+export { diskChoices } from './disk-choices.ts';
+export { commandsIn, EntryCommands } from './entry-commands.ts';
+export { delayText, type Episode, type EpisodeLine, episodesOf } from './episodes.ts';
+export { isFaultOrLoss } from './event-marks.ts';
+export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.ts';
+export { cut, cutStart, widthOf, wrap, wrapIndented } from './fit-text.ts';
+export { HistoryReader } from './history-reader.ts';
+export { type Interval, IntervalBuilder } from './intervals.ts';
+export { leaderChangesIn } from './leader-history.ts';
+export { type LeaderHistory, type LeaderTimeline, TimelineSampler } from './leader-timeline.ts';
+export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.ts';
+export type { IndexRange } from './log-columns.ts';
+export { dropsOf, reportedTerm, termDigitsOf } from './log-facts.ts';
 export {
   isFold,
   isInRange,
@@ -22,7 +22,7 @@ export {
   type LogMark,
   type LogRow,
   logGrid,
-} from './log-grid.js';
+} from './log-grid.ts';
 export {
   type CommandOf,
   isBackgroundWrite,
@@ -30,29 +30,29 @@ export {
   logLabels,
   shortForm,
   slideCommand,
-} from './log-labels.js';
-export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
-export { type NodePhase, phaseGlyphs, phaseName, phaseOf, phaseText } from './node-phase.js';
-export { distinctTermColours, onTermFill, palettes, termColour, termFills } from './palette.js';
-export { partitionOf } from './partition.js';
-export { pluralize } from './pluralize.js';
+} from './log-labels.ts';
+export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.ts';
+export { type NodePhase, phaseGlyphs, phaseName, phaseOf, phaseText } from './node-phase.ts';
+export { distinctTermColours, onTermFill, palettes, termColour, termFills } from './palette.ts';
+export { partitionOf } from './partition.ts';
+export { pluralize } from './pluralize.ts';
 export {
   isFailure,
   type LineReply,
   lastReplyText,
   lineReplyOf,
   replyLines,
-} from './reply-lines.js';
-export { type RoleHistory, roleHistoryOf } from './role-history.js';
-export { roleTimeline } from './role-timeline.js';
+} from './reply-lines.ts';
+export { type RoleHistory, roleHistoryOf } from './role-history.ts';
+export { roleTimeline } from './role-timeline.ts';
 export {
   asReplayed,
   backgroundWriteName,
   isBackgroundCommand,
   withBackgroundWritesNamed,
   withRequestsAfter,
-} from './shown-view.js';
-export type { Comparison, Vote } from './slide/comparisons.js';
+} from './shown-view.ts';
+export type { Comparison, Vote } from './slide/comparisons.ts';
 export {
   type Direction,
   type Layer,
@@ -61,12 +61,12 @@ export {
   showsLayer,
   stepStartOf,
   type Target,
-} from './slide/direction.js';
-export type { LeaseLine, LeaseRow } from './slide/leases.js';
-export type { Majority } from './slide/majorities.js';
-export { isRoutine, lessonKindOf, messageKinds, messagesInFlight } from './slide/message-kinds.js';
-export type { ShownConfiguration } from './slide/node-details.js';
-export { type AppliedState, noPast, pastAfter } from './slide/past.js';
+} from './slide/direction.ts';
+export type { LeaseLine, LeaseRow } from './slide/leases.ts';
+export type { Majority } from './slide/majorities.ts';
+export { isRoutine, lessonKindOf, messageKinds, messagesInFlight } from './slide/message-kinds.ts';
+export type { ShownConfiguration } from './slide/node-details.ts';
+export { type AppliedState, noPast, pastAfter } from './slide/past.ts';
 export {
   type Emphasis,
   numberedCommand,
@@ -74,14 +74,14 @@ export {
   type SlideCell,
   type SlideRow,
   slideOf,
-} from './slide/slide.js';
-export { type LoopFrame, StepLoop } from './slide/step-loop.js';
-export { spaceTimeFigure } from './space-time.js';
-export { isSameStanding, type Standing, Standings } from './standing.js';
-export { type Suggestion, suggestionFor } from './suggestion.js';
-export type { Drawing, Figure, SvgPart } from './svg-part.js';
-export { termStyle } from './term-style.js';
-export { exactTimeOfDay, timeOfDay } from './time-of-day.js';
-export { leaderTimerName } from './timer-words.js';
-export { noWrites, tallyText, type WriteTally } from './write-tally.js';
-export { writeVerdictOf } from './write-verdict.js';
+} from './slide/slide.ts';
+export { type LoopFrame, StepLoop } from './slide/step-loop.ts';
+export { spaceTimeFigure } from './space-time.ts';
+export { isSameStanding, type Standing, Standings } from './standing.ts';
+export { type Suggestion, suggestionFor } from './suggestion.ts';
+export type { Drawing, Figure, SvgPart } from './svg-part.ts';
+export { termStyle } from './term-style.ts';
+export { exactTimeOfDay, timeOfDay } from './time-of-day.ts';
+export { leaderTimerName } from './timer-words.ts';
+export { noWrites, tallyText, type WriteTally } from './write-tally.ts';
+export { writeVerdictOf } from './write-verdict.ts';

@@ -5,10 +5,10 @@ import {
   type ClusterView,
   majority,
   type NodeReport,
-} from '../../core/control/index.js';
-import { reportedTerm } from './log-facts.js';
-import { changeLinks, inTime } from './role-history.js';
-import { Standings } from './standing.js';
+} from '../../core/control/index.ts';
+import { reportedTerm } from './log-facts.ts';
+import { changeLinks, inTime } from './role-history.ts';
+import { Standings } from './standing.ts';
 
 export interface Leader {
   readonly id: string;

@@ -3,7 +3,7 @@
  * commits, and none of the roles of Redis or of remote members. So the views are sampled as well.
  */
 
-import { type ClusterView, isSupported, leaderOf } from '../../core/control/index.js';
+import { type ClusterView, isSupported, leaderOf } from '../../core/control/index.ts';
 import {
   addChange,
   isAnotherCluster,
@@ -11,10 +11,10 @@ import {
   type Leader,
   type LeaderChange,
   leaderChangesIn,
-} from './leader-history.js';
-import { inTime } from './role-history.js';
-import { holdMs, WriteRates } from './write-rates.js';
-import type { WriteTally } from './write-tally.js';
+} from './leader-history.ts';
+import { inTime } from './role-history.ts';
+import { holdMs, WriteRates } from './write-rates.ts';
+import type { WriteTally } from './write-tally.ts';
 
 const spanMsMax = 120_000;
 const shorterSpansMs = [10_000, 20_000, 30_000, 60_000];

@@ -1,6 +1,6 @@
 /** Parses a URL fragment as `name=value&name=value`, and repairs the damage that mail programs do to links. */
 
-import { badOption } from '../../core/base/index.js';
+import { badOption } from '../../core/base/index.ts';
 
 export const linkLimits = {
   /** The most simulated time that a shared URL may replay. It is generous because a simulation can run for days. */

@@ -5,8 +5,8 @@ import {
   type NodeReport,
   type NodeView,
   termOf,
-} from '../../core/control/index.js';
-import type { IndexRange } from './log-columns.js';
+} from '../../core/control/index.ts';
+import type { IndexRange } from './log-columns.ts';
 
 /** A range of entries that a node truncated from its log. Newer entries may occupy the same indexes now. */
 export interface LogDrop extends IndexRange {

@@ -8,9 +8,9 @@ import {
   leaderOf,
   type NodeReport,
   type NodeView,
-} from '../../core/control/index.js';
-import { chooseColumns, columnsAround, type IndexRange } from './log-columns.js';
-import { divergenceOf, dropsOf, type LogDrop, reportedTerm } from './log-facts.js';
+} from '../../core/control/index.ts';
+import { chooseColumns, columnsAround, type IndexRange } from './log-columns.ts';
+import { divergenceOf, dropsOf, type LogDrop, reportedTerm } from './log-facts.ts';
 
 /** A cell of the grid of logs: what one node's log holds at one index, or in a collapsed range of indexes. */
 export type LogCell =

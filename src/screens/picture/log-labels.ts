@@ -1,7 +1,7 @@
 /** Distributes the spare width of the log grid among columns, to label entries with their commands. */
 
-import type { NodeView } from '../../core/control/index.js';
-import { isFold, type LogGrid } from './log-grid.js';
+import type { NodeView } from '../../core/control/index.ts';
+import { isFold, type LogGrid } from './log-grid.ts';
 
 /** Returns the text of a log entry's command or membership change. Null while the entry's content is unknown. */
 export type CommandOf = (index: number, term: number, holder?: NodeView) => string | null;

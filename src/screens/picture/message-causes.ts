@@ -1,6 +1,6 @@
 /** Infers which Raft messages caused each cluster event. They cannot be looked up, as old messages are not kept. */
 
-import type { ClusterEvent } from '../../core/control/index.js';
+import type { ClusterEvent } from '../../core/control/index.ts';
 
 export interface CausingMessage {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Display labels for Raft messages, and their fields under the names in the Raft paper. */
 
-import { shortened } from '../../core/base/index.js';
-import { isHeartbeat, isYes, type MessageNote } from '../../core/control/index.js';
+import { shortened } from '../../core/base/index.ts';
+import { isHeartbeat, isYes, type MessageNote } from '../../core/control/index.ts';
 
 /** Determines the shape with which a message is drawn. */
 export type MessageKind = 'heartbeat' | 'entries' | 'vote' | 'yes' | 'no' | 'other';

@@ -6,7 +6,7 @@ import {
   type NodeState,
   type NodeView,
   type Supporting,
-} from '../../core/control/index.js';
+} from '../../core/control/index.ts';
 
 /** A node's Raft role while it is running, and otherwise its state, such as `paused` or `dead`. */
 export type NodePhase = NodeReport['role'] | Exclude<NodeState, 'running'>;

@@ -1,6 +1,6 @@
 /** Recognises a network partition in a set of cut links. */
 
-import type { ClusterView } from '../../core/control/index.js';
+import type { ClusterView } from '../../core/control/index.ts';
 
 /** Returns the groups into which the cut links split the nodes, or null unless they split them cleanly. */
 export function partitionOf({

@@ -1,8 +1,8 @@
 /** Reconstructs, event by event, who led a cluster and which nodes could reach each other. */
 
-import { type ClusterEvent, type ClusterView, majority } from '../../core/control/index.js';
-import { changeLinks } from './role-history.js';
-import { nodesNamedIn } from './standing.js';
+import { type ClusterEvent, type ClusterView, majority } from '../../core/control/index.ts';
+import { changeLinks } from './role-history.ts';
+import { nodesNamedIn } from './standing.ts';
 
 export class PastCluster {
   /** The leader of `term`, until it dies or steps down. */

@@ -1,6 +1,6 @@
 /** Formats RESP replies as redis-cli does. */
 
-import { escapeByte, fromUtf8, type Reply, unreachable } from '../../core/base/index.js';
+import { escapeByte, fromUtf8, type Reply, unreachable } from '../../core/base/index.ts';
 
 /** Returns the lines that redis-cli shows for the reply on a terminal. */
 export function replyLines(reply: Reply): string[] {

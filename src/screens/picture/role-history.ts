@@ -1,10 +1,10 @@
 /** Builds a timeline of a cluster's roles, terms, link faults and commits, from a recording or a list of events. */
 
-import type { ClusterEvent, ClusterView } from '../../core/control/index.js';
-import { isFaultyChange } from './event-marks.js';
-import { type Interval, IntervalBuilder } from './intervals.js';
-import { phaseOf } from './node-phase.js';
-import { isSameStanding, nodesNamedIn, type Standing, Standings } from './standing.js';
+import type { ClusterEvent, ClusterView } from '../../core/control/index.ts';
+import { isFaultyChange } from './event-marks.ts';
+import { type Interval, IntervalBuilder } from './intervals.ts';
+import { phaseOf } from './node-phase.ts';
+import { isSameStanding, nodesNamedIn, type Standing, Standings } from './standing.ts';
 
 export interface RoleHistory {
   /** Each node's role and term over time, ordered by id. Covers only the time in which it was a member. */

@@ -3,11 +3,11 @@
  * bar's colour shows the node's term; its fill and label show the role.
  */
 
-import { isFaultOrLoss, markOf } from './event-marks.js';
-import type { Interval } from './intervals.js';
-import type { NodePhase } from './node-phase.js';
-import type { RoleHistory } from './role-history.js';
-import type { Standing } from './standing.js';
+import { isFaultOrLoss, markOf } from './event-marks.ts';
+import type { Interval } from './intervals.ts';
+import type { NodePhase } from './node-phase.ts';
+import type { RoleHistory } from './role-history.ts';
+import type { Standing } from './standing.ts';
 import {
   type Figure,
   type LegendItem,
@@ -19,7 +19,7 @@ import {
   sampleSize,
   textPart,
   textWidth,
-} from './svg-part.js';
+} from './svg-part.ts';
 
 const termsHeight = 14;
 const laneHeight = 29;

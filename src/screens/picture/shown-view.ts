@@ -1,7 +1,7 @@
 /** Hides the parts of a view that would mislead: in a replay, after a lesson's setup, and among background writes. */
 
-import type { ClusterView, RequestNote } from '../../core/control/index.js';
-import { isBackgroundWrite } from './log-labels.js';
+import type { ClusterView, RequestNote } from '../../core/control/index.ts';
+import { isBackgroundWrite } from './log-labels.ts';
 
 /** Hides the "recording" indicator in a replayed view, where it would suggest that a recording is in progress. */
 export function asReplayed(view: ClusterView): ClusterView {

@@ -3,11 +3,11 @@
  * caused them. Events are in order but not to scale, because most of an election takes only a few milliseconds.
  */
 
-import type { ClusterEvent } from '../../core/control/index.js';
-import { briefWords, isFaultOrLoss } from './event-marks.js';
-import { type EventRun, groupEvents, placeOfRun, runWords, withoutChatter } from './event-runs.js';
-import { type CausingMessage, MessageCauses } from './message-causes.js';
-import { isSameStanding, nodesNamedIn, type Standing, Standings } from './standing.js';
+import type { ClusterEvent } from '../../core/control/index.ts';
+import { briefWords, isFaultOrLoss } from './event-marks.ts';
+import { type EventRun, groupEvents, placeOfRun, runWords, withoutChatter } from './event-runs.ts';
+import { type CausingMessage, MessageCauses } from './message-causes.ts';
+import { isSameStanding, nodesNamedIn, type Standing, Standings } from './standing.ts';
 import {
   type Figure,
   type LegendItem,
@@ -19,7 +19,7 @@ import {
   sampleSize,
   textPart,
   textWidth,
-} from './svg-part.js';
+} from './svg-part.ts';
 
 /** The minimum horizontal distance in the diagram between two events, and between two labels, in pixels. */
 const columnWidth = 40;

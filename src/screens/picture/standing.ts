@@ -1,7 +1,7 @@
 /** Derives each node's role and term from the cluster's events. */
 
-import type { ClusterEvent } from '../../core/control/index.js';
-import type { NodePhase } from './node-phase.js';
+import type { ClusterEvent } from '../../core/control/index.ts';
+import type { NodePhase } from './node-phase.ts';
 
 export interface Standing {
   readonly phase: NodePhase;

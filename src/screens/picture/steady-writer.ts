@@ -1,6 +1,6 @@
 /** Paces a demo client that writes to the leader five times a second, so that users see commits and outages. */
 
-import { type ClusterView, leaderOf, type NodeView } from '../../core/control/index.js';
+import { type ClusterView, leaderOf, type NodeView } from '../../core/control/index.ts';
 
 export const writeEveryMs = 200;
 /** The maximum number of unanswered writes per node. They would pile up while it is paused, or time is stopped. */

@@ -9,8 +9,8 @@ import {
   leaderOf,
   type NodeView,
   nodeToRestart,
-} from '../../core/control/index.js';
-import { dropsOf } from './log-facts.js';
+} from '../../core/control/index.ts';
+import { dropsOf } from './log-facts.ts';
 
 export interface Suggestion {
   readonly action: KeyAction;

@@ -1,5 +1,5 @@
-import { figureStyle } from './figure-style.js';
-import { onTermFill, type Palette, palettes, spareTermColour, termFills } from './palette.js';
+import { figureStyle } from './figure-style.ts';
+import { onTermFill, type Palette, palettes, spareTermColour, termFills } from './palette.ts';
 
 /**
  * Returns the CSS shared by the web page and the HTML report: the colours of Raft terms and faults, and the figures.

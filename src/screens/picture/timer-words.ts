@@ -1,6 +1,6 @@
 /** Says what a node's next timer is for, in the lists of what waits while time is stopped. */
 
-import type { ClusterView, NodeId } from '../../core/control/index.js';
+import type { ClusterView, NodeId } from '../../core/control/index.ts';
 
 /** Returns what the node sends when its timer is due, if it leads and so has no election timer. Otherwise null. */
 export function leaderTimerName(

@@ -1,6 +1,6 @@
 /** Counts the background writer's writes: which were acknowledged, and which of those the leader still has. */
 
-import { pluralize } from './pluralize.js';
+import { pluralize } from './pluralize.ts';
 
 export interface WriteTally {
   readonly acknowledged: number;

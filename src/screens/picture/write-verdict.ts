@@ -6,8 +6,8 @@ import {
   leaderOf,
   serviceOf,
   toStatus,
-} from '../../core/control/index.js';
-import type { WriteTally } from './write-tally.js';
+} from '../../core/control/index.ts';
+import type { WriteTally } from './write-tally.ts';
 
 interface WriteVerdict {
   readonly kind: 'good' | 'bad' | 'stopped' | 'unknown';

@@ -1,10 +1,14 @@
 /** Builds the HTML and SVG of a report. `markup` escapes every value by default, because recordings are untrusted. */
 
-import { type Drawing, type Figure, termColour } from '../picture/index.js';
+import { type Drawing, type Figure, termColour } from '../picture/index.ts';
 
 /** Trusted HTML, which `markup` inserts without escaping. */
 export class Markup {
-  constructor(readonly source: string) {}
+  readonly source: string;
+
+  constructor(source: string) {
+    this.source = source;
+  }
 }
 
 type Content = Markup | string | number | readonly Content[];

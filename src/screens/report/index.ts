@@ -1,4 +1,4 @@
 /** The HTML report of a recorded run. */
 
-export { reportPage } from './report-page.js';
-export { summarize } from './summary.js';
+export { reportPage } from './report-page.ts';
+export { summarize } from './summary.ts';

@@ -1,6 +1,6 @@
 /** Keeps the recording machine's folders out of a report, which is made to be passed on. */
 
-import type { ClusterEvent, ClusterView } from '../../core/control/index.js';
+import type { ClusterEvent, ClusterView } from '../../core/control/index.ts';
 
 /** A run names two or three folders. The limit is for forged recordings, because each costs a pass over the text. */
 const foldersMax = 64;

@@ -1,11 +1,11 @@
 /** Builds the HTML report of a recorded run: statistics, figures and events. src/screens/picture draws the figures. */
 
-import { type Biography, clockText, type EntryBiography } from '../../core/control/index.js';
-import { isFaultOrLoss, roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.js';
-import { figureHtml, joined, Markup, markup } from './html.js';
-import { reportStyle } from './report-style.js';
-import { type RunStatistics, runStatisticsOf } from './run-statistics.js';
-import type { RunSummary } from './summary.js';
+import { type Biography, clockText, type EntryBiography } from '../../core/control/index.ts';
+import { isFaultOrLoss, roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.ts';
+import { figureHtml, joined, Markup, markup } from './html.ts';
+import { reportStyle } from './report-style.ts';
+import { type RunStatistics, runStatisticsOf } from './run-statistics.ts';
+import type { RunSummary } from './summary.ts';
 
 /** The report lists at most this many events: half from the start of the recording, and half from its end. */
 export const eventsListedMax = 2000;

@@ -1,6 +1,6 @@
 /** Computes the statistics in the HTML report of a recording, such as elections and time without a leader. */
 
-import type { RunSummary } from './summary.js';
+import type { RunSummary } from './summary.ts';
 
 export type RunStatistics = Readonly<ReturnType<typeof runStatisticsOf>>;
 

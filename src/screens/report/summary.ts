@@ -3,8 +3,8 @@
  * statistics from them, and report-page.ts renders them.
  */
 
-import { type Biography, type ClusterView, leaderOf, termOf } from '../../core/control/index.js';
-import type { Missed, Recording, TimedEvent } from '../../engines/recording/index.js';
+import { type Biography, type ClusterView, leaderOf, termOf } from '../../core/control/index.ts';
+import type { Missed, Recording, TimedEvent } from '../../engines/recording/index.ts';
 import {
   type Interval,
   IntervalBuilder,
@@ -12,8 +12,8 @@ import {
   phaseOf,
   type RoleHistory,
   type Standing,
-} from '../picture/index.js';
-import { MachinePaths } from './machine-paths.js';
+} from '../picture/index.ts';
+import { MachinePaths } from './machine-paths.ts';
 
 /** A recorded run, with all times in milliseconds since the recording began. */
 export interface RunSummary extends RoleHistory {

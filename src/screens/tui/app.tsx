@@ -11,24 +11,24 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import { actionOf, type ClusterView } from '../../core/control/index.js';
-import { TimelineSampler, wrap } from '../picture/index.js';
-import { statusLines } from './bars/status-line.js';
-import type { ExternalStore } from './external-store.js';
-import type { Controls } from './input/controls.js';
-import { compose, drawn } from './layout/compose.js';
-import { columnsMin, isTooSmall, rowsMin, type Size } from './layout/layout.js';
-import { type GuideText, mentionsProgress, noGuide } from './panels/guide.js';
-import { logLayoutOf } from './panels/log-panel.js';
-import { timelineColumns } from './panels/timeline-panel.js';
-import type { Scene, ShownName } from './scene.js';
-import { ScreenView } from './screen-view.js';
-import type { Line, Paint } from './terminal/paint.js';
-import type { TerminalReader } from './terminal/terminal-reader.js';
-import { frameColumns } from './text/frame.js';
-import { Lines, PaintContext } from './text/lines.js';
-import type { TuiOptions } from './tui-options.js';
-import { useStepLoop } from './use-step-loop.js';
+import { actionOf, type ClusterView } from '../../core/control/index.ts';
+import { TimelineSampler, wrap } from '../picture/index.ts';
+import { statusLines } from './bars/status-line.ts';
+import type { ExternalStore } from './external-store.ts';
+import type { Controls } from './input/controls.ts';
+import { compose, drawn } from './layout/compose.ts';
+import { columnsMin, isTooSmall, rowsMin, type Size } from './layout/layout.ts';
+import { type GuideText, mentionsProgress, noGuide } from './panels/guide.ts';
+import { logLayoutOf } from './panels/log-panel.ts';
+import { timelineColumns } from './panels/timeline-panel.ts';
+import type { Scene, ShownName } from './scene.ts';
+import { ScreenView } from './screen-view.tsx';
+import type { Line, Paint } from './terminal/paint.ts';
+import type { TerminalReader } from './terminal/terminal-reader.ts';
+import { frameColumns } from './text/frame.ts';
+import { Lines, PaintContext } from './text/lines.tsx';
+import type { TuiOptions } from './tui-options.ts';
+import { useStepLoop } from './use-step-loop.ts';
 
 interface AppProps
   extends Pick<TuiOptions, 'version' | 'playback' | 'isWatcher' | 'guide' | 'currentStep'> {

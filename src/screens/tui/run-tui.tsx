@@ -1,19 +1,19 @@
 /** Runs the terminal UI: connects the cluster, the terminal, Controls and the App component. */
 
-import { assert } from '../../core/base/index.js';
-import { endingSignals } from '../../node/platform/index.js';
-import { App } from './app.js';
-import { Controls } from './input/controls.js';
-import { hasUnicode, inAscii } from './terminal/ascii.js';
-import { attributesQuery, backgroundQuery } from './terminal/input-parser.js';
-import { paintFor, paintPlain } from './terminal/paint.js';
-import { acquireScreen, FrameStream, renderOn, restoreScreen } from './terminal/screen.js';
-import { Suspension } from './terminal/suspension.js';
-import { TerminalReader } from './terminal/terminal-reader.js';
-import { TerminalSize } from './terminal/terminal-size.js';
-import { type Background, type Theme, themeFor } from './terminal/theme.js';
-import { frameMs, ThrottledView } from './throttled-view.js';
-import type { TuiOptions } from './tui-options.js';
+import { assert } from '../../core/base/index.ts';
+import { endingSignals } from '../../node/platform/index.ts';
+import { App } from './app.tsx';
+import { Controls } from './input/controls.ts';
+import { hasUnicode, inAscii } from './terminal/ascii.ts';
+import { attributesQuery, backgroundQuery } from './terminal/input-parser.ts';
+import { paintFor, paintPlain } from './terminal/paint.ts';
+import { acquireScreen, FrameStream, renderOn, restoreScreen } from './terminal/screen.ts';
+import { Suspension } from './terminal/suspension.ts';
+import { TerminalReader } from './terminal/terminal-reader.ts';
+import { TerminalSize } from './terminal/terminal-size.ts';
+import { type Background, type Theme, themeFor } from './terminal/theme.ts';
+import { frameMs, ThrottledView } from './throttled-view.ts';
+import type { TuiOptions } from './tui-options.ts';
 
 /** The signals that quit the UI, as `q` does. The caller then shuts down everything else. */
 const quittingSignals = [...endingSignals, 'SIGQUIT'] as const;

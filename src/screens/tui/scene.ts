@@ -8,8 +8,8 @@ import {
   type NodeId,
   type NodeView,
   type Supporting,
-} from '../../core/control/index.js';
-import { type LeaderTimeline, noWrites, type WriteTally } from '../picture/index.js';
+} from '../../core/control/index.ts';
+import { type LeaderTimeline, noWrites, type WriteTally } from '../picture/index.ts';
 
 /** All the data that the panels need to render one frame. */
 export interface Scene {

@@ -7,11 +7,12 @@
 
 import { Box } from 'ink';
 import { memo, type ReactNode } from 'react';
-import { type DrawnScreen, marginColumns } from './layout/compose.js';
-import type { Size } from './layout/layout.js';
-import type { Line } from './terminal/paint.js';
-import { Framed, frameRows } from './text/frame.js';
-import { Lines } from './text/lines.js';
+import { type DrawnScreen, marginColumns } from './layout/compose.ts';
+import type { Size } from './layout/layout.ts';
+import type { Line } from './terminal/paint.ts';
+import { frameRows } from './text/frame.ts';
+import { Framed } from './text/framed.tsx';
+import { Lines } from './text/lines.tsx';
 
 /** ink redraws every cell whenever a box renders, which costs far more than comparing two screens. */
 export const ScreenView = memo(

@@ -1,8 +1,8 @@
 /** Throttles updates of the cluster view for rendering: fast while the cluster is changing, slow while it is idle. */
 
-import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.js';
-import type { ExternalStore } from './external-store.js';
-import { timerShare } from './panels/node-summary.js';
+import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.ts';
+import type { ExternalStore } from './external-store.ts';
+import { timerShare } from './panels/node-summary.ts';
 
 /** The minimum interval between frames. A cluster may change a thousand times a second. */
 export const frameMs = 100;

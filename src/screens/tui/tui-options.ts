@@ -1,10 +1,10 @@
 /** What the terminal UI needs from its caller. */
 
-import type { ClientLine, ClusterHandle, KeyAction } from '../../core/control/index.js';
-import type { LineReply } from '../picture/index.js';
-import type { Guide } from './panels/guide.js';
-import type { GuideLook, QuitMode } from './scene.js';
-import type { Theme } from './terminal/theme.js';
+import type { ClientLine, ClusterHandle, KeyAction } from '../../core/control/index.ts';
+import type { LineReply } from '../picture/index.ts';
+import type { Guide } from './panels/guide.ts';
+import type { GuideLook, QuitMode } from './scene.ts';
+import type { Theme } from './terminal/theme.ts';
 
 /** Controls of a recording, which is played in place of a live cluster. */
 export interface Playback {

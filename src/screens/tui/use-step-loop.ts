@@ -1,10 +1,10 @@
 /** Replaces the cluster's view and the lesson's direction while a step repeats its motion. */
 
 import { useEffect, useReducer, useState } from 'react';
-import { StepLoop } from '../picture/index.js';
-import { wantsPanels } from './layout/focus.js';
-import type { GuideText } from './panels/guide.js';
-import type { Scene } from './scene.js';
+import { StepLoop } from '../picture/index.ts';
+import { wantsPanels } from './layout/focus.ts';
+import type { GuideText } from './panels/guide.ts';
+import type { Scene } from './scene.ts';
 
 export function useStepLoop(scene: Scene, text: GuideText | null): [Scene, GuideText | null] {
   const [, redraw] = useReducer((count: number) => count + 1, 0);

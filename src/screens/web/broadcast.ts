@@ -4,8 +4,8 @@
  */
 
 import type { WebSocket } from 'ws';
-import type { ClusterHandle, Telemetry } from '../../core/control/index.js';
-import type { ServerMessage } from './protocol.js';
+import type { ClusterHandle, Telemetry } from '../../core/control/index.ts';
+import type { ServerMessage } from './protocol.ts';
 
 /** The interval at which batched changes of the cluster view are sent to the browsers. */
 const batchIntervalMs = 50;

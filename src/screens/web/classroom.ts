@@ -4,10 +4,10 @@
  */
 
 import type { WebSocket } from 'ws';
-import { stateError } from '../../core/control/index.js';
-import type { DeskState, LessonDesk, ViewerRequest } from '../lesson/index.js';
-import { encode, unreadBytesMax } from './broadcast.js';
-import type { ViewerAddresses } from './viewer-addresses.js';
+import { stateError } from '../../core/control/index.ts';
+import type { DeskState, LessonDesk, ViewerRequest } from '../lesson/index.ts';
+import { encode, unreadBytesMax } from './broadcast.ts';
+import type { ViewerAddresses } from './viewer-addresses.ts';
 
 export type ClassLessons = Pick<
   LessonDesk,

@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { createServer } from 'node:http';
-import { answerWith, closeServer, type DocumentAt, listenOn } from './http-document.js';
+import { answerWith, closeServer, type DocumentAt, listenOn } from './http-document.ts';
 
 export interface DocumentServerOptions extends Pick<DocumentAt, 'document' | 'linked'> {
   /** The fragment (`#...`) to append to the document's URL. The page reads it to decide what to show. */
@@ -15,11 +15,14 @@ const host = '127.0.0.1';
 const secretBytes = 16;
 
 export class DocumentServer {
-  private constructor(
-    /** The document's URL. Its path is a random secret, so only someone who has the URL can open it. */
-    readonly address: string,
-    readonly close: () => Promise<void>,
-  ) {}
+  /** The document's URL. Its path is a random secret, so only someone who has the URL can open it. */
+  readonly address: string;
+  readonly close: () => Promise<void>;
+
+  private constructor(address: string, close: () => Promise<void>) {
+    this.address = address;
+    this.close = close;
+  }
 
   /** @throws {LetoError} LETO_PORT_TAKEN */
   static async start(options: DocumentServerOptions): Promise<DocumentServer> {

@@ -3,10 +3,10 @@
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, Server } from 'node:http';
 import { type AddressInfo, isIP } from 'node:net';
-import { LetoError } from '../../core/base/index.js';
-import { formatAddress, isWildcard } from '../../core/control/index.js';
-import { whyPortIsTaken } from '../../node/platform/index.js';
-import type { PageDocument } from './page-html.js';
+import { LetoError } from '../../core/base/index.ts';
+import { formatAddress, isWildcard } from '../../core/control/index.ts';
+import { whyPortIsTaken } from '../../node/platform/index.ts';
+import type { PageDocument } from './page-html.ts';
 
 export interface DocumentAt {
   readonly document: PageDocument;

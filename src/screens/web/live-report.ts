@@ -1,7 +1,7 @@
 /** Embeds a recorded run and a player in the run's HTML report. The report stays readable without JavaScript. */
 
 import { gzipSync } from 'node:zlib';
-import { type PageDocument, pageParts, policyOf } from './page-html.js';
+import { type PageDocument, pageParts, policyOf } from './page-html.ts';
 
 /** The size limit for embedding a recording. Beyond it, the report would be too large for browsers. */
 export const recordingBytesMax = 64 * 1024 ** 2;

@@ -1,26 +1,26 @@
 /** The server side of one page's WebSocket: checks its token, then answers its requests. */
 
 import type { WebSocket } from 'ws';
-import { toErrorData, unreachable } from '../../core/base/index.js';
+import { toErrorData, unreachable } from '../../core/base/index.ts';
 import {
   type ClientLine,
   type ClusterHandle,
   checkSupported,
   readClientLine,
   stateError,
-} from '../../core/control/index.js';
-import type { LineReply } from '../picture/index.js';
-import { encode } from './broadcast.js';
-import type { ClassLessons, Classroom } from './classroom.js';
+} from '../../core/control/index.ts';
+import type { LineReply } from '../picture/index.ts';
+import { encode } from './broadcast.ts';
+import type { ClassLessons, Classroom } from './classroom.ts';
 import {
   badTokenCode,
   otherVersionCode,
   type PageRequest,
   pageProtocolVersion,
   type ServerMessage,
-} from './protocol.js';
-import { readGreeting, readIntent, readRequest } from './read-request.js';
-import type { WebTokens } from './web-tokens.js';
+} from './protocol.ts';
+import { readGreeting, readIntent, readRequest } from './read-request.ts';
+import type { WebTokens } from './web-tokens.ts';
 
 /** How long a page may take to send its token. */
 export const greetingMsMax = 5000;

@@ -5,9 +5,9 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { packageFile } from '../../node/platform/index.js';
-import { termStyle } from '../picture/index.js';
-import { baseUrlName, challengesUrlName, lessonsId } from './lessons-id.js';
+import { packageFile } from '../../node/platform/index.ts';
+import { termStyle } from '../picture/index.ts';
+import { baseUrlName, challengesUrlName, lessonsId } from './lessons-id.ts';
 
 const builtFolder = packageFile('dist/app/web/');
 

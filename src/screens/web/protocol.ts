@@ -6,10 +6,10 @@
  * only six such streams to one server.
  */
 
-import type { ErrorData } from '../../core/base/index.js';
-import type { Answers, ClusterView, Question, Telemetry } from '../../core/control/index.js';
-import type { DeskRequest, DeskState } from '../lesson/index.js';
-import type { LineReply } from '../picture/index.js';
+import type { ErrorData } from '../../core/base/index.ts';
+import type { Answers, ClusterView, Question, Telemetry } from '../../core/control/index.ts';
+import type { DeskRequest, DeskState } from '../lesson/index.ts';
+import type { LineReply } from '../picture/index.ts';
 
 /** The only protocol version that the server accepts. Only a stale browser tab can have a different version. */
 export const pageProtocolVersion = 1;

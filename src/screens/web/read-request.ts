@@ -1,9 +1,9 @@
 /** Validates the WebSocket messages from a page, which are untrusted input. */
 
 import * as v from 'valibot';
-import { badOption } from '../../core/base/index.js';
-import { type Intent, parseVerbLine } from '../../core/control/index.js';
-import type { Greeting, PageRequest } from './protocol.js';
+import { badOption } from '../../core/base/index.ts';
+import { type Intent, parseVerbLine } from '../../core/control/index.ts';
+import type { Greeting, PageRequest } from './protocol.ts';
 
 const whole = v.pipe(v.number(), v.safeInteger());
 const bound = v.nullish(whole, null);

@@ -1,7 +1,7 @@
 /** Finds the addresses at which other devices reach the page. */
 
 import { networkInterfaces } from 'node:os';
-import { type Address, formatAddress, isLoopback, isWildcard } from '../../core/control/index.js';
+import { type Address, formatAddress, isLoopback, isWildcard } from '../../core/control/index.ts';
 
 export interface ViewerAddresses {
   /** The URLs for viewers, with the one most likely to work first. */

@@ -1,13 +1,13 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { WebSocketServer } from 'ws';
-import { Broadcast } from './broadcast.js';
-import { Classroom } from './classroom.js';
-import { answerWith, closeServer, isOwnRequest, listenOn } from './http-document.js';
-import { type PageBackend, PageConnection } from './page-connection.js';
-import { pageDocument } from './page-html.js';
-import { viewerAddresses } from './viewer-addresses.js';
-import { WebTokens } from './web-tokens.js';
+import { Broadcast } from './broadcast.ts';
+import { Classroom } from './classroom.ts';
+import { answerWith, closeServer, isOwnRequest, listenOn } from './http-document.ts';
+import { type PageBackend, PageConnection } from './page-connection.ts';
+import { pageDocument } from './page-html.ts';
+import { viewerAddresses } from './viewer-addresses.ts';
+import { WebTokens } from './web-tokens.ts';
 
 /** The maximum number of concurrent connections: enough for a class of students, with headroom. */
 export const connectionsMax = 500;
@@ -31,10 +31,13 @@ interface WebAddress {
 }
 
 export class WebServer {
-  private constructor(
-    readonly address: WebAddress,
-    readonly close: () => Promise<void>,
-  ) {}
+  readonly address: WebAddress;
+  readonly close: () => Promise<void>;
+
+  private constructor(address: WebAddress, close: () => Promise<void>) {
+    this.address = address;
+    this.close = close;
+  }
 
   /** @throws {LetoError} LETO_PORT_TAKEN; LETO_BAD_OPTION if `host` is not an address of this machine */
   static async start({ backend, host, port }: WebServerOptions): Promise<WebServer> {

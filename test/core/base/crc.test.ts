@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { crc32c, crc32cOfString } from '../../../src/core/base/crc.js';
-import { fc } from '../../helpers/fast-check.js';
+import { crc32c, crc32cOfString } from '../../../src/core/base/crc.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 const ascii = (text: string) => Uint8Array.from(text, (char) => char.charCodeAt(0));
 

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertPresent, assert as insist } from '../../../src/core/base/assert.js';
-import { fromErrorData, LetoError, toErrorData } from '../../../src/core/base/errors.js';
+import { assertPresent, assert as insist } from '../../../src/core/base/assert.ts';
+import { fromErrorData, LetoError, toErrorData } from '../../../src/core/base/errors.ts';
 
 test('an error keeps its code and message when it is sent to another thread', () => {
   const error = new LetoError('LETO_DISK_FAILED', 'the disk is full; make room');

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Fifo, Prng } from '../../../src/core/base/index.js';
+import { Fifo, Prng } from '../../../src/core/base/index.ts';
 
 test('a Fifo returns its items in insertion order while it grows and shrinks', () => {
   const prng = new Prng(1);

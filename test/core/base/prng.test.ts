@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import { fc } from '../../helpers/fast-check.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 function draws(prng: Prng, count: number): number[] {
   return Array.from({ length: count }, () => prng.next());

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { excessIn } from '../../../src/core/base/index.js';
+import { excessIn } from '../../../src/core/base/index.ts';
 
 test('parsed JSON may reach each limit, but not exceed it', () => {
   const limits = { depthMax: 2, itemsMax: 3, textLengthMax: 4 };

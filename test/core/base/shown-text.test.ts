@@ -8,7 +8,7 @@ import {
   shownLimits,
   withEscapedControls,
   withVisibleControls,
-} from '../../../src/core/base/index.js';
+} from '../../../src/core/base/index.ts';
 
 test('shortened() leaves short text unchanged, and replaces the middle of long text with an ellipsis', () => {
   assert.equal(shortened('abcdefghi', 9), 'abcdefghi');

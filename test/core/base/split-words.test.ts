@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { splitWords } from '../../../src/core/base/split-words.js';
+import { splitWords } from '../../../src/core/base/split-words.ts';
 
 for (const [line, words] of [
   ['set a 1', ['set', 'a', '1']],

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { decodeText, describeConversion, textFormOf } from '../../../src/core/base/index.js';
+import { decodeText, describeConversion, textFormOf } from '../../../src/core/base/index.ts';
 
 const bytes = (text: string) => Buffer.from(text, 'latin1');
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { formatAddress, parseAddress } from '../../../src/core/control/index.js';
-import { isLoopback, isWildcard } from '../../../src/core/control/setup/address.js';
+import { formatAddress, parseAddress } from '../../../src/core/control/index.ts';
+import { isLoopback, isWildcard } from '../../../src/core/control/setup/address.ts';
 
 const good: readonly [text: string, host: string, port: number][] = [
   [':5379', '127.0.0.1', 5379],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ClusterClock } from '../../../src/core/control/index.js';
+import { ClusterClock } from '../../../src/core/control/index.ts';
 
 /** Returns a clock of the given speed, driven by a fake real time that the test controls. */
 function clockAt(speed: number) {

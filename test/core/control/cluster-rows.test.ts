@@ -5,15 +5,15 @@ import {
   foldTelemetry,
   type NodeRow,
   nodeId,
-} from '../../../src/core/control/index.js';
+} from '../../../src/core/control/index.ts';
 import {
   decodeRow,
   encodeRow,
   rowLengthOf,
   termRunsMax,
-} from '../../../src/core/control/shared/node-row.js';
-import type { LogIndex, Term } from '../../../src/core/raft/index.js';
-import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
+} from '../../../src/core/control/shared/node-row.ts';
+import type { LogIndex, Term } from '../../../src/core/raft/index.ts';
+import { clusterView, leaderReport, nodeView, report } from './fixtures.ts';
 
 const [n1, n2] = [nodeId('n1'), nodeId('n2')];
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkDiskIntent, type DiskFault } from '../../../src/core/control/index.js';
+import { checkDiskIntent, type DiskFault } from '../../../src/core/control/index.ts';
 
 const check = (fault: DiskFault) => checkDiskIntent({ type: 'disk', target: 'n1', fault });
 

@@ -13,10 +13,10 @@ import {
   Ledger,
   type LogEntryView,
   nodeAccountOf,
-} from '../../../src/core/control/index.js';
-import type { LogIndex, Term } from '../../../src/core/raft/index.js';
-import { droppedHistory } from './example-history.js';
-import { clusterView, nodeView } from './fixtures.js';
+} from '../../../src/core/control/index.ts';
+import type { LogIndex, Term } from '../../../src/core/raft/index.ts';
+import { droppedHistory } from './example-history.ts';
+import { clusterView, nodeView } from './fixtures.ts';
 
 const voters = 0b111;
 const [n1, n2, n3] = [0b001, 0b010, 0b100];

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { noFault } from '../../../src/core/control/events/link-fault.js';
-import { nodeId, type RawEvent, toClusterEvent } from '../../../src/core/control/index.js';
-import { exampleEvent } from './example-events.js';
+import { noFault } from '../../../src/core/control/events/link-fault.ts';
+import { nodeId, type RawEvent, toClusterEvent } from '../../../src/core/control/index.ts';
+import { exampleEvent } from './example-events.ts';
 
 const at = '2026-01-02T03:04:05.678Z';
 const [n1, n2, n3] = [nodeId('n1'), nodeId('n2'), nodeId('n3')];

@@ -1,13 +1,13 @@
 /** An example of each event type, for tests that need a complete event with its text. */
 
-import { noFault } from '../../../src/core/control/events/link-fault.js';
+import { noFault } from '../../../src/core/control/events/link-fault.ts';
 import {
   type ClusterEvent,
   nodeId,
   type RawEvent,
   toClusterEvent,
-} from '../../../src/core/control/index.js';
-import type { LogIndex, Term, VoteTally } from '../../../src/core/raft/index.js';
+} from '../../../src/core/control/index.ts';
+import type { LogIndex, Term, VoteTally } from '../../../src/core/raft/index.ts';
 
 const [n1, n2, n3] = [nodeId('n1'), nodeId('n2'), nodeId('n3')];
 const term = 2 as Term;

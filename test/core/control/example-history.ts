@@ -5,8 +5,8 @@ import {
   entryHistoryOf,
   Ledger,
   nodeAccountOf,
-} from '../../../src/core/control/index.js';
-import { nodeView } from './fixtures.js';
+} from '../../../src/core/control/index.ts';
+import { nodeView } from './fixtures.ts';
 
 /** The steps of the history begin at `startedAt`, an ISO time, and are a second apart. */
 export function droppedHistory(index: number, command: string, startedAt: string): Biography {

@@ -11,9 +11,9 @@ import {
   publishLinks,
   publishRemoval,
   type Telemetry,
-} from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { clusterView } from './fixtures.js';
+} from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { clusterView } from './fixtures.ts';
 
 /** A fake cluster that only tracks injected faults and can undo them. */
 class FaultBoard {

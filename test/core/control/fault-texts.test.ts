@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { armedFaultTexts, type ClusterView } from '../../../src/core/control/index.js';
-import { clockText } from '../../../src/core/control/view/clock-text.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { clusterView, faultyLinksAfter } from './fixtures.js';
+import { armedFaultTexts, type ClusterView } from '../../../src/core/control/index.ts';
+import { clockText } from '../../../src/core/control/view/clock-text.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { clusterView, faultyLinksAfter } from './fixtures.ts';
 
 const groups = [['n1', 'n2'], ['n3']];
 const view: ClusterView = {

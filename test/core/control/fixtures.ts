@@ -9,9 +9,9 @@ import {
   type NodeReport,
   type NodeView,
   noArmedFaults,
-} from '../../../src/core/control/index.js';
-import { faultyLinksWith, linkSettingsOf } from '../../../src/core/control/planner/link-changes.js';
-import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
+} from '../../../src/core/control/index.ts';
+import { faultyLinksWith, linkSettingsOf } from '../../../src/core/control/planner/link-changes.ts';
+import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.ts';
 
 /** Returns the status report of a follower of n1 in term 2, with the given fields changed. */
 export function report(change: Partial<NodeReport>): NodeReport {

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView, NodeReport } from '../../../src/core/control/index.js';
-import { type LogCell, logGrid } from '../../../src/screens/picture/index.js';
-import { findImpossible, findImpossibleInGrid } from '../../helpers/frames.js';
-import { exampleClusterEvent } from './example-events.js';
-import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
+import type { ClusterView, NodeReport } from '../../../src/core/control/index.ts';
+import { type LogCell, logGrid } from '../../../src/screens/picture/index.ts';
+import { findImpossible, findImpossibleInGrid } from '../../helpers/frames.ts';
+import { exampleClusterEvent } from './example-events.ts';
+import { clusterView, leaderReport, nodeView, report } from './fixtures.ts';
 
 /**
  * Returns a view in which the report of follower n2 has the given fields, passed as plain numbers.

@@ -6,8 +6,8 @@ import {
   type Intent,
   type NodeIntent,
   resolveTarget,
-} from '../../../src/core/control/index.js';
-import { clusterView, nodeView } from './fixtures.js';
+} from '../../../src/core/control/index.ts';
+import { clusterView, nodeView } from './fixtures.ts';
 
 const kill = (target: string): NodeIntent => ({ type: 'kill', target });
 const restart = (target: string): NodeIntent => ({ type: 'restart', target });

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, verbLineOf } from '../../../src/core/control/index.js';
-import { type DirectAction, keyOutcomeOf } from '../../../src/core/control/keys/key-intents.js';
-import { clusterView, faultyLinksAfter, nodeView } from './fixtures.js';
+import { type ClusterView, verbLineOf } from '../../../src/core/control/index.ts';
+import { type DirectAction, keyOutcomeOf } from '../../../src/core/control/keys/key-intents.ts';
+import { clusterView, faultyLinksAfter, nodeView } from './fixtures.ts';
 
 /** Presses a key while n2 is selected. Returns the verb and the node to select, or the start of the refusal. */
 function press(action: DirectAction, change: Partial<ClusterView> = {}): string | undefined {

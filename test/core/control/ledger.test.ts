@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Ledger, ledgerEntriesMin, ringEntriesMax } from '../../../src/core/control/index.js';
+import { Ledger, ledgerEntriesMin, ringEntriesMax } from '../../../src/core/control/index.ts';
 
 /** Records the steps of an entry that a leader has proposed, synced, committed and applied. */
 function markAllSteps(ledger: Ledger, index: number): void {

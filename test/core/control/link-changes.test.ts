@@ -6,8 +6,8 @@ import {
   type FaultyLink,
   foldTelemetry,
   type LinkIntent,
-} from '../../../src/core/control/index.js';
-import { clusterView, faultyLinksAfter, nodeView } from './fixtures.js';
+} from '../../../src/core/control/index.ts';
+import { clusterView, faultyLinksAfter, nodeView } from './fixtures.ts';
 
 const between = { from: 'n1', to: 'n2', oneWay: false };
 const slow = { drop: 0.3, delayMs: 100, jitterMs: 20 };

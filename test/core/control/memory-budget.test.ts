@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { valueBytesMax } from '../../../src/core/base/limits.js';
-import { memoryBudget } from '../../../src/core/control/setup/memory-budget.js';
-import { defaultRaftOptions } from '../../../src/core/raft/index.js';
+import { valueBytesMax } from '../../../src/core/base/limits.ts';
+import { memoryBudget } from '../../../src/core/control/setup/memory-budget.ts';
+import { defaultRaftOptions } from '../../../src/core/raft/index.ts';
 
 const gibibyte = 1024 ** 3;
 

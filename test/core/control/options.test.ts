@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterOptions, planCluster } from '../../../src/core/control/index.js';
+import { type ClusterOptions, planCluster } from '../../../src/core/control/index.ts';
 
 const mebibyte = 1024 ** 2;
 

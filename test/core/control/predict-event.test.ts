@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { predictEvent, type RawEvent } from '../../../src/core/control/index.js';
-import { exampleClusterEvent } from './example-events.js';
+import { predictEvent, type RawEvent } from '../../../src/core/control/index.ts';
+import { exampleClusterEvent } from './example-events.ts';
 
 const turningPoints: readonly RawEvent['type'][] = [
   'becamePreCandidate',

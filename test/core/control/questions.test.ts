@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkQuestion, keysAskedMax, type Question } from '../../../src/core/control/index.js';
+import { checkQuestion, keysAskedMax, type Question } from '../../../src/core/control/index.ts';
 
 const log = { type: 'log', node: 'n1', from: null, to: null } as const;
 const keys = { type: 'keys', node: 'n1', prefix: '', max: 10 } as const;

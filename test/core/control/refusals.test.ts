@@ -7,9 +7,9 @@ import {
   adminLateError,
   noLeaderError,
   noTimeoutError,
-} from '../../../src/core/control/planner/refusals.js';
-import { n2, n3, n4 } from '../raft/node.js';
-import { clusterView, faultyLinksAfter, nodeView } from './fixtures.js';
+} from '../../../src/core/control/planner/refusals.ts';
+import { n2, n3, n4 } from '../raft/node.ts';
+import { clusterView, faultyLinksAfter, nodeView } from './fixtures.ts';
 
 test('the error for a missing leader says what keeps the nodes from electing one', () => {
   const view = clusterView(nodeView('n1'));

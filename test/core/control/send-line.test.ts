@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { toUtf8 } from '../../../src/core/base/index.js';
+import { toUtf8 } from '../../../src/core/base/index.ts';
 import {
   checkAmounts,
   readSendLine,
   writeSendLine,
-} from '../../../src/core/control/verbs/send-line.js';
-import { fc } from '../../helpers/fast-check.js';
+} from '../../../src/core/control/verbs/send-line.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 test('the `send` subcommand accepts semicolon-separated Redis commands, quoted words and <N bytes> placeholders', () => {
   assert.deepEqual(readSendLine(`set a 'b; c';get "a" ; set z <3 bytes>;`), [

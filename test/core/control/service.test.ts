@@ -5,10 +5,10 @@ import {
   describeLeader,
   serviceOf,
   toStatus,
-} from '../../../src/core/control/index.js';
-import type { Capability } from '../../../src/core/control/view/support.js';
-import type { LogIndex, Term } from '../../../src/core/raft/index.js';
-import { clusterView, faultyLinksAfter, leaderReport, nodeView, report } from './fixtures.js';
+} from '../../../src/core/control/index.ts';
+import type { Capability } from '../../../src/core/control/view/support.ts';
+import type { LogIndex, Term } from '../../../src/core/raft/index.ts';
+import { clusterView, faultyLinksAfter, leaderReport, nodeView, report } from './fixtures.ts';
 
 const leaderIn = (view: ClusterView) => describeLeader(toStatus(view, 0));
 const serviceIn = (view: ClusterView) => serviceOf(toStatus(view, 0)).text;

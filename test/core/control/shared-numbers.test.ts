@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Worker } from 'node:worker_threads';
-import { SharedNumbers } from '../../../src/core/control/shared/shared-numbers.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { SharedNumbers } from '../../../src/core/control/shared/shared-numbers.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 function numbersOf(count: number) {
   const memory = new SharedArrayBuffer(8 + SharedNumbers.bytesOf(count));
@@ -32,7 +32,7 @@ const writerCode = `
 test('a reader of shared memory never sees a partial write, even if the writing thread is terminated', async (t) => {
   const count = 50;
   const { memory, numbers, into } = numbersOf(count);
-  const url = new URL('../../../src/core/control/shared/shared-numbers.js', import.meta.url).href;
+  const url = new URL('../../../src/core/control/shared/shared-numbers.ts', import.meta.url).href;
   for (let round = 0; round < 3; round += 1) {
     const before = numbers.version;
     const workerData = { url, memory, count };

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type NodeState, toStatus } from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { clusterView, faultyLinksAfter, leaderReport, nodeView } from './fixtures.js';
+import { type NodeState, toStatus } from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { clusterView, faultyLinksAfter, leaderReport, nodeView } from './fixtures.ts';
 
 const nowMs = 6120;
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, resolveTarget } from '../../../src/core/control/index.js';
-import { cutLink, n1, n2, reporting } from '../../engines/cluster/fakes.js';
-import { clusterView, nodeView } from './fixtures.js';
+import { type ClusterView, resolveTarget } from '../../../src/core/control/index.ts';
+import { cutLink, n1, n2, reporting } from '../../engines/cluster/fakes.ts';
+import { clusterView, nodeView } from './fixtures.ts';
 
 const successorIn = (change: Partial<ClusterView>) =>
   resolveTarget({ ...clusterView(), ...change }, { type: 'transfer', target: 'any' });

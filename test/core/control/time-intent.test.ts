@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkTimeIntent, type TimeIntent } from '../../../src/core/control/index.js';
+import { checkTimeIntent, type TimeIntent } from '../../../src/core/control/index.ts';
 
 const accepted: readonly TimeIntent[] = [
   { type: 'speed', factor: 0 },

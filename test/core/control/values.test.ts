@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkDashes } from '../../../src/core/control/values/dashes.js';
-import { matchName } from '../../../src/core/control/values/names.js';
-import * as kinds from '../../../src/core/control/values/quantities.js';
-import { refusalOf, type ValueKind } from '../../../src/core/control/values/value-kind.js';
-import { fc } from '../../helpers/fast-check.js';
+import { checkDashes } from '../../../src/core/control/values/dashes.ts';
+import { matchName } from '../../../src/core/control/values/names.ts';
+import * as kinds from '../../../src/core/control/values/quantities.ts';
+import { refusalOf, type ValueKind } from '../../../src/core/control/values/value-kind.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 /** Asserts that each word parses to the expected value, or is rejected with a matching message. */
 function check<T>(kind: ValueKind<T>, rows: readonly [words: string, expected: T | RegExp][]) {

@@ -15,11 +15,11 @@ import {
   verbLineOf,
   verbs,
   withNodesReplaced,
-} from '../../../src/core/control/index.js';
-import { completeWith, verbCompletions } from '../../../src/core/control/verbs/complete-verb.js';
-import { didYouMean } from '../../../src/core/control/verbs/did-you-mean.js';
-import { fc } from '../../helpers/fast-check.js';
-import { clusterView } from './fixtures.js';
+} from '../../../src/core/control/index.ts';
+import { completeWith, verbCompletions } from '../../../src/core/control/verbs/complete-verb.ts';
+import { didYouMean } from '../../../src/core/control/verbs/did-you-mean.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { clusterView } from './fixtures.ts';
 
 test('CLI subcommands have unique names and are listed by group', () => {
   assert.equal(new Set(verbs.map(({ name }) => name)).size, verbs.length);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { eventsKeptMax } from '../../../src/core/control/events/events.js';
+import { eventsKeptMax } from '../../../src/core/control/events/events.ts';
 import {
   type ClusterEvent,
   foldTelemetry,
@@ -8,16 +8,16 @@ import {
   leaderOf,
   type NodeState,
   termOf,
-} from '../../../src/core/control/index.js';
-import { entryHistoryInView } from '../../../src/core/control/view/history-in-view.js';
+} from '../../../src/core/control/index.ts';
+import { entryHistoryInView } from '../../../src/core/control/view/history-in-view.ts';
 import {
   isReadyBesideFailed,
   servingLeaderOf,
   whyNotReady,
-} from '../../../src/core/control/view/view.js';
-import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
-import { exampleClusterEvent } from './example-events.js';
-import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
+} from '../../../src/core/control/view/view.ts';
+import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.ts';
+import { exampleClusterEvent } from './example-events.ts';
+import { clusterView, leaderReport, nodeView, report } from './fixtures.ts';
 
 const n2 = nodeId('n2');
 const term3 = 3 as Term;

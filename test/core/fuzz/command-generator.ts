@@ -3,11 +3,11 @@
  * for kv/any-commands.test.ts.
  */
 
-import { assertPresent, type Prng } from '../../../src/core/base/index.js';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { formsByName } from './command-forms.js';
-import { forgedCounters, places, wordKinds } from './command-words.js';
-import type { Words } from './fuzz-target.js';
+import { assertPresent, type Prng } from '../../../src/core/base/index.ts';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { formsByName } from './command-forms.ts';
+import { forgedCounters, places, wordKinds } from './command-words.ts';
+import type { Words } from './fuzz-target.ts';
 
 /** The size limits for generated commands. */
 export interface Scale {

@@ -3,17 +3,17 @@
  * directly, in transactions and in script loops.
  */
 
-import { Prng } from '../../../src/core/base/index.js';
-import { transactionWordsMax } from '../../../src/core/kv/index.js';
-import { formsByName } from './command-forms.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { transactionWordsMax } from '../../../src/core/kv/index.ts';
+import { formsByName } from './command-forms.ts';
 import {
   CommandGenerator,
   firstCommands,
   inScript,
   inTransaction,
   type Scale,
-} from './command-generator.js';
-import type { FuzzTarget, Words } from './fuzz-target.js';
+} from './command-generator.ts';
+import type { FuzzTarget, Words } from './fuzz-target.ts';
 
 interface Sizes extends Scale {
   /** `elements` is the size of a large collection. `loops` is how often a script or a transaction repeats its commands. */

@@ -2,7 +2,7 @@
  * The words for each placeholder in command-forms.ts: common values, and edge cases (`awkward`).
  */
 
-import { sha1 } from '../../../src/core/lua/index.js';
+import { sha1 } from '../../../src/core/lua/index.ts';
 
 interface WordKind {
   readonly usual: readonly string[];

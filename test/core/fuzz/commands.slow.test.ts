@@ -1,6 +1,6 @@
 import { test } from 'node:test';
-import { quickCommandTarget } from './command-target.js';
-import { runSeeds } from './fuzz-runner.js';
+import { quickCommandTarget } from './command-target.ts';
+import { runSeeds } from './fuzz-runner.ts';
 
 test('no randomly generated command makes the state machine throw', () => {
   runSeeds(quickCommandTarget, Number(process.env.SEED ?? 1), 40);

@@ -4,10 +4,10 @@
  * run-fuzz.ts checks the CPU time, because tests do not assert on speed.
  */
 
-import { allRuleSets, findCommand } from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { dated, run } from '../kv/transcript.js';
-import { describeWords, type FuzzTarget, type Words } from './fuzz-target.js';
+import { allRuleSets, findCommand } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { dated, run } from '../kv/transcript.ts';
+import { describeWords, type FuzzTarget, type Words } from './fuzz-target.ts';
 
 /**
  * The CPU time that one command used, and its cost in steps (the unit of a Lua script's work), which determines how

@@ -1,6 +1,6 @@
 /** The interface of a fuzz target. A target only generates commands; fuzz-runner.ts runs them. */
 
-import { type ByteString, printable } from '../../../src/core/base/index.js';
+import { type ByteString, printable } from '../../../src/core/base/index.ts';
 
 /** The name of a command and its arguments. */
 export type Words = readonly ByteString[];

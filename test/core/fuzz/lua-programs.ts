@@ -2,7 +2,7 @@
  * Generates random programs from Lua's grammar, mutates their text, and builds deeply nested code.
  */
 
-import type { Prng } from '../../../src/core/base/index.js';
+import type { Prng } from '../../../src/core/base/index.ts';
 
 /** In a rule `E` stands for an expression, `B` for a block, `V` for a variable and `G` for a library function. */
 const expressions = [

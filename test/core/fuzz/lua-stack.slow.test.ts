@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
 
 /**
  * The main threads of Node and Chrome have a stack of 984 KiB; our nodes' worker threads have 4
@@ -13,7 +13,7 @@ const halfStackKiB = 492;
 
 for (const ruleSet of [1, latestRuleSet.number])
   test(`deeply nested scripts hit Lua's depth limit instead of overflowing the JavaScript stack, even at half the default stack size (rule set ${ruleSet})`, async () => {
-    const program = fileURLToPath(new URL('run-deepest-scripts.js', import.meta.url));
+    const program = fileURLToPath(new URL('run-deepest-scripts.ts', import.meta.url));
     const flags = ['--jitless', `--stack-size=${halfStackKiB}`];
     const { stdout } = await promisify(execFile)(process.execPath, [
       ...flags,

@@ -4,10 +4,10 @@
  */
 
 import assert from 'node:assert/strict';
-import { Prng } from '../../../src/core/base/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { run } from '../kv/transcript.js';
-import type { FuzzTarget, Words } from './fuzz-target.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { run } from '../kv/transcript.ts';
+import type { FuzzTarget, Words } from './fuzz-target.ts';
 import {
   brackets,
   callbacks,
@@ -16,8 +16,8 @@ import {
   mutate,
   nest,
   recursion,
-} from './lua-programs.js';
-import { operations, signatures, valuesByKind } from './lua-values.js';
+} from './lua-programs.ts';
+import { operations, signatures, valuesByKind } from './lua-values.ts';
 
 /**
  * Lists the global functions by running a script, so that new functions are fuzzed automatically.

@@ -3,9 +3,9 @@
  * this file with a small stack. Its argument is the number of a rule set.
  */
 
-import { newMachine } from '../../helpers/machines.js';
-import { run, show } from '../kv/transcript.js';
-import { brackets, callbacks, deepCalls, nest, recursion } from './lua-programs.js';
+import { newMachine } from '../../helpers/machines.ts';
+import { run, show } from '../kv/transcript.ts';
+import { brackets, callbacks, deepCalls, nest, recursion } from './lua-programs.ts';
 
 const closures = deepCalls.map((call) => `function() return ${call} end`);
 /**

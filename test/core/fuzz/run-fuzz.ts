@@ -6,7 +6,7 @@
 
 import { inspect, parseArgs } from 'node:util';
 import { runInNewContext } from 'node:vm';
-import { commandTarget, quickCommandTarget } from './command-target.js';
+import { commandTarget, quickCommandTarget } from './command-target.ts';
 import {
   type Cost,
   calibrate,
@@ -15,9 +15,9 @@ import {
   remeasure,
   repeatCommand,
   runCase,
-} from './fuzz-runner.js';
-import { describeWords, type FuzzTarget } from './fuzz-target.js';
-import { luaTarget } from './lua-target.js';
+} from './fuzz-runner.ts';
+import { describeWords, type FuzzTarget } from './fuzz-target.ts';
+import { luaTarget } from './lua-target.ts';
 
 const allTargets: readonly FuzzTarget[] = [luaTarget, commandTarget, quickCommandTarget];
 

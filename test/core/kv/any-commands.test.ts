@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng, type Reply } from '../../../src/core/base/index.js';
+import { Prng, type Reply } from '../../../src/core/base/index.ts';
 import {
   allCommands,
   allRuleSets,
@@ -13,14 +13,14 @@ import {
   findCommand,
   type StateMachine,
   StateMachineRestorer,
-} from '../../../src/core/kv/index.js';
-import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { formsByName } from '../fuzz/command-forms.js';
-import { CommandGenerator, firstCommands, inTransaction } from '../fuzz/command-generator.js';
-import { describeWords, type Words } from '../fuzz/fuzz-target.js';
-import { slicesOf, stateOf } from './machine-state.js';
-import { dated, run } from './transcript.js';
+} from '../../../src/core/kv/index.ts';
+import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { formsByName } from '../fuzz/command-forms.ts';
+import { CommandGenerator, firstCommands, inTransaction } from '../fuzz/command-generator.ts';
+import { describeWords, type Words } from '../fuzz/fuzz-target.ts';
+import { slicesOf, stateOf } from './machine-state.ts';
+import { dated, run } from './transcript.ts';
 
 const firstSeed = Number(process.env.SEED ?? 1);
 const casesEach = Number(process.env.CASES ?? 12);

@@ -5,16 +5,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { valueBytesMax } from '../../../src/core/base/index.js';
-import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
-import type { StateMachine } from '../../../src/core/kv/index.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { inTransaction } from '../fuzz/command-generator.js';
-import { forgedCounters } from '../fuzz/command-words.js';
-import type { Words } from '../fuzz/fuzz-target.js';
-import { restore, slicesOf, stateOf } from './machine-state.js';
-import { plain, run, show } from './transcript.js';
+import { valueBytesMax } from '../../../src/core/base/index.ts';
+import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.ts';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { inTransaction } from '../fuzz/command-generator.ts';
+import { forgedCounters } from '../fuzz/command-words.ts';
+import type { Words } from '../fuzz/fuzz-target.ts';
+import { restore, slicesOf, stateOf } from './machine-state.ts';
+import { plain, run, show } from './transcript.ts';
 
 const inSession = { ...plain, session: { id: 'me', serial: 1 } };
 

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { newMachine } from '../../helpers/machines.js';
-import { restore, slicesOf } from './machine-state.js';
-import { play, run, show } from './transcript.js';
+import { newMachine } from '../../helpers/machines.ts';
+import { restore, slicesOf } from './machine-state.ts';
+import { play, run, show } from './transcript.ts';
 
 test('SETBIT, GETBIT, BITCOUNT and BITPOS work on the bits of a string', () => {
   play(`

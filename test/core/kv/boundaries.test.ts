@@ -1,11 +1,11 @@
 /** Compares commands at the boundaries of their arguments with the recorded replies of Redis 7.0. */
 
 import { test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
-import { boundaryCases, boundaryTables, inBothProtocols } from './boundaries.js';
-import { assertRecorded } from './recordings.js';
-import { MachineClient } from './transcript.js';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
+import { boundaryCases, boundaryTables, inBothProtocols } from './boundaries.ts';
+import { assertRecorded } from './recordings.ts';
+import { MachineClient } from './transcript.ts';
 
 /** The rules without the changes of Redis 7.2, which redis-versions.test.ts and corrected-results.test.ts cover. */
 const ruleSets = allRuleSets.map((rules) => ({

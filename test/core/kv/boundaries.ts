@@ -1,8 +1,8 @@
 /** Turns the tables in boundaries/ into the commands that both the state machine and real Redis are sent. */
 
 import { readdirSync } from 'node:fs';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { coreFile, type Line, lineOf, readTable } from './call-tables.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { coreFile, type Line, lineOf, readTable } from './call-tables.ts';
 
 interface BoundaryCase {
   readonly call: string;

@@ -2,17 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type CommandSpec, findCommand } from '../../../src/core/kv/index.js';
-import type { Collection } from '../../../src/core/kv/values/collection.js';
-import { Dictionary } from '../../../src/core/kv/values/dictionary.js';
-import { List } from '../../../src/core/kv/values/list.js';
-import { MemberSet } from '../../../src/core/kv/values/member-set.js';
-import { joinParts } from '../../../src/core/kv/values/sequence.js';
-import { SortedSet } from '../../../src/core/kv/values/sorted-set.js';
-import { sortByNumber } from '../../../src/core/kv/values/sorting.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { contentOf } from './content.js';
+import { type CommandSpec, findCommand } from '../../../src/core/kv/index.ts';
+import type { Collection } from '../../../src/core/kv/values/collection.ts';
+import { Dictionary } from '../../../src/core/kv/values/dictionary.ts';
+import { List } from '../../../src/core/kv/values/list.ts';
+import { MemberSet } from '../../../src/core/kv/values/member-set.ts';
+import { joinParts } from '../../../src/core/kv/values/sequence.ts';
+import { SortedSet } from '../../../src/core/kv/values/sorted-set.ts';
+import { sortByNumber } from '../../../src/core/kv/values/sorting.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { contentOf } from './content.ts';
 
 /**
  * Collection sizes around the thresholds at which a collection changes its encoding, and sizes large enough that bulk

@@ -12,7 +12,7 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { splitWords } from '../../../src/core/base/index.js';
+import { splitWords } from '../../../src/core/base/index.ts';
 
 export interface Line {
   readonly text: string;
@@ -27,7 +27,7 @@ interface Paragraph {
 
 /** Returns the location of a file in the source of `test/core`. */
 export function coreFile(path: string): URL {
-  return new URL(`../../../../test/core/${path}`, import.meta.url);
+  return new URL(`../${path}`, import.meta.url);
 }
 
 export function readParagraphs(path: string): string[] {

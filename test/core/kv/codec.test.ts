@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertPresent } from '../../../src/core/base/index.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
 import {
   allCommands,
   type Command,
@@ -12,10 +12,10 @@ import {
   encodeCommand,
   findCommand,
   sessionIdBytesMax,
-} from '../../../src/core/kv/index.js';
-import { decodeMetadata } from '../../../src/core/kv/machine/codec.js';
-import { fc } from '../../helpers/fast-check.js';
-import { plain } from './transcript.js';
+} from '../../../src/core/kv/index.ts';
+import { decodeMetadata } from '../../../src/core/kv/machine/codec.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { plain } from './transcript.ts';
 
 const specs = [...allCommands()];
 

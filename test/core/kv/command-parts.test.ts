@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertPresent } from '../../../src/core/base/index.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
 import {
   CommandSplitter,
   decodeCommand,
@@ -13,10 +13,10 @@ import {
   encodePart,
   encodeTime,
   findCommand,
-} from '../../../src/core/kv/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { restore, slicesOf, stateOf } from './machine-state.js';
+} from '../../../src/core/kv/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { restore, slicesOf, stateOf } from './machine-state.ts';
 
 const spec = assertPresent(findCommand('set'), 'there is no SET');
 

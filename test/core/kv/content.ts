@@ -1,8 +1,8 @@
 /** Helpers that compare stored values, including collections. */
 
-import type { Store } from '../../../src/core/kv/store/store.js';
-import type { Value } from '../../../src/core/kv/store/store-snapshot.js';
-import type { Collection } from '../../../src/core/kv/values/collection.js';
+import type { Store } from '../../../src/core/kv/store/store.ts';
+import type { Value } from '../../../src/core/kv/store/store-snapshot.ts';
+import type { Collection } from '../../../src/core/kv/values/collection.ts';
 
 /** Returns all keys of a store with their values. */
 export function entriesOf(store: Store): [string, Value][] {

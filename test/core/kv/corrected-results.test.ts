@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { eventsOf } from './keyspace-events.js';
-import { restore, slicesOf } from './machine-state.js';
-import { MachineClient, run, show } from './transcript.js';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { eventsOf } from './keyspace-events.ts';
+import { restore, slicesOf } from './machine-state.ts';
+import { MachineClient, run, show } from './transcript.ts';
 
 /** Runs comma-separated commands under the given version of the command rules, and returns the client. */
 function clientAfter(ruleSet: number, commands: string): MachineClient {

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isInt64, parseInt64 } from '../../../src/core/kv/numbers/integers.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { play, run, show } from './transcript.js';
+import { isInt64, parseInt64 } from '../../../src/core/kv/numbers/integers.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { play, run, show } from './transcript.ts';
 
 const int64Max = 2n ** 63n - 1n;
 const int64Min = -(2n ** 63n);

@@ -7,9 +7,9 @@ import {
   encodeCommand,
   findCommand,
   joinCommands,
-} from '../../../src/core/kv/index.js';
-import { restore, slicesOf, stateOf } from './machine-state.js';
-import { MachineClient, plain, play, run, show } from './transcript.js';
+} from '../../../src/core/kv/index.ts';
+import { restore, slicesOf, stateOf } from './machine-state.ts';
+import { MachineClient, plain, play, run, show } from './transcript.ts';
 
 test('each database has separate keys', () => {
   play(`

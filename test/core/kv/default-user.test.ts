@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { integerReply } from '../../../src/core/base/index.js';
+import { integerReply } from '../../../src/core/base/index.ts';
 import {
   CommandSplitter,
   encodeCommand,
@@ -12,9 +12,9 @@ import {
   type StateMachine,
   UsersPreview,
   usesConfiguredPassword,
-} from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { restore, slicesOf } from './machine-state.js';
+} from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { restore, slicesOf } from './machine-state.ts';
 
 const [configured, other] = ['a', 'b'].map((digit) => digit.repeat(64));
 

@@ -5,10 +5,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { StateMachine } from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { restore, slicesOf } from './machine-state.js';
-import { run } from './transcript.js';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { restore, slicesOf } from './machine-state.ts';
+import { run } from './transcript.ts';
 
 function machineAfter(commands: string): StateMachine {
   const machine = newMachine();

@@ -6,8 +6,8 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
-import { newMachine } from '../../helpers/machines.js';
-import { run, show } from './transcript.js';
+import { newMachine } from '../../helpers/machines.ts';
+import { run, show } from './transcript.ts';
 
 const { drain } = createRequire(import.meta.url)('bullmq/dist/cjs/scripts/index.js');
 

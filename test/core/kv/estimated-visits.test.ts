@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { assertPresent } from '../../../src/core/base/index.js';
-import { allCommands, findCommand } from '../../../src/core/kv/commands/table.js';
-import { estimatedVisits } from '../../../src/core/kv/costs/estimated-visits.js';
-import { fc } from '../../helpers/fast-check.js';
-import { MachineClient, show } from './transcript.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
+import { allCommands, findCommand } from '../../../src/core/kv/commands/table.ts';
+import { estimatedVisits } from '../../../src/core/kv/costs/estimated-visits.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { MachineClient, show } from './transcript.ts';
 
 const size = 5000;
 const client = new MachineClient();

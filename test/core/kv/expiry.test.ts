@@ -5,10 +5,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { restore, slicesOf, stateOf } from './machine-state.js';
-import { dated, passTime, play, run, show } from './transcript.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { restore, slicesOf, stateOf } from './machine-state.ts';
+import { dated, passTime, play, run, show } from './transcript.ts';
 
 test('a key expires exactly when its TTL, in seconds or milliseconds, has elapsed', () => {
   play(`

@@ -10,10 +10,10 @@ import {
   compiledTextBytesMax,
   compiledTextsMax,
   type Script,
-} from '../../../src/core/kv/commands/scripts/compiled-texts.js';
-import { functionsMax, libraryBytesMax } from '../../../src/core/kv/store/function-libraries.js';
-import { restore, slicesOf, stateOf } from './machine-state.js';
-import { MachineClient, run, show } from './transcript.js';
+} from '../../../src/core/kv/commands/scripts/compiled-texts.ts';
+import { functionsMax, libraryBytesMax } from '../../../src/core/kv/store/function-libraries.ts';
+import { restore, slicesOf, stateOf } from './machine-state.ts';
+import { MachineClient, run, show } from './transcript.ts';
 
 const library = `#!lua name=counting
 local count = 0

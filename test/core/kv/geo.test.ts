@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { arcsine, cosine, sine } from '../../../src/core/kv/commands/geo/trigonometry.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { play, run } from './transcript.js';
+import { arcsine, cosine, sine } from '../../../src/core/kv/commands/geo/trigonometry.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { play, run } from './transcript.ts';
 
 test('GEOADD stores places that GEOPOS, GEODIST and GEOHASH report as Redis does', () => {
   play(`

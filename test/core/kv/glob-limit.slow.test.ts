@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MachineClient, show } from './transcript.js';
+import { MachineClient, show } from './transcript.ts';
 
 test('KEYS and SCAN return an error for a pattern that is too expensive to match against thousands of keys', () => {
   const client = new MachineClient();

@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { matchesGlob, patternFinder } from '../../../src/core/kv/index.js';
+import { matchesGlob, patternFinder } from '../../../src/core/kv/index.ts';
 
 test('matchesGlob finishes on a megabyte of text with a pattern that almost matches everywhere', () => {
   const text = 'a'.repeat(1_000_000);

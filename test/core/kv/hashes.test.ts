@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { newMachine } from '../../helpers/machines.js';
-import { play, run } from './transcript.js';
+import { newMachine } from '../../helpers/machines.ts';
+import { play, run } from './transcript.ts';
 
 test('HSET adds fields, and HGETALL returns them in insertion order', () => {
   play(`

@@ -6,10 +6,10 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
-import type { Reply } from '../../../src/core/base/index.js';
-import { allCommands, findCommand } from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { dated, run } from './transcript.js';
+import type { Reply } from '../../../src/core/base/index.ts';
+import { allCommands, findCommand } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { dated, run } from './transcript.ts';
 
 /** For each command, the SHA-1 of its HELP text in release 0.3.0. */
 const released: Readonly<Record<string, string>> = {

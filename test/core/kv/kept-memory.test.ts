@@ -5,14 +5,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { StateMachine } from '../../../src/core/kv/index.js';
-import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
-import { ConsumerGroup } from '../../../src/core/kv/values/consumer-group.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { usedHeapBytes } from './heap.js';
-import { restore, slicesOf, stateOf } from './machine-state.js';
-import { dated, run, show } from './transcript.js';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { ConsumerGroup } from '../../../src/core/kv/values/consumer-group.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { usedHeapBytes } from './heap.ts';
+import { restore, slicesOf, stateOf } from './machine-state.ts';
+import { dated, run, show } from './transcript.ts';
 
 type Words = readonly string[];
 

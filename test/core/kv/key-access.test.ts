@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allRuleSets, denialOf, findCommand, keysOf } from '../../../src/core/kv/index.js';
-import { describeWords } from '../fuzz/fuzz-target.js';
+import { allRuleSets, denialOf, findCommand, keysOf } from '../../../src/core/kv/index.ts';
+import { describeWords } from '../fuzz/fuzz-target.ts';
 import {
   type KeyUse,
   keyedNames,
   type ObservedCall,
   observedCalls,
   rulesWithout,
-} from './key-uses.js';
-import { MachineClient, run, show } from './transcript.js';
+} from './key-uses.ts';
+import { MachineClient, run, show } from './transcript.ts';
 
 const callsEach = Number(process.env.CASES ?? 6);
 const calling = ['for_user', 'ann', 'eval', 'return redis.pcall(unpack(ARGV))', '0'];

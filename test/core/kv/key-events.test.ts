@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allCommands, KeyEvents } from '../../../src/core/kv/index.js';
-import { eventCases } from './event-cases.js';
-import { eventsOf } from './keyspace-events.js';
-import { MachineClient, passTime } from './transcript.js';
+import { allCommands, KeyEvents } from '../../../src/core/kv/index.ts';
+import { eventCases } from './event-cases.ts';
+import { eventsOf } from './keyspace-events.ts';
+import { MachineClient, passTime } from './transcript.ts';
 
 test('each write command emits the same keyspace events as Redis, in the same order', () => {
   const client = new MachineClient();

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import { placeHash } from '../../../src/core/kv/hashing/shards.js';
-import { KeyTable } from '../../../src/core/kv/store/key-table.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { placeHash } from '../../../src/core/kv/hashing/shards.ts';
+import { KeyTable } from '../../../src/core/kv/store/key-table.ts';
 
 const hashes: Readonly<Record<string, (key: string) => number>> = {
   'well-distributed hashes': placeHash,

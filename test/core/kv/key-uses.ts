@@ -3,15 +3,15 @@
  * each call uses. Nothing here asks a command's spec for its keys.
  */
 
-import { assertPresent, Prng } from '../../../src/core/base/index.js';
-import { allCommands, findCommand, type StateMachine } from '../../../src/core/kv/index.js';
-import { KeyMaps } from '../../../src/core/kv/store/key-maps.js';
-import { newMachine } from '../../helpers/machines.js';
-import { formsByName } from '../fuzz/command-forms.js';
-import { CommandGenerator } from '../fuzz/command-generator.js';
-import type { Words } from '../fuzz/fuzz-target.js';
-import { contentOf, entriesOf } from './content.js';
-import { dated, run, show } from './transcript.js';
+import { assertPresent, Prng } from '../../../src/core/base/index.ts';
+import { allCommands, findCommand, type StateMachine } from '../../../src/core/kv/index.ts';
+import { KeyMaps } from '../../../src/core/kv/store/key-maps.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { formsByName } from '../fuzz/command-forms.ts';
+import { CommandGenerator } from '../fuzz/command-generator.ts';
+import type { Words } from '../fuzz/fuzz-target.ts';
+import { contentOf, entriesOf } from './content.ts';
+import { dated, run, show } from './transcript.ts';
 
 /** Redis grants these by command, because they work on a whole database. */
 const databaseCommands = /^(keys|scan|randomkey|dbsize|flushall|flushdb|swapdb)$/;

@@ -4,9 +4,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { matchesGlob } from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { play, run } from './transcript.js';
+import { matchesGlob } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { play, run } from './transcript.ts';
 
 test('RENAME keeps the TTL, and RENAMENX does not overwrite an existing key', () => {
   play(`

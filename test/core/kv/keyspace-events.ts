@@ -1,7 +1,7 @@
 /** Collects the keyspace events of commands, in a form that can be compared with those of Redis. */
 
-import { type KeyEvent, KeyEvents } from '../../../src/core/kv/index.js';
-import type { MachineClient } from './transcript.js';
+import { type KeyEvent, KeyEvents } from '../../../src/core/kv/index.ts';
+import type { MachineClient } from './transcript.ts';
 
 /** Prints an event as `class name key`, with `@database` after the key unless that is 0. */
 export function eventText({

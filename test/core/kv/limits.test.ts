@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allRuleSets, findCommand, unknownCommand } from '../../../src/core/kv/index.js';
-import type { RuleSet } from '../../../src/core/kv/rule-sets.js';
-import { FunctionLibraries } from '../../../src/core/kv/store/function-libraries.js';
-import { ScriptCache } from '../../../src/core/kv/store/script-cache.js';
-import { inTransaction } from '../fuzz/command-generator.js';
-import { MachineClient, show } from './transcript.js';
+import { allRuleSets, findCommand, unknownCommand } from '../../../src/core/kv/index.ts';
+import type { RuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { FunctionLibraries } from '../../../src/core/kv/store/function-libraries.ts';
+import { ScriptCache } from '../../../src/core/kv/store/script-cache.ts';
+import { inTransaction } from '../fuzz/command-generator.ts';
+import { MachineClient, show } from './transcript.ts';
 
 type Words = readonly string[];
 

@@ -1,7 +1,7 @@
 /** Transcripts of the commands on lists; the replies are those of Redis 7.0. */
 
 import { test } from 'node:test';
-import { play } from './transcript.js';
+import { play } from './transcript.ts';
 
 test('elements are pushed to and popped from both ends', () => {
   play(`

@@ -5,12 +5,12 @@ import {
   type StateMachine,
   StateMachineRestorer,
   type StateMachineSnapshot,
-} from '../../../src/core/kv/index.js';
-import type { Store } from '../../../src/core/kv/store/store.js';
-import type { Value } from '../../../src/core/kv/store/store-snapshot.js';
-import { fc } from '../../helpers/fast-check.js';
-import { contentOf, entriesOf } from './content.js';
-import { run } from './transcript.js';
+} from '../../../src/core/kv/index.ts';
+import type { Store } from '../../../src/core/kv/store/store.ts';
+import type { Value } from '../../../src/core/kv/store/store-snapshot.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { contentOf, entriesOf } from './content.ts';
+import { run } from './transcript.ts';
 
 /** Returns a copy of everything on which `apply` and `read` depend. */
 export function stateOf(machine: StateMachine) {

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { formatDouble, parseDouble } from '../../../src/core/kv/numbers/doubles.js';
+import { formatDouble, parseDouble } from '../../../src/core/kv/numbers/doubles.ts';
 import {
   addLongDoubles,
   formatLongDouble,
   parseLongDouble,
-} from '../../../src/core/kv/numbers/long-doubles.js';
-import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
+} from '../../../src/core/kv/numbers/long-doubles.ts';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
 
 const scores: readonly (readonly [given: string, shown: string | null])[] = [
   ['0', '0'],

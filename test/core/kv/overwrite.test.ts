@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { newMachine } from '../../helpers/machines.js';
+import { newMachine } from '../../helpers/machines.ts';
 
 test("a store's digest and size do not depend on values that have been overwritten", () => {
   const written = (...patterns: string[]) => {

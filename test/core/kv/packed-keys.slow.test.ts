@@ -5,15 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { valueBytesMax } from '../../../src/core/base/index.js';
-import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
-import { shardCount } from '../../../src/core/kv/hashing/shards.js';
-import type { StateMachine } from '../../../src/core/kv/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { usedHeapBytes } from './heap.js';
-import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
-import { run } from './transcript.js';
+import { valueBytesMax } from '../../../src/core/base/index.ts';
+import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.ts';
+import { shardCount } from '../../../src/core/kv/hashing/shards.ts';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { usedHeapBytes } from './heap.ts';
+import { apply, restore, slicesOf, stateOf, step } from './machine-state.ts';
+import { run } from './transcript.ts';
 
 const steps = fc.array(step, { maxLength: 30 });
 

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { placeHash, shardOf } from '../../../src/core/kv/hashing/shards.js';
-import { type FrozenKeys, PackedKeys } from '../../../src/core/kv/store/packed-keys.js';
-import { keysAt, valueAt } from '../../../src/core/kv/store/packed-records.js';
-import { fc } from '../../helpers/fast-check.js';
+import { placeHash, shardOf } from '../../../src/core/kv/hashing/shards.ts';
+import { type FrozenKeys, PackedKeys } from '../../../src/core/kv/store/packed-keys.ts';
+import { keysAt, valueAt } from '../../../src/core/kv/store/packed-records.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 const hashes = {
   'good hashes': placeHash,

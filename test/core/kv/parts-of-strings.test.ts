@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { newMachine } from '../../helpers/machines.js';
-import { play, run, show } from './transcript.js';
+import { newMachine } from '../../helpers/machines.ts';
+import { play, run, show } from './transcript.ts';
 
 test('GETSET and GETDEL return the old value, and SETNX sets only a missing key', () => {
   play(`

@@ -6,11 +6,11 @@
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { build } from 'esbuild';
-import { latestRelease } from '../../product/releases/format-fixtures.js';
-import { releaseBuild } from '../../product/releases/release-build.js';
-import { checkRecording } from './recordings.js';
-import { costsOf } from './released-costs.js';
-import { acceptedBy } from './released-refusals.js';
+import { latestRelease } from '../../product/releases/format-fixtures.ts';
+import { releaseBuild } from '../../product/releases/release-build.ts';
+import { checkRecording } from './recordings.ts';
+import { costsOf } from './released-costs.ts';
+import { acceptedBy } from './released-refusals.ts';
 
 const modules = ['index', 'commands/scripts/command-steps', 'costs/estimated-visits'];
 

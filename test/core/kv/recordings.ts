@@ -5,8 +5,8 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
-import { assertGolden } from '../../helpers/golden.js';
-import { coreFile } from './call-tables.js';
+import { assertGolden } from '../../helpers/golden.ts';
+import { coreFile } from './call-tables.ts';
 
 export interface Answer {
   /** Names the call in the message of a failure. */

@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeCommand, findCommand } from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { dated, play, run, show } from './transcript.js';
+import { encodeCommand, findCommand } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { dated, play, run, show } from './transcript.ts';
 
 test('ZRANK and ZREVRANK with WITHSCORE also return the score', () => {
   play(`

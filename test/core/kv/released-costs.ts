@@ -1,12 +1,12 @@
 /** Measures the costs of commands, with the current state machine or with that of a release. */
 
 import assert from 'node:assert/strict';
-import type * as Steps from '../../../src/core/kv/commands/scripts/command-steps.js';
-import type * as Visits from '../../../src/core/kv/costs/estimated-visits.js';
-import type * as Kv from '../../../src/core/kv/index.js';
-import { type Line, readTable } from './call-tables.js';
-import type { Answer } from './recordings.js';
-import { dated, show } from './transcript.js';
+import type * as Steps from '../../../src/core/kv/commands/scripts/command-steps.ts';
+import type * as Visits from '../../../src/core/kv/costs/estimated-visits.ts';
+import type * as Kv from '../../../src/core/kv/index.ts';
+import { type Line, readTable } from './call-tables.ts';
+import type { Answer } from './recordings.ts';
+import { dated, show } from './transcript.ts';
 
 type Build = typeof Kv & typeof Steps & typeof Visits;
 

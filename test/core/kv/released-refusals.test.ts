@@ -4,10 +4,10 @@
  */
 
 import { test } from 'node:test';
-import * as kv from '../../../src/core/kv/index.js';
-import { assertGolden } from '../../helpers/golden.js';
-import { readRecording } from './recordings.js';
-import { acceptedBy } from './released-refusals.js';
+import * as kv from '../../../src/core/kv/index.ts';
+import { assertGolden } from '../../helpers/golden.ts';
+import { readRecording } from './recordings.ts';
+import { acceptedBy } from './released-refusals.ts';
 
 const shownMax = 8;
 

@@ -6,20 +6,20 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Prng } from '../../../src/core/base/index.js';
-import type * as Kv from '../../../src/core/kv/index.js';
-import { root, sourceFiles } from '../../product/style/source-files.js';
-import { formsByName } from '../fuzz/command-forms.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import type * as Kv from '../../../src/core/kv/index.ts';
+import { root, sourceFiles } from '../../product/style/source-files.ts';
+import { formsByName } from '../fuzz/command-forms.ts';
 import {
   firstCommands,
   inScript,
   inTransaction,
   type Part,
   partsByName,
-} from '../fuzz/command-generator.js';
-import { wordKinds } from '../fuzz/command-words.js';
-import type { Words } from '../fuzz/fuzz-target.js';
-import { dated } from './transcript.js';
+} from '../fuzz/command-generator.ts';
+import { wordKinds } from '../fuzz/command-words.ts';
+import type { Words } from '../fuzz/fuzz-target.ts';
+import { dated } from './transcript.ts';
 
 type Accepts = (words: Words) => boolean;
 

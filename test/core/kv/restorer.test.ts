@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LetoError } from '../../../src/core/base/errors.js';
-import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.js';
-import { shardCount } from '../../../src/core/kv/hashing/shards.js';
-import { allRuleSets, type StateMachine } from '../../../src/core/kv/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { usedHeapBytes } from './heap.js';
-import { apply, restore, slicesOf, stateOf, step } from './machine-state.js';
-import { run, show } from './transcript.js';
+import { LetoError } from '../../../src/core/base/errors.ts';
+import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.ts';
+import { shardCount } from '../../../src/core/kv/hashing/shards.ts';
+import { allRuleSets, type StateMachine } from '../../../src/core/kv/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { usedHeapBytes } from './heap.ts';
+import { apply, restore, slicesOf, stateOf, step } from './machine-state.ts';
+import { run, show } from './transcript.ts';
 
 /** Generates the snapshot of a random state, as one string. The rule set determines its format. */
 const whole = fc

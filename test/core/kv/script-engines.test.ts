@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Engine } from '../../../src/core/lua/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { run } from './transcript.js';
+import { Engine } from '../../../src/core/lua/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { run } from './transcript.ts';
 
 const library = "#!lua name=one\nredis.register_function('one', function() return 1 end)";
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand, joinCommands, type StateMachine } from '../../../src/core/kv/index.js';
-import { scriptsMax } from '../../../src/core/kv/store/script-cache.js';
-import { sha1 } from '../../../src/core/lua/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { restore, slicesOf, stateOf } from './machine-state.js';
-import { run, show } from './transcript.js';
+import { findCommand, joinCommands, type StateMachine } from '../../../src/core/kv/index.ts';
+import { scriptsMax } from '../../../src/core/kv/store/script-cache.ts';
+import { sha1 } from '../../../src/core/lua/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { restore, slicesOf, stateOf } from './machine-state.ts';
+import { run, show } from './transcript.ts';
 
 const ask = (machine: StateMachine, ...words: string[]) => show(run(machine, words));
 const noScript = '(error) NOSCRIPT No matching script. Please use EVAL.';

@@ -4,10 +4,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Dictionary, joinEntries } from '../../../src/core/kv/values/dictionary.js';
-import { Sequence } from '../../../src/core/kv/values/sequence.js';
-import { fc } from '../../helpers/fast-check.js';
-import { sameHashKeys } from './machine-state.js';
+import { Dictionary, joinEntries } from '../../../src/core/kv/values/dictionary.ts';
+import { Sequence } from '../../../src/core/kv/values/sequence.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { sameHashKeys } from './machine-state.ts';
 
 /** A change to a sequence. The position `at` is a fraction of its length. */
 const change = fc.record({
@@ -18,10 +18,13 @@ const change = fc.record({
 
 /** A sequence, and an array with the same items. */
 class ModelPair {
-  constructor(
-    readonly sequence = new Sequence<number>(),
-    readonly array: number[] = [],
-  ) {}
+  readonly sequence: Sequence<number>;
+  readonly array: number[];
+
+  constructor(sequence = new Sequence<number>(), array: number[] = []) {
+    this.sequence = sequence;
+    this.array = array;
+  }
 
   static of(items: readonly number[]): ModelPair {
     return new ModelPair(new Sequence(items), [...items]);

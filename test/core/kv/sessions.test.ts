@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { arrayReply, bulkReply, valueBytesMax } from '../../../src/core/base/index.js';
-import type { StateMachine } from '../../../src/core/kv/index.js';
+import { arrayReply, bulkReply, valueBytesMax } from '../../../src/core/base/index.ts';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
 import {
   keptReplyBytesMax,
   Sessions,
   sessionsMax,
   sessionTtlMs,
-} from '../../../src/core/kv/machine/sessions.js';
-import { newMachine } from '../../helpers/machines.js';
-import { run, show } from './transcript.js';
+} from '../../../src/core/kv/machine/sessions.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { run, show } from './transcript.ts';
 
 /** Runs a command line in a session and returns the printed reply. */
 function send(

@@ -1,7 +1,7 @@
 /** Transcripts of SET, GET and the options of SET except lifetimes (expiry.test.ts). */
 
 import { test } from 'node:test';
-import { play } from './transcript.js';
+import { play } from './transcript.ts';
 
 test('SET stores a value, GET returns it, and a missing key is nil', () => {
   play(`

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Reply } from '../../../src/core/base/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { play, run } from './transcript.js';
+import type { Reply } from '../../../src/core/base/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { play, run } from './transcript.ts';
 
 test('a set holds each member once, and returns integer members in numeric order', () => {
   play(`

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { placeHash, shardCount, shardOf } from '../../../src/core/kv/hashing/shards.js';
+import { placeHash, shardCount, shardOf } from '../../../src/core/kv/hashing/shards.ts';
 
 const keysPerShard = 50;
 const keyCount = keysPerShard * shardCount;

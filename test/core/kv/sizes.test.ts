@@ -5,15 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertPresent } from '../../../src/core/base/index.js';
-import { sizeVisits } from '../../../src/core/kv/costs/estimated-visits.js';
-import { allRuleSets, findCommand, type StateMachine } from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { inScript, inTransaction } from '../fuzz/command-generator.js';
-import type { Words } from '../fuzz/fuzz-target.js';
-import { usedHeapBytes } from './heap.js';
-import { restore, slicesOf } from './machine-state.js';
-import { dated, run, show } from './transcript.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
+import { sizeVisits } from '../../../src/core/kv/costs/estimated-visits.ts';
+import { allRuleSets, findCommand, type StateMachine } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { inScript, inTransaction } from '../fuzz/command-generator.ts';
+import type { Words } from '../fuzz/fuzz-target.ts';
+import { usedHeapBytes } from './heap.ts';
+import { restore, slicesOf } from './machine-state.ts';
+import { dated, run, show } from './transcript.ts';
 
 const megabyte = 'x'.repeat(2 ** 20);
 const tooMany = /^\(error\) ERR the (command looks at more|transaction is too long)/;

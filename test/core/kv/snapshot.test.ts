@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { valueBytesMax } from '../../../src/core/base/limits.js';
-import { StateMachineRestorer } from '../../../src/core/kv/index.js';
-import { keysAt, valueAt } from '../../../src/core/kv/store/packed-records.js';
-import type { Store } from '../../../src/core/kv/store/store.js';
-import type { ShardContent } from '../../../src/core/kv/store/store-snapshot.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { usedHeapBytes } from './heap.js';
-import { apply, restore, sameHashKeys, slicesOf, stateOf, step } from './machine-state.js';
-import { run } from './transcript.js';
+import { valueBytesMax } from '../../../src/core/base/limits.ts';
+import { StateMachineRestorer } from '../../../src/core/kv/index.ts';
+import { keysAt, valueAt } from '../../../src/core/kv/store/packed-records.ts';
+import type { Store } from '../../../src/core/kv/store/store.ts';
+import type { ShardContent } from '../../../src/core/kv/store/store-snapshot.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { usedHeapBytes } from './heap.ts';
+import { apply, restore, sameHashKeys, slicesOf, stateOf, step } from './machine-state.ts';
+import { run } from './transcript.ts';
 
 const steps = fc.array(step, { maxLength: 40 });
 const sliceBytes = fc.oneof(fc.integer({ min: 1, max: 60 }), fc.constant(4096));

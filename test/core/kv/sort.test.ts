@@ -1,7 +1,7 @@
 /** Transcripts of SORT and OBJECT; the replies are those of Redis 7.0. */
 
 import { test } from 'node:test';
-import { play } from './transcript.js';
+import { play } from './transcript.ts';
 
 test('SORT orders numerically, alphabetically or by weights in other keys', () => {
   play(`

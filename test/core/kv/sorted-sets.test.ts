@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { sortByNumber } from '../../../src/core/kv/values/sorting.js';
-import { play } from './transcript.js';
+import { sortByNumber } from '../../../src/core/kv/values/sorting.ts';
+import { play } from './transcript.ts';
 
 test('ZADD keeps members in the order of their scores', () => {
   play(`

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allRuleSets, argsAfterWait, findCommand } from '../../../src/core/kv/index.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
-import { formsByName } from '../fuzz/command-forms.js';
-import { readTable } from './call-tables.js';
-import { assertRecorded } from './recordings.js';
-import { dataAnswer, dataTable, spellingCases, spellingsRecorder } from './spellings.js';
-import { MachineClient, show } from './transcript.js';
+import { allRuleSets, argsAfterWait, findCommand } from '../../../src/core/kv/index.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
+import { formsByName } from '../fuzz/command-forms.ts';
+import { readTable } from './call-tables.ts';
+import { assertRecorded } from './recordings.ts';
+import { dataAnswer, dataTable, spellingCases, spellingsRecorder } from './spellings.ts';
+import { MachineClient, show } from './transcript.ts';
 
 test('commands read each spelling of a number as Redis does', () => {
   const client = new MachineClient();

@@ -1,8 +1,8 @@
 /** Crosses every numeric argument in the tables of spellings/ with many ways to write a number. */
 
-import { findCommand } from '../../../src/core/kv/index.js';
-import { type Line, lineOf, readTable } from './call-tables.js';
-import type { Answer } from './recordings.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { type Line, lineOf, readTable } from './call-tables.ts';
+import type { Answer } from './recordings.ts';
 
 type Words = readonly string[];
 

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeCommand, findCommand } from '../../../src/core/kv/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { entriesOf } from './content.js';
-import { plain } from './transcript.js';
+import { encodeCommand, findCommand } from '../../../src/core/kv/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { entriesOf } from './content.ts';
+import { plain } from './transcript.ts';
 
 const key = fc.constantFrom('a', 'b', 'c', '');
 const value = fc.oneof(

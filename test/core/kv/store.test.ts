@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { entriesOf } from './content.js';
-import { usedHeapBytes } from './heap.js';
-import { run } from './transcript.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { entriesOf } from './content.ts';
+import { usedHeapBytes } from './heap.ts';
+import { run } from './transcript.ts';
 
 const overheadBytes = 120;
 

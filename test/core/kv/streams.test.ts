@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { restore, slicesOf } from './machine-state.js';
-import { dated, MachineClient, passTime, play, run, show } from './transcript.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { restore, slicesOf } from './machine-state.ts';
+import { dated, MachineClient, passTime, play, run, show } from './transcript.ts';
 
 test('XADD appends entries with increasing IDs, and XRANGE returns them', () => {
   play(`

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { valueBytesMax } from '../../../src/core/base/limits.js';
-import { newMachine } from '../../helpers/machines.js';
-import { play, run, show } from './transcript.js';
+import { valueBytesMax } from '../../../src/core/base/limits.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { play, run, show } from './transcript.ts';
 
 test('MSET keeps the last value of a repeated key, and MGET returns one reply per key', () => {
   play(`

@@ -10,11 +10,11 @@ import {
   findCommand,
   hasRightArity,
   keysOf,
-} from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { readTable } from './call-tables.js';
-import { assertRecorded } from './recordings.js';
-import { run, show } from './transcript.js';
+} from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { readTable } from './call-tables.ts';
+import { assertRecorded } from './recordings.ts';
+import { run, show } from './transcript.ts';
 
 test('findCommand ignores letter case, and returns undefined for unknown names', () => {
   assert.equal(findCommand('GET')?.name, 'get');

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { watchedBytesMax } from '../../../src/core/kv/commands/fingerprint.js';
+import { watchedBytesMax } from '../../../src/core/kv/commands/fingerprint.ts';
 import {
   decodeCommand,
   encodeCommand,
@@ -8,13 +8,13 @@ import {
   joinCommands,
   mayGrowMemory,
   transactionWordsMax,
-} from '../../../src/core/kv/index.js';
+} from '../../../src/core/kv/index.ts';
 import {
   decodeSessionReply,
   encodeSessionReply,
-} from '../../../src/core/kv/replies/reply-codec.js';
-import { newMachine } from '../../helpers/machines.js';
-import { plain, play, run, show } from './transcript.js';
+} from '../../../src/core/kv/replies/reply-codec.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { plain, play, run, show } from './transcript.ts';
 
 function command(line: string) {
   const [name = '', ...args] = line.split(' ');

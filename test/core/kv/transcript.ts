@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { errorReply, okReply, type Reply } from '../../../src/core/base/index.js';
+import { errorReply, okReply, type Reply } from '../../../src/core/base/index.ts';
 import {
   type CommandMetadata,
   encodeCommand,
@@ -12,9 +12,9 @@ import {
   findDatabase,
   hasRightArity,
   type StateMachine,
-} from '../../../src/core/kv/index.js';
-import { assertGolden } from '../../helpers/golden.js';
-import { newMachine } from '../../helpers/machines.js';
+} from '../../../src/core/kv/index.ts';
+import { assertGolden } from '../../helpers/golden.ts';
+import { newMachine } from '../../helpers/machines.ts';
 
 /** The default metadata of a command's log entry: timestamp 0, and no client session. */
 export const plain: CommandMetadata = { logTimeMs: 0, session: null };

@@ -16,17 +16,17 @@ import {
   type KeyEvent,
   KeyEvents,
   type StateMachine,
-} from '../../../src/core/kv/index.js';
-import { latestRuleSet, type RuleSet } from '../../../src/core/kv/rule-sets.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { bitmapCalls } from '../../product/redis/bitmap-calls.js';
-import * as collections from '../../product/redis/collection-calls.js';
-import { geoCalls, hyperLogLogCalls } from '../../product/redis/estimate-calls.js';
-import { streamCalls, streamGroupCalls } from '../../product/redis/stream-calls.js';
-import * as strings from '../../product/redis/string-calls.js';
-import { restore, slicesOf, stateOf, step } from './machine-state.js';
-import { run, show } from './transcript.js';
+} from '../../../src/core/kv/index.ts';
+import { latestRuleSet, type RuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { bitmapCalls } from '../../product/redis/bitmap-calls.ts';
+import * as collections from '../../product/redis/collection-calls.ts';
+import { geoCalls, hyperLogLogCalls } from '../../product/redis/estimate-calls.ts';
+import { streamCalls, streamGroupCalls } from '../../product/redis/stream-calls.ts';
+import * as strings from '../../product/redis/string-calls.ts';
+import { restore, slicesOf, stateOf, step } from './machine-state.ts';
+import { run, show } from './transcript.ts';
 
 type Words = readonly string[];
 

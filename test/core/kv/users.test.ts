@@ -7,12 +7,12 @@ import {
   findCommand,
   type JudgedCommand,
   type StateMachine,
-} from '../../../src/core/kv/index.js';
-import { usersOfLines } from '../../../src/core/kv/store/user-lines.js';
-import { newMachine } from '../../helpers/machines.js';
-import { lineOf } from './call-tables.js';
-import { restore, slicesOf, stateOf } from './machine-state.js';
-import { run, show } from './transcript.js';
+} from '../../../src/core/kv/index.ts';
+import { usersOfLines } from '../../../src/core/kv/store/user-lines.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { lineOf } from './call-tables.ts';
+import { restore, slicesOf, stateOf } from './machine-state.ts';
+import { run, show } from './transcript.ts';
 
 const hash = 'a'.repeat(64);
 

@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { assertPresent, type Reply } from '../../../src/core/base/index.js';
-import { findCommand, joinCommands } from '../../../src/core/kv/index.js';
-import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
-import { newMachine } from '../../helpers/machines.js';
-import { dated, MachineClient, run, show } from './transcript.js';
+import { assertPresent, type Reply } from '../../../src/core/base/index.ts';
+import { findCommand, joinCommands } from '../../../src/core/kv/index.ts';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { dated, MachineClient, run, show } from './transcript.ts';
 
 const size = 10_000;
 const { visitsMax } = latestRuleSet;

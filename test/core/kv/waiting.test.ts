@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { argsAfterWait, findCommand, mayWait } from '../../../src/core/kv/index.js';
-import { MachineClient } from './transcript.js';
+import { argsAfterWait, findCommand, mayWait } from '../../../src/core/kv/index.ts';
+import { MachineClient } from './transcript.ts';
 
 function commandOf(line: string) {
   const [name = '', ...args] = line.split(' ');

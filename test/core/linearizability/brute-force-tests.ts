@@ -2,17 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import { expiriesOf } from '../../../src/core/linearizability/expiries.js';
-import { judge, type Operation } from '../../../src/core/linearizability/index.js';
-import { search } from '../../../src/core/linearizability/search.js';
-import { isLinearizable } from './brute-force.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { expiriesOf } from '../../../src/core/linearizability/expiries.ts';
+import { judge, type Operation } from '../../../src/core/linearizability/index.ts';
+import { search } from '../../../src/core/linearizability/search.ts';
+import { isLinearizable } from './brute-force.ts';
 import {
   drawExpiringHistory,
   drawHistory,
   type HistorySettings,
   mutate,
-} from './random-histories.js';
+} from './random-histories.ts';
 
 export const bounds = { configurationsMax: 1_000_000, isOverdue: () => false };
 export const all = ['get', 'get', 'set', 'cas', 'del', 'incr', 'append'] as const;

@@ -4,7 +4,7 @@
  * of operations.
  */
 
-import type { Operation } from '../../../src/core/linearizability/index.js';
+import type { Operation } from '../../../src/core/linearizability/index.ts';
 
 type State = string | null;
 

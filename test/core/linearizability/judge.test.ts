@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { judge, type Operation } from '../../../src/core/linearizability/index.js';
-import { search } from '../../../src/core/linearizability/search.js';
-import { testAgainstBruteForce } from './brute-force-tests.js';
-import { append, cas, del, expiring, failed, get, incr, on, set, unknown } from './operations.js';
+import { judge, type Operation } from '../../../src/core/linearizability/index.ts';
+import { search } from '../../../src/core/linearizability/search.ts';
+import { testAgainstBruteForce } from './brute-force-tests.ts';
+import { append, cas, del, expiring, failed, get, incr, on, set, unknown } from './operations.ts';
 
 const bounds = { configurationsMax: 100_000, isOverdue: () => false };
 const notAnInteger = 'ERR value is not an integer or out of range';

@@ -1,6 +1,6 @@
 /** Shorthand for operations in tests; times are in nanoseconds, from start to end. */
 
-import type { Operation } from '../../../src/core/linearizability/index.js';
+import type { Operation } from '../../../src/core/linearizability/index.ts';
 
 const nothing = { value: null, expected: null, result: null, key: 'k', ok: true, process: 0 };
 

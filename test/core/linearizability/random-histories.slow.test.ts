@@ -4,15 +4,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import { judge } from '../../../src/core/linearizability/index.js';
-import { all, bounds, checkerAccepts, testAgainstBruteForce } from './brute-force-tests.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { judge } from '../../../src/core/linearizability/index.ts';
+import { all, bounds, checkerAccepts, testAgainstBruteForce } from './brute-force-tests.ts';
 import {
   drawExpiringHistory,
   drawHistory,
   type HistorySettings,
   mutate,
-} from './random-histories.js';
+} from './random-histories.ts';
 
 const large: readonly (readonly [name: string, settings: HistorySettings])[] = [
   ['all operation types', { operations: 400, processes: 8, unknownChance: 0.02, kinds: all }],

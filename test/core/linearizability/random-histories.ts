@@ -1,8 +1,8 @@
 /** Generates random histories that are linearizable, and mutations of them that may not be. */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import type { Operation, OperationKind } from '../../../src/core/linearizability/index.js';
-import { simulate } from './brute-force.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import type { Operation, OperationKind } from '../../../src/core/linearizability/index.ts';
+import { simulate } from './brute-force.ts';
 
 export interface HistorySettings {
   readonly operations: number;

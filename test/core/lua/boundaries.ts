@@ -1,10 +1,10 @@
 /** Turns boundaries.lua and order.lua into the scripts that both the state machine and real Redis run. */
 
 import assert from 'node:assert/strict';
-import type { ReplyTree } from '../../product/redis/reply-text.js';
-import { readParagraphs } from '../kv/call-tables.js';
-import type { Answer } from '../kv/recordings.js';
-import { showTree } from './probes.js';
+import type { ReplyTree } from '../../product/redis/reply-text.ts';
+import { readParagraphs } from '../kv/call-tables.ts';
+import type { Answer } from '../kv/recordings.ts';
+import { showTree } from './probes.ts';
 
 export const luaTable = 'lua/boundaries.lua';
 export const orderTable = 'lua/order.lua';

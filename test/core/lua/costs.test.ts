@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { warmBytesMax } from '../../../src/core/kv/commands/scripts/compiled-texts.js';
-import type { StateMachine } from '../../../src/core/kv/index.js';
-import { Engine, LuaError, ScriptLimitError } from '../../../src/core/lua/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { dated, run, show } from '../kv/transcript.js';
+import { warmBytesMax } from '../../../src/core/kv/commands/scripts/compiled-texts.ts';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
+import { Engine, LuaError, ScriptLimitError } from '../../../src/core/lua/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { dated, run, show } from '../kv/transcript.ts';
 
 const engine = new Engine();
 const limits = { steps: 5_000_000, bytes: 1024 * 1024, isStrict: true };

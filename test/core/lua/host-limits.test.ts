@@ -5,10 +5,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { shebangBytesMax } from '../../../src/core/kv/commands/scripts/script-header.js';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { dated, run, show } from '../kv/transcript.js';
+import { shebangBytesMax } from '../../../src/core/kv/commands/scripts/script-header.ts';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { dated, run, show } from '../kv/transcript.ts';
 
 function ask(ruleSet: number, ...words: string[]): string {
   return show(run(newMachine({ ruleSet }), words, dated));

@@ -5,14 +5,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import { allRuleSets, type StateMachine } from '../../../src/core/kv/index.js';
-import type { RuleSet } from '../../../src/core/kv/rule-sets.js';
-import { newMachine } from '../../helpers/machines.js';
-import type { Words } from '../fuzz/fuzz-target.js';
-import { drawCase } from '../fuzz/lua-target.js';
-import { restore, slicesOf, stateOf } from '../kv/machine-state.js';
-import { dated, run, show } from '../kv/transcript.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { allRuleSets, type StateMachine } from '../../../src/core/kv/index.ts';
+import type { RuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import type { Words } from '../fuzz/fuzz-target.ts';
+import { drawCase } from '../fuzz/lua-target.ts';
+import { restore, slicesOf, stateOf } from '../kv/machine-state.ts';
+import { dated, run, show } from '../kv/transcript.ts';
 
 /**
  * Returns the command rules with step and memory limits so low that most scripts trigger a measurement of their memory,

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Engine, LuaError, ScriptLimitError } from '../../../src/core/lua/index.js';
+import { Engine, LuaError, ScriptLimitError } from '../../../src/core/lua/index.ts';
 
 const limits = { steps: 200_000, bytes: 1024 * 1024 };
 

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { MachinePeer } from '../../product/redis/peers.js';
-import { assertRecorded } from '../kv/recordings.js';
-import { MachineClient, show } from '../kv/transcript.js';
-import { answersIn, boundaryScripts, orderTable } from './boundaries.js';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { MachinePeer } from '../../product/redis/peers.ts';
+import { assertRecorded } from '../kv/recordings.ts';
+import { MachineClient, show } from '../kv/transcript.ts';
+import { answersIn, boundaryScripts, orderTable } from './boundaries.ts';
 
 test(`the statements in ${orderTable} have the same events and results as in Redis`, () => {
   const machine = new MachinePeer();

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allRuleSets, findRuleSet, latestRuleSet } from '../../../src/core/kv/rule-sets.js';
-import { MachineClient, show } from '../kv/transcript.js';
+import { allRuleSets, findRuleSet, latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { MachineClient, show } from '../kv/transcript.ts';
 
 /** Reading a field of `m` notes its name, and adds 1 to the local `x`. */
 const start = `local seen, x = '', 0

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
-import { assertGolden } from '../../helpers/golden.js';
-import { MachinePeer } from '../../product/redis/peers.js';
-import { probeFiles, readProbes, showTree } from './probes.js';
+import { assertGolden } from '../../helpers/golden.ts';
+import { MachinePeer } from '../../product/redis/peers.ts';
+import { probeFiles, readProbes, showTree } from './probes.ts';
 
 for (const file of probeFiles) {
   test(`the scripts in ${file} return the same replies as Redis`, () => {

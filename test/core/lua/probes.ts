@@ -6,14 +6,14 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { ReplyTree } from '../../product/redis/reply-text.js';
+import type { ReplyTree } from '../../product/redis/reply-text.ts';
 
 interface Probe {
   readonly words: readonly string[];
   readonly reply: string;
 }
 
-const folder = new URL('../../../../test/core/lua/probes/', import.meta.url);
+const folder = new URL('probes/', import.meta.url);
 
 /** The names of the files in probes/, each of which holds Lua scripts and the replies that Redis gives to them. */
 export const probeFiles = readdirSync(fileURLToPath(folder)).sort();

@@ -5,15 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Cluster, clusterOf } from './cluster.js';
+import { type Cluster, clusterOf } from './cluster.ts';
 import {
   appendEntries,
   appendEntriesReply,
   ofType,
   requestVote,
   requestVoteReply,
-} from './messages.js';
-import { makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
+} from './messages.ts';
+import { makeLeader, Node, n1, n2, n3, n4, n5 } from './node.ts';
 
 test('a leader steps down when it has not heard from a majority for an election timeout (6.2)', () => {
   const cluster = clusterOf(3);

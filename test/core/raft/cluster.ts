@@ -11,8 +11,8 @@ import {
   type RaftOptions,
   type RaftState,
   type Role,
-} from '../../../src/core/raft/index.js';
-import { Node, type NodeSetup } from './node.js';
+} from '../../../src/core/raft/index.ts';
+import { Node, type NodeSetup } from './node.ts';
 
 /** What a Cluster needs from each node. The node may be a plain Raft or a wrapper around one. */
 export interface Member {

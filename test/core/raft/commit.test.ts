@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clusterOf } from './cluster.js';
-import { appendEntries, appendEntriesReply, ofType } from './messages.js';
-import { entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
+import { clusterOf } from './cluster.ts';
+import { appendEntries, appendEntriesReply, ofType } from './messages.ts';
+import { entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.ts';
 
 /** Returns n1 as the leader of five in term 1, with its no-op and `writes` entries on its disk. */
 function leaderOfFive(writes: number): Node {

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
-import { clusterOf } from './cluster.js';
+import type { Message } from '../../../src/core/raft/index.ts';
+import { clusterOf } from './cluster.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -13,8 +13,8 @@ import {
   requestVote,
   requestVoteReply,
   theOnly,
-} from './messages.js';
-import { bare, entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
+} from './messages.ts';
+import { bare, entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.ts';
 
 /** Returns n1 as a candidate of term 1 whose own vote is durable. */
 function candidate(voters = [n1, n2, n3]): Node {

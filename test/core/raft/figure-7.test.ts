@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clusterWith } from './cluster.js';
-import { ofType } from './messages.js';
-import { entriesOf, makeLeader, Node, n1, n2 } from './node.js';
+import { clusterWith } from './cluster.ts';
+import { ofType } from './messages.ts';
+import { entriesOf, makeLeader, Node, n1, n2 } from './node.ts';
 
 const leaderLog = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 const followers: readonly [name: string, log: readonly number[], refusals: number][] = [

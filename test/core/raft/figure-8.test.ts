@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
-import { type Cluster, clusterWith } from './cluster.js';
-import { bare, n1, n2, n3, n4, n5 } from './node.js';
+import type { Message } from '../../../src/core/raft/index.ts';
+import { type Cluster, clusterWith } from './cluster.ts';
+import { bare, n1, n2, n3, n4, n5 } from './node.ts';
 
 function carries(index: number) {
   return (message: Message) =>

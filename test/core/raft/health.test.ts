@@ -9,10 +9,10 @@ import {
   bestTransferTarget,
   ownHealthProblem,
   peerHealthProblem,
-} from '../../../src/core/raft/index.js';
-import { clusterOf, clusterWith } from './cluster.js';
-import { appendEntries, installSnapshot, theOnly } from './messages.js';
-import { chunkOf, entriesOf, Node, n1, n2, n3 } from './node.js';
+} from '../../../src/core/raft/index.ts';
+import { clusterOf, clusterWith } from './cluster.ts';
+import { appendEntries, installSnapshot, theOnly } from './messages.ts';
+import { chunkOf, entriesOf, Node, n1, n2, n3 } from './node.ts';
 
 /**
  * Advances the clock by a heartbeat interval, and delivers the entries up to `last` from n2, with

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Cluster, clusterOf } from './cluster.js';
-import { n1, n2, n3 } from './node.js';
+import { type Cluster, clusterOf } from './cluster.ts';
+import { n1, n2, n3 } from './node.ts';
 
 /** Hangs the leader's disk during a write, for ten seconds. Returns the types of the messages that the node sends. */
 function hangLeader(cluster: Cluster): Set<string> {

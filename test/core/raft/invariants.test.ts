@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { LogIndex, Progress, RaftState, Term } from '../../../src/core/raft/index.js';
-import { checkInvariants } from '../../../src/core/raft/invariants.js';
-import { truncateFrom } from '../../../src/core/raft/log-changes.js';
-import { appendEntries, appendEntriesReply } from './messages.js';
-import { makeLeader, Node, n1, n2, n3 } from './node.js';
+import type { LogIndex, Progress, RaftState, Term } from '../../../src/core/raft/index.ts';
+import { checkInvariants } from '../../../src/core/raft/invariants.ts';
+import { truncateFrom } from '../../../src/core/raft/log-changes.ts';
+import { appendEntries, appendEntriesReply } from './messages.ts';
+import { makeLeader, Node, n1, n2, n3 } from './node.ts';
 
 const index = (value: number) => value as LogIndex;
 const term = (value: number) => value as Term;

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clusterOf, emptyNode } from './cluster.js';
-import { change, leader, refusalOf } from './members.js';
-import { appendEntriesReply, ofType, preVote, preVoteReply, rejection } from './messages.js';
-import { Node, n1, n2, n3, n4 } from './node.js';
+import { clusterOf, emptyNode } from './cluster.ts';
+import { change, leader, refusalOf } from './members.ts';
+import { appendEntriesReply, ofType, preVote, preVoteReply, rejection } from './messages.ts';
+import { Node, n1, n2, n3, n4 } from './node.ts';
 
 test('a server that was never added cannot be promoted (4.2.1)', () => {
   assert.equal(refusalOf(leader(), { type: 'promote', id: n4 }), 'notMember');

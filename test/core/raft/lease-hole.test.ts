@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Message, NodeId } from '../../../src/core/raft/index.js';
-import { appendEntries, preVoteReply, requestVote, requestVoteReply } from './messages.js';
-import { Node, n1, n2, n3, n4, n5 } from './node.js';
+import type { Message, NodeId } from '../../../src/core/raft/index.ts';
+import { appendEntries, preVoteReply, requestVote, requestVoteReply } from './messages.ts';
+import { Node, n1, n2, n3, n4, n5 } from './node.ts';
 
 /** Returns a follower that has just received a heartbeat from its leader n1 in term 1. */
 function follower(): Node {

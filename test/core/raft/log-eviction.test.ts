@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Entry, entryBytes } from '../../../src/core/raft/index.js';
-import { clusterWith } from './cluster.js';
-import { appendEntries, appendEntriesReply, ofType } from './messages.js';
-import { entriesOf, makeLeader, Node, n1, n2, n3 } from './node.js';
-import { progressOf } from './snapshot-leader.js';
+import { type Entry, entryBytes } from '../../../src/core/raft/index.ts';
+import { clusterWith } from './cluster.ts';
+import { appendEntries, appendEntriesReply, ofType } from './messages.ts';
+import { entriesOf, makeLeader, Node, n1, n2, n3 } from './node.ts';
+import { progressOf } from './snapshot-leader.ts';
 
 const bytes = entryBytes(entriesOf([1])[0] as Entry);
 /**

@@ -12,10 +12,10 @@ import {
   type LogIndex,
   nodeId,
   type Term,
-} from '../../../src/core/raft/index.js';
-import { RaftLog } from '../../../src/core/raft/log.js';
-import { fc } from '../../helpers/fast-check.js';
-import { entriesOf } from './node.js';
+} from '../../../src/core/raft/index.ts';
+import { RaftLog } from '../../../src/core/raft/log.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { entriesOf } from './node.ts';
 
 const index = (value: number) => value as LogIndex;
 const term = (value: number) => value as Term;

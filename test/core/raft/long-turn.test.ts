@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appendEntries, appendEntriesReply, longTurn, ofType, preVote } from './messages.js';
-import { makeLeader, Node, n1, n2, n3 } from './node.js';
+import { appendEntries, appendEntriesReply, longTurn, ofType, preVote } from './messages.ts';
+import { makeLeader, Node, n1, n2, n3 } from './node.ts';
 
 /** Returns a follower whose leader n1 has just announced that it will be busy for 2 seconds. */
 function waitingFollower(): Node {

@@ -7,10 +7,10 @@ import type {
   MembershipChange,
   NodeId,
   Term,
-} from '../../../src/core/raft/index.js';
-import { type Cluster, emptyNode } from './cluster.js';
-import { appendEntriesReply } from './messages.js';
-import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.js';
+} from '../../../src/core/raft/index.ts';
+import { type Cluster, emptyNode } from './cluster.ts';
+import { appendEntriesReply } from './messages.ts';
+import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.ts';
 
 /** Returns n1 as the leader of three in term 1, with its no-op committed. */
 export function leader(setup: NodeSetup = {}): Node {

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { decodeConfiguration, type LogIndex, nodeId } from '../../../src/core/raft/index.js';
-import { clusterOf, emptyNode } from './cluster.js';
-import { addVoter, change, configurationEntry, leader, refusalOf } from './members.js';
-import { appendEntries, appendEntriesReply } from './messages.js';
-import { entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
+import { decodeConfiguration, type LogIndex, nodeId } from '../../../src/core/raft/index.ts';
+import { clusterOf, emptyNode } from './cluster.ts';
+import { addVoter, change, configurationEntry, leader, refusalOf } from './members.ts';
+import { appendEntries, appendEntriesReply } from './messages.ts';
+import { entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.ts';
 
 test('a membership change is appended to the log as a configuration entry (4.1)', () => {
   const node = leader();

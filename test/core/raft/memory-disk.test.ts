@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { crc32cOfString } from '../../../src/core/base/crc.js';
-import { Prng } from '../../../src/core/base/prng.js';
+import { crc32cOfString } from '../../../src/core/base/crc.ts';
+import { Prng } from '../../../src/core/base/prng.ts';
 import {
   beforeLog,
   type DurableState,
@@ -19,9 +19,9 @@ import {
   type SnapshotChunk,
   type SnapshotInstall,
   type Term,
-} from '../../../src/core/raft/index.js';
-import { nodeIdOf } from '../../../src/engines/world/virtual-node.js';
-import { MemoryStore } from '../../node/storage/memory-store.js';
+} from '../../../src/core/raft/index.ts';
+import { nodeIdOf } from '../../../src/engines/world/virtual-node.ts';
+import { MemoryStore } from '../../node/storage/memory-store.ts';
 
 const base = { index: beforeLog, term: noTerm, configuration: { voters: [], learners: [] } };
 const empty: DurableState = {

@@ -22,7 +22,7 @@ import type {
   SnapshotChunk,
   Term,
   TimeoutNow,
-} from '../../../src/core/raft/index.js';
+} from '../../../src/core/raft/index.ts';
 
 /** An index and its term. */
 export type Position = readonly [index: number, term: number];

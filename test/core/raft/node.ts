@@ -4,8 +4,8 @@
  */
 
 import assert from 'node:assert/strict';
-import type { ByteString } from '../../../src/core/base/bytes.js';
-import { crc32cOfString } from '../../../src/core/base/crc.js';
+import type { ByteString } from '../../../src/core/base/bytes.ts';
+import { crc32cOfString } from '../../../src/core/base/crc.ts';
 import {
   type AddressesById,
   beforeLog,
@@ -26,9 +26,9 @@ import {
   type ReadResult,
   type SnapshotChunk,
   type Term,
-} from '../../../src/core/raft/index.js';
-import { MemoryStore } from '../../node/storage/memory-store.js';
-import { preVoteReply, requestVoteReply } from './messages.js';
+} from '../../../src/core/raft/index.ts';
+import { MemoryStore } from '../../node/storage/memory-store.ts';
+import { preVoteReply, requestVoteReply } from './messages.ts';
 
 export const n1 = nodeId('n1');
 export const n2 = nodeId('n2');

@@ -5,15 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Raft } from '../../../src/core/raft/index.js';
+import { Raft } from '../../../src/core/raft/index.ts';
 import {
   appendEntries,
   appendEntriesReply,
   ofType,
   requestVote,
   requestVoteReply,
-} from './messages.js';
-import { bare, entriesOf, makeLeader, Node, n1, n2, n3 } from './node.js';
+} from './messages.ts';
+import { bare, entriesOf, makeLeader, Node, n1, n2, n3 } from './node.ts';
 
 test('a vote is not sent until it is persisted (3.8)', () => {
   const node = new Node({ options: bare });

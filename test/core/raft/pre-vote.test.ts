@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Cluster, clusterOf, clusterWith } from './cluster.js';
+import { type Cluster, clusterOf, clusterWith } from './cluster.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -14,8 +14,8 @@ import {
   preVoteReply,
   requestVote,
   requestVoteReply,
-} from './messages.js';
-import { Node, n1, n2, n3 } from './node.js';
+} from './messages.ts';
+import { Node, n1, n2, n3 } from './node.ts';
 
 function preCandidate(): Node {
   const node = new Node({ log: [1, 1] });

@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import type { AppendEntries, NodeId, Progress } from '../../../src/core/raft/index.js';
-import { clusterOf } from './cluster.js';
-import { appendEntries, appendEntriesReply, ofType, rejection } from './messages.js';
-import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import type { AppendEntries, NodeId, Progress } from '../../../src/core/raft/index.ts';
+import { clusterOf } from './cluster.ts';
+import { appendEntries, appendEntriesReply, ofType, rejection } from './messages.ts';
+import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.ts';
 
 function progressOf(node: Node, peer: NodeId = n2): Progress {
   const progress = node.state.leadership?.progress.get(peer);

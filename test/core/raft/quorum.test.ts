@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkConfiguration, isVoter, peersOf } from '../../../src/core/raft/configuration.js';
-import { countVotes, majority, reachedByMajority } from '../../../src/core/raft/quorum.js';
-import { fc } from '../../helpers/fast-check.js';
-import { n1, n2, n3, n4 } from './node.js';
+import { checkConfiguration, isVoter, peersOf } from '../../../src/core/raft/configuration.ts';
+import { countVotes, majority, reachedByMajority } from '../../../src/core/raft/quorum.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { n1, n2, n3, n4 } from './node.ts';
 
 test('majority() returns the smallest count above half for 1 to 9 voters (3.4)', () => {
   assert.deepEqual([1, 2, 3, 4, 5, 6, 7, 8, 9].map(majority), [1, 2, 2, 3, 3, 4, 4, 5, 5]);

@@ -5,15 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Cluster, clusterOf } from './cluster.js';
+import { type Cluster, clusterOf } from './cluster.ts';
 import {
   appendEntries,
   appendEntriesReply,
   ofType,
   readIndex,
   readIndexReply,
-} from './messages.js';
-import { makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.js';
+} from './messages.ts';
+import { makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.ts';
 
 /** Returns n1 as the leader of term 1, with its no-op committed by a reply to its first round of heartbeats. */
 function leader(setup: NodeSetup = {}): Node {

@@ -8,7 +8,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { test } from 'node:test';
-import { root, sourceFiles } from '../../product/style/source-files.js';
+import { root, sourceFiles } from '../../product/style/source-files.ts';
 
 function read(path: string): string {
   return readFileSync(join(root, path), 'utf8');
@@ -42,7 +42,7 @@ test('imports in src/core/raft follow the module layers documented in its README
   for (const [layer, names] of layers.entries()) {
     const lower = ['../base/index.ts', ...layers.slice(0, layer).flat()];
     for (const name of names) {
-      for (const [, path] of read(`src/core/raft/${name}`).matchAll(/from '(\..+)\.js'/g)) {
+      for (const [, path] of read(`src/core/raft/${name}`).matchAll(/from '(\..+)\.ts'/g)) {
         const other = posix.join(dirname(name), `${path}.ts`);
         assert.ok(lower.includes(other), `${name} imports ${other}, which is not below it`);
       }

@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { LogIndex, NodeId, RaftOptions } from '../../../src/core/raft/index.js';
-import { type Cluster, clusterOf } from './cluster.js';
-import { leader } from './members.js';
+import type { LogIndex, NodeId, RaftOptions } from '../../../src/core/raft/index.ts';
+import { type Cluster, clusterOf } from './cluster.ts';
+import { leader } from './members.ts';
 import {
   appendEntriesReply,
   ofType,
@@ -15,8 +15,8 @@ import {
   requestVote,
   theOnly,
   timeoutNow,
-} from './messages.js';
-import { makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
+} from './messages.ts';
+import { makeLeader, Node, n1, n2, n3, n4, n5 } from './node.ts';
 
 /**
  * Returns n1 as the leader of three nodes, after it has proposed its own removal and one more

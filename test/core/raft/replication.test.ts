@@ -5,10 +5,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ByteString } from '../../../src/core/base/bytes.js';
-import { clusterOf, clusterWith } from './cluster.js';
-import { appendEntries, appendEntriesReply, ofType, rejection, theOnly } from './messages.js';
-import { bare, entriesOf, makeLeader, Node, n1, n2, n3 } from './node.js';
+import type { ByteString } from '../../../src/core/base/bytes.ts';
+import { clusterOf, clusterWith } from './cluster.ts';
+import { appendEntries, appendEntriesReply, ofType, rejection, theOnly } from './messages.ts';
+import { bare, entriesOf, makeLeader, Node, n1, n2, n3 } from './node.ts';
 
 /** Returns n1 in term 2, before n2 has sent it anything. */
 function follower(log: readonly number[], currentTerm = 2): Node {

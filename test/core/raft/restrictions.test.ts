@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clusterOf, clusterWith } from './cluster.js';
-import { appendEntries, appendEntriesReply, requestVote } from './messages.js';
-import { entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
+import { clusterOf, clusterWith } from './cluster.ts';
+import { appendEntries, appendEntriesReply, requestVote } from './messages.ts';
+import { entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.ts';
 
 test('a node that lacks a committed entry is not elected (3.6.1)', () => {
   for (const options of [{}, { preVote: false }]) {

@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appendEntriesReply, ofType } from './messages.js';
-import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.js';
+import { appendEntriesReply, ofType } from './messages.ts';
+import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.ts';
 
 /** Returns n1 as the leader of term 1, which pipelines entries to n2 and n3. */
 function streaming(options: NodeSetup['options'] = {}): Node {

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { requestVote, requestVoteReply } from './messages.js';
-import { Node, n1, n2, n3 } from './node.js';
+import { requestVote, requestVoteReply } from './messages.ts';
+import { Node, n1, n2, n3 } from './node.ts';
 
 /** Returns the longest election timeout that 50 voters draw after each of their votes has taken `writeMs`. */
 function timeoutMsMaxAfter(writeMs: number, voteCount = 1): number {

@@ -1,9 +1,9 @@
 /** A leader whose log begins after its snapshot, for tests that send the snapshot to a peer. */
 
 import assert from 'node:assert/strict';
-import type { InstallSnapshot, Message, NodeId, Progress } from '../../../src/core/raft/index.js';
-import { appendEntriesReply, ofType, rejection } from './messages.js';
-import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.js';
+import type { InstallSnapshot, Message, NodeId, Progress } from '../../../src/core/raft/index.ts';
+import { appendEntriesReply, ofType, rejection } from './messages.ts';
+import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.ts';
 
 /** The chunks of a short snapshot. */
 export const data = ['one,', 'two,', 'three'];

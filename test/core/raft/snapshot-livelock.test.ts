@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
-import { Node, n1, n2, n3 } from './node.js';
+import type { Message } from '../../../src/core/raft/index.ts';
+import { Node, n1, n2, n3 } from './node.ts';
 
 const chunkCount = 50;
 const voters = [n1, n2, n3];

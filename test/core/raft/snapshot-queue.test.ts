@@ -4,9 +4,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { InstallSnapshot, Message, RaftOptions } from '../../../src/core/raft/index.js';
-import { appendEntries, installSnapshot, ofType } from './messages.js';
-import { chunksOf, entriesOf, Node, n1, n2, n3 } from './node.js';
+import type { InstallSnapshot, Message, RaftOptions } from '../../../src/core/raft/index.ts';
+import { appendEntries, installSnapshot, ofType } from './messages.ts';
+import { chunksOf, entriesOf, Node, n1, n2, n3 } from './node.ts';
 
 /** Returns the messages in which n2 sends n1 a snapshot at index 9. */
 function snapshotOf(...data: string[]): InstallSnapshot[] {

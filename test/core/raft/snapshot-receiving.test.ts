@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { InstallSnapshot, Message } from '../../../src/core/raft/index.js';
+import type { InstallSnapshot, Message } from '../../../src/core/raft/index.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -15,8 +15,8 @@ import {
   type Position,
   requestVote,
   theOnly,
-} from './messages.js';
-import { bare, chunksOf, entriesOf, Node, n1, n2, n3, n4 } from './node.js';
+} from './messages.ts';
+import { bare, chunksOf, entriesOf, Node, n1, n2, n3, n4 } from './node.ts';
 
 interface Sent {
   readonly leader?: typeof n2;

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Cluster, clusterOf, clusterWith, emptyNode } from './cluster.js';
+import { type Cluster, clusterOf, clusterWith, emptyNode } from './cluster.ts';
 import {
   appendEntriesReply,
   installSnapshotReply,
@@ -10,9 +10,9 @@ import {
   readIndex,
   readIndexReply,
   theOnly,
-} from './messages.js';
-import { makeLeader, Node, n1, n2, n3, n4 } from './node.js';
-import { answerHeartbeats, data, leader, numbersOf, progressOf } from './snapshot-leader.js';
+} from './messages.ts';
+import { makeLeader, Node, n1, n2, n3, n4 } from './node.ts';
+import { answerHeartbeats, data, leader, numbersOf, progressOf } from './snapshot-leader.ts';
 
 test('a leader sends its snapshot to a peer whose next entry has been compacted (Figure 5.3)', () => {
   const node = leader();

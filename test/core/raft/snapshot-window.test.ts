@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appendEntriesReply, installSnapshotReply, ofType } from './messages.js';
-import { n1, n2, n3 } from './node.js';
-import { answerHeartbeats, leader, many, numbersOf, progressOf } from './snapshot-leader.js';
+import { appendEntriesReply, installSnapshotReply, ofType } from './messages.ts';
+import { n1, n2, n3 } from './node.ts';
+import { answerHeartbeats, leader, many, numbersOf, progressOf } from './snapshot-leader.ts';
 
 test('the send window of a snapshot transfer starts at one chunk, and grows by one per acknowledged chunk (chapter 5)', () => {
   const node = leader({ chunks: many });

@@ -10,9 +10,9 @@ import {
   entryBytes,
   type LogIndex,
   type Persist,
-} from '../../../src/core/raft/index.js';
-import { appendEntries, appendEntriesReply, ofType } from './messages.js';
-import { entriesOf, makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.js';
+} from '../../../src/core/raft/index.ts';
+import { appendEntries, appendEntriesReply, ofType } from './messages.ts';
+import { entriesOf, makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.ts';
 
 /**
  * Returns n1 as a follower of n2 that has applied five entries. By default its log keeps none of

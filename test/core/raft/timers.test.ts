@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clusterOf } from './cluster.js';
+import { clusterOf } from './cluster.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -12,8 +12,8 @@ import {
   preVote,
   preVoteReply,
   requestVote,
-} from './messages.js';
-import { bare, makeLeader, Node, n1, n2, n3 } from './node.js';
+} from './messages.ts';
+import { bare, makeLeader, Node, n1, n2, n3 } from './node.ts';
 
 test('a follower schedules its timer for the end of its election timeout (3.4)', () => {
   const node = new Node();

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { NodeId } from '../../../src/core/raft/index.js';
-import { type Cluster, clusterOf } from './cluster.js';
+import type { NodeId } from '../../../src/core/raft/index.ts';
+import { type Cluster, clusterOf } from './cluster.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -12,8 +12,8 @@ import {
   requestVoteReply,
   theOnly,
   timeoutNow,
-} from './messages.js';
-import { makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.js';
+} from './messages.ts';
+import { makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.ts';
 
 /** Returns n1 as the leader of term 1. Both followers hold its whole log. */
 function leader(setup: NodeSetup = {}): Node {

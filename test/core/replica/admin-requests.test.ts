@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { AdminCommand, AdminOutcome, NodeId } from '../../../src/core/raft/index.js';
-import type { Cluster } from '../raft/cluster.js';
-import { appendEntries } from '../raft/messages.js';
-import { n1, n2, n3, n4, n5 } from '../raft/node.js';
+import type { AdminCommand, AdminOutcome, NodeId } from '../../../src/core/raft/index.ts';
+import type { Cluster } from '../raft/cluster.ts';
+import { appendEntries } from '../raft/messages.ts';
+import { n1, n2, n3, n4, n5 } from '../raft/node.ts';
 import {
   connection,
   join,
@@ -14,7 +14,7 @@ import {
   oneReplica,
   ReplicaNode,
   threeReplicas,
-} from './replica-node.js';
+} from './replica-node.ts';
 
 const done: AdminOutcome = { type: 'done' };
 

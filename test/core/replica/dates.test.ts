@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ReadMode } from '../../../src/core/raft/index.js';
-import { n2 } from '../raft/node.js';
-import { connection, ok, type ReplicaNode, threeReplicas } from './replica-node.js';
+import type { ReadMode } from '../../../src/core/raft/index.ts';
+import { n2 } from '../raft/node.ts';
+import { connection, ok, type ReplicaNode, threeReplicas } from './replica-node.ts';
 
 const startMs = 1_700_000_000_000;
 

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appendEntries, ofType, readIndexReply, theOnly } from '../raft/messages.js';
-import { n1, n2, n4 } from '../raft/node.js';
-import { connection, notLeader, oneReplica, ReplicaNode, threeReplicas } from './replica-node.js';
+import { appendEntries, ofType, readIndexReply, theOnly } from '../raft/messages.ts';
+import { n1, n2, n4 } from '../raft/node.ts';
+import { connection, notLeader, oneReplica, ReplicaNode, threeReplicas } from './replica-node.ts';
 
 /** Moves the node's clock to its next deadline and runs its timers. */
 function waitForNextDeadline(node: ReplicaNode): void {

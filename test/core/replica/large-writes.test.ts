@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { decodePart } from '../../../src/core/kv/index.js';
-import type { LogIndex } from '../../../src/core/raft/index.js';
-import type { ReplicaOptions, RequestClient } from '../../../src/core/replica/index.js';
-import type { Cluster } from '../raft/cluster.js';
-import { n1, n2, n3 } from '../raft/node.js';
-import { connection, notLeader, ok, type ReplicaNode, threeReplicas } from './replica-node.js';
+import { decodePart } from '../../../src/core/kv/index.ts';
+import type { LogIndex } from '../../../src/core/raft/index.ts';
+import type { ReplicaOptions, RequestClient } from '../../../src/core/replica/index.ts';
+import type { Cluster } from '../raft/cluster.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
+import { connection, notLeader, ok, type ReplicaNode, threeReplicas } from './replica-node.ts';
 
 /**
  * In these tests a log entry holds at most 100 bytes of a command, so a write of this value is split across about 20

@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readIndexReply, requestVoteReply, theOnly, timeoutNow } from '../raft/messages.js';
-import { n1, n2 } from '../raft/node.js';
-import { connection, missing, threeReplicas } from './replica-node.js';
+import { readIndexReply, requestVoteReply, theOnly, timeoutNow } from '../raft/messages.ts';
+import { n1, n2 } from '../raft/node.ts';
+import { connection, missing, threeReplicas } from './replica-node.ts';
 
 test('if a follower becomes leader just after its ReadIndex request is rejected, it serves the read itself', () => {
   const cluster = threeReplicas();

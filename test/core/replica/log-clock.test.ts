@@ -5,13 +5,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeTime } from '../../../src/core/kv/index.js';
-import { sessionTtlMs } from '../../../src/core/kv/machine/sessions.js';
-import type { Entry, LogIndex, Message, NodeId, Term } from '../../../src/core/raft/index.js';
-import type { ReplicaOptions } from '../../../src/core/replica/index.js';
-import { Cluster } from '../raft/cluster.js';
-import { n1, n2, n3 } from '../raft/node.js';
-import { bulk, connection, ok, ReplicaNode, threeReplicas } from './replica-node.js';
+import { encodeTime } from '../../../src/core/kv/index.ts';
+import { sessionTtlMs } from '../../../src/core/kv/machine/sessions.ts';
+import type { Entry, LogIndex, Message, NodeId, Term } from '../../../src/core/raft/index.ts';
+import type { ReplicaOptions } from '../../../src/core/replica/index.ts';
+import { Cluster } from '../raft/cluster.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
+import { bulk, connection, ok, ReplicaNode, threeReplicas } from './replica-node.ts';
 
 type Replicas = Cluster<ReplicaNode>;
 

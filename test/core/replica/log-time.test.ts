@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { n1 } from '../raft/node.js';
-import { bulk, connection, missing, type ReplicaNode, threeReplicas } from './replica-node.js';
+import { n1 } from '../raft/node.ts';
+import { bulk, connection, missing, type ReplicaNode, threeReplicas } from './replica-node.ts';
 
 test('in an idle cluster a key expires on every node when it is due', () => {
   const cluster = threeReplicas();

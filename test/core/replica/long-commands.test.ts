@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { connection, oneReplica } from './replica-node.js';
+import { connection, oneReplica } from './replica-node.ts';
 
 /** A turn may visit 31,250 elements, so three commands on these members are just too many. */
 const members = Array.from({ length: 11_000 }, (_, at) => `m${at}`).join(' ');

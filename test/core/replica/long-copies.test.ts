@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { longCopyBytesMin, longCopyUs } from '../../../src/core/kv/index.js';
-import { defaultReplicaOptions } from '../../../src/core/replica/index.js';
-import { describeEnd } from '../../../src/core/telemetry/client-requests.js';
-import { shownPairOf } from '../../../src/core/telemetry/find-keys.js';
-import { bulk, connection, oneReplica, type ReplicaNode } from './replica-node.js';
+import { longCopyBytesMin, longCopyUs } from '../../../src/core/kv/index.ts';
+import { defaultReplicaOptions } from '../../../src/core/replica/index.ts';
+import { describeEnd } from '../../../src/core/telemetry/client-requests.ts';
+import { shownPairOf } from '../../../src/core/telemetry/find-keys.ts';
+import { bulk, connection, oneReplica, type ReplicaNode } from './replica-node.ts';
 
 const value = 'x'.repeat(longCopyBytesMin);
 const options = { maxMemoryBytes: 1_000_000_000 };

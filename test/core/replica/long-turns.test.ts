@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Engine } from '../../../src/core/lua/index.js';
-import type { Cluster } from '../raft/cluster.js';
-import { n2 } from '../raft/node.js';
-import { connection, oneReplica, type ReplicaNode, threeReplicas } from './replica-node.js';
+import { Engine } from '../../../src/core/lua/index.ts';
+import type { Cluster } from '../raft/cluster.ts';
+import { n2 } from '../raft/node.ts';
+import { connection, oneReplica, type ReplicaNode, threeReplicas } from './replica-node.ts';
 
 const members = Array.from({ length: 2000 }, (_, at) => `m${at}`).join(' ');
 

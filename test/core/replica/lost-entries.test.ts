@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { AppendEntriesReply, Message, NodeId, Persist } from '../../../src/core/raft/index.js';
-import type { Cluster } from '../raft/cluster.js';
-import { entriesOf, n1, n2, n3, n4 } from '../raft/node.js';
-import { connection, join, ok, type ReplicaNode, threeReplicas } from './replica-node.js';
+import type { AppendEntriesReply, Message, NodeId, Persist } from '../../../src/core/raft/index.ts';
+import type { Cluster } from '../raft/cluster.ts';
+import { entriesOf, n1, n2, n3, n4 } from '../raft/node.ts';
+import { connection, join, ok, type ReplicaNode, threeReplicas } from './replica-node.ts';
 
 type Replicas = Cluster<ReplicaNode>;
 

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type NodeId, nodeId } from '../../../src/core/raft/index.js';
-import { Cluster } from '../raft/cluster.js';
-import { n1, n2, n3, n4 } from '../raft/node.js';
-import { ReplicaNode, threeReplicas } from './replica-node.js';
+import { type NodeId, nodeId } from '../../../src/core/raft/index.ts';
+import { Cluster } from '../raft/cluster.ts';
+import { n1, n2, n3, n4 } from '../raft/node.ts';
+import { ReplicaNode, threeReplicas } from './replica-node.ts';
 
 const addresses = { n1: 'a:1', n2: 'a:2', n3: 'a:3' };
 

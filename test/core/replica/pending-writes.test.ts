@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand } from '../../../src/core/kv/index.js';
-import type { Entry, LogIndex, Term } from '../../../src/core/raft/index.js';
-import { PendingWrites } from '../../../src/core/replica/pending-writes.js';
-import type { Request } from '../../../src/core/replica/request.js';
-import { entriesOf } from '../raft/node.js';
-import { connection } from './replica-node.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import type { Entry, LogIndex, Term } from '../../../src/core/raft/index.ts';
+import { PendingWrites } from '../../../src/core/replica/pending-writes.ts';
+import type { Request } from '../../../src/core/replica/request.ts';
+import { entriesOf } from '../raft/node.ts';
+import { connection } from './replica-node.ts';
 
 const term = 1 as Term;
 

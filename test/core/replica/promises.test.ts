@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import type { Outcome, Request } from '../../../src/core/replica/index.js';
-import type { Cluster } from '../raft/cluster.js';
-import { n1, n2, n3 } from '../raft/node.js';
-import { connection, type ReplicaNode, threeReplicas } from './replica-node.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import type { Outcome, Request } from '../../../src/core/replica/index.ts';
+import type { Cluster } from '../raft/cluster.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
+import { connection, type ReplicaNode, threeReplicas } from './replica-node.ts';
 
 interface Sent {
   readonly node: ReplicaNode;

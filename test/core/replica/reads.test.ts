@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
-import { readKeysPerTurnMax } from '../../../src/core/replica/read-budget.js';
-import type { Cluster } from '../raft/cluster.js';
-import { ofType, theOnly } from '../raft/messages.js';
-import { n1, n2, n3 } from '../raft/node.js';
+import type { Message } from '../../../src/core/raft/index.ts';
+import { readKeysPerTurnMax } from '../../../src/core/replica/read-budget.ts';
+import type { Cluster } from '../raft/cluster.ts';
+import { ofType, theOnly } from '../raft/messages.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
 import {
   bulk,
   connection,
@@ -16,7 +16,7 @@ import {
   oneReplica,
   ReplicaNode,
   threeReplicas,
-} from './replica-node.js';
+} from './replica-node.ts';
 
 /** Delivers messages until the leader's answer to a follower's ReadIndex is in flight. */
 function untilAnswer(cluster: Cluster<ReplicaNode>): Message {

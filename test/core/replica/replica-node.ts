@@ -10,7 +10,7 @@ import {
   type SessionSerial,
   type StateMachine,
   StateMachineRestorer,
-} from '../../../src/core/kv/index.js';
+} from '../../../src/core/kv/index.ts';
 import {
   type AdminCommand,
   type AdminOutcome,
@@ -23,7 +23,7 @@ import {
   type RaftState,
   type ReadMode,
   type SnapshotDrop,
-} from '../../../src/core/raft/index.js';
+} from '../../../src/core/raft/index.ts';
 import {
   type AdminAnswer,
   type AdminRequest,
@@ -36,11 +36,11 @@ import {
   type Request,
   type RequestClient,
   type UncertainWrites,
-} from '../../../src/core/replica/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import type { MemoryStore } from '../../node/storage/memory-store.js';
-import { Cluster, type Member } from '../raft/cluster.js';
-import { chunkIn, type NodeSetup, n1, n2, n3, storeOf } from '../raft/node.js';
+} from '../../../src/core/replica/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import type { MemoryStore } from '../../node/storage/memory-store.ts';
+import { Cluster, type Member } from '../raft/cluster.ts';
+import { chunkIn, type NodeSetup, n1, n2, n3, storeOf } from '../raft/node.ts';
 
 interface ReplicaSetup extends NodeSetup {
   readonly options?: Partial<ReplicaOptions>;

@@ -5,12 +5,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { firstRuleSet, StateMachineRestorer } from '../../../src/core/kv/index.js';
-import type { NodeId } from '../../../src/core/raft/index.js';
-import type { ReplicaOptions } from '../../../src/core/replica/index.js';
-import { Cluster } from '../raft/cluster.js';
-import { n1, n2, n3, n4 } from '../raft/node.js';
-import { connection, ReplicaNode } from './replica-node.js';
+import { firstRuleSet, StateMachineRestorer } from '../../../src/core/kv/index.ts';
+import type { NodeId } from '../../../src/core/raft/index.ts';
+import type { ReplicaOptions } from '../../../src/core/replica/index.ts';
+import { Cluster } from '../raft/cluster.ts';
+import { n1, n2, n3, n4 } from '../raft/node.ts';
+import { connection, ReplicaNode } from './replica-node.ts';
 
 const scriptLimits = { ...firstRuleSet.scriptLimits, steps: 1000 };
 const ruleSets = [firstRuleSet, { ...firstRuleSet, number: 2, scriptLimits }];

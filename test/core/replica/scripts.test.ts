@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand } from '../../../src/core/kv/index.js';
-import type { Request } from '../../../src/core/replica/index.js';
-import { connection, oneReplica, type ReplicaNode } from './replica-node.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import type { Request } from '../../../src/core/replica/index.ts';
+import { connection, oneReplica, type ReplicaNode } from './replica-node.ts';
 
 /** A script that needs more steps than a node runs in one pass of its event loop. */
 const long = 'for i = 1, 1.5e6 do end return 1';

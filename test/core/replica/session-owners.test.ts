@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allRuleSets, decodeCommand } from '../../../src/core/kv/index.js';
-import { Cluster } from '../raft/cluster.js';
-import { n1, n2, n3 } from '../raft/node.js';
-import { connection, ReplicaNode } from './replica-node.js';
+import { allRuleSets, decodeCommand } from '../../../src/core/kv/index.ts';
+import { Cluster } from '../raft/cluster.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
+import { connection, ReplicaNode } from './replica-node.ts';
 
 const session = { id: 'till', serial: 1, owner: 7 };
 const small = 'set k v';

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { decodeLogTime } from '../../../src/core/kv/index.js';
-import type { Outcome } from '../../../src/core/replica/index.js';
-import { ofType } from '../raft/messages.js';
-import { n1, n2 } from '../raft/node.js';
-import { bulk, connection, ok, oneReplica, threeReplicas } from './replica-node.js';
+import { decodeLogTime } from '../../../src/core/kv/index.ts';
+import type { Outcome } from '../../../src/core/replica/index.ts';
+import { ofType } from '../raft/messages.ts';
+import { n1, n2 } from '../raft/node.ts';
+import { bulk, connection, ok, oneReplica, threeReplicas } from './replica-node.ts';
 
 const session = (serial: number, id = 'client') => ({ id, serial });
 const integer = (value: bigint): Outcome => ({ type: 'integer', value });

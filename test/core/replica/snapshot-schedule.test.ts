@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { StateMachine } from '../../../src/core/kv/index.js';
-import { type Entry, entryBytes, type RaftState } from '../../../src/core/raft/index.js';
-import type { ReplicaOptions } from '../../../src/core/replica/index.js';
-import { SnapshotSchedule } from '../../../src/core/replica/snapshot-schedule.js';
-import { ReplicaNode } from './replica-node.js';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
+import { type Entry, entryBytes, type RaftState } from '../../../src/core/raft/index.ts';
+import type { ReplicaOptions } from '../../../src/core/replica/index.ts';
+import { SnapshotSchedule } from '../../../src/core/replica/snapshot-schedule.ts';
+import { ReplicaNode } from './replica-node.ts';
 
 const logBytes = 1024 * 1024;
 const pauseMs = 5 * 300;

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appendEntries, installSnapshot, readIndexReply, theOnly } from '../raft/messages.js';
-import { chunksOf, n1, n2, n3 } from '../raft/node.js';
+import { appendEntries, installSnapshot, readIndexReply, theOnly } from '../raft/messages.ts';
+import { chunksOf, n1, n2, n3 } from '../raft/node.ts';
 import {
   bulk,
   connection,
@@ -12,7 +12,7 @@ import {
   oneReplica,
   ReplicaNode,
   threeReplicas,
-} from './replica-node.js';
+} from './replica-node.ts';
 
 /** Returns the chunks of a snapshot of a machine on which these commands have run. */
 function snapshotOf(...lines: readonly string[]): readonly string[] {

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { runInNewContext } from 'node:vm';
-import type { Entry } from '../../../src/core/raft/index.js';
-import type { Request } from '../../../src/core/replica/index.js';
-import { appendEntries, readIndexReply, theOnly } from '../raft/messages.js';
-import { entriesOf, n1, n2 } from '../raft/node.js';
-import { connection, missing, notLeader, ReplicaNode } from './replica-node.js';
+import type { Entry } from '../../../src/core/raft/index.ts';
+import type { Request } from '../../../src/core/replica/index.ts';
+import { appendEntries, readIndexReply, theOnly } from '../raft/messages.ts';
+import { entriesOf, n1, n2 } from '../raft/node.ts';
+import { connection, missing, notLeader, ReplicaNode } from './replica-node.ts';
 
 /** Runs a function with a timeout, so that an endless loop fails the test instead of hanging it. */
 function runWithTimeout(run: () => void): void {

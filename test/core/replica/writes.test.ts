@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { errorReply, integerReply } from '../../../src/core/base/index.js';
-import { outOfMemoryText } from '../../../src/core/kv/index.js';
-import { ofType } from '../raft/messages.js';
-import { n1, n2, n3 } from '../raft/node.js';
+import { errorReply, integerReply } from '../../../src/core/base/index.ts';
+import { outOfMemoryText } from '../../../src/core/kv/index.ts';
+import { ofType } from '../raft/messages.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
 import {
   connection,
   notLeader,
@@ -13,7 +13,7 @@ import {
   oneReplica,
   ReplicaNode,
   threeReplicas,
-} from './replica-node.js';
+} from './replica-node.ts';
 
 test('a write is answered once it is committed', () => {
   const cluster = threeReplicas();

@@ -11,10 +11,10 @@ import {
   type Message,
   nodeId,
   type RaftOptions,
-} from '../../../src/core/raft/index.js';
-import { describeLog, describeMembers } from './describe.js';
-import type { ScenarioNode } from './scenario-node.js';
-import type { Stage } from './stage.js';
+} from '../../../src/core/raft/index.ts';
+import { describeLog, describeMembers } from './describe.ts';
+import type { ScenarioNode } from './scenario-node.ts';
+import type { Stage } from './stage.ts';
 
 type Words = readonly string[];
 

@@ -8,7 +8,7 @@ import type {
   RaftEvent,
   RaftState,
   Rejection,
-} from '../../../src/core/raft/index.js';
+} from '../../../src/core/raft/index.ts';
 
 /**
  * Describes a log. `6/2` is the entry with index 6 and term 2, and `..5/1` stands for a snapshot

@@ -3,9 +3,9 @@
  * as lines of the transcript.
  */
 
-import type { LeadershipProof, Message } from '../../../src/core/raft/index.js';
-import { Node, type NodeSetup } from '../raft/node.js';
-import { describeEvent, describeLog, describeMessage } from './describe.js';
+import type { LeadershipProof, Message } from '../../../src/core/raft/index.ts';
+import { Node, type NodeSetup } from '../raft/node.ts';
+import { describeEvent, describeLog, describeMessage } from './describe.ts';
 
 interface PendingRead {
   readonly readId: number;

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { acceptWith, assertGolden } from '../../helpers/golden.js';
-import { replay } from './transcript.js';
+import { acceptWith, assertGolden } from '../../helpers/golden.ts';
+import { replay } from './transcript.ts';
 
-const folder = new URL('../../../../test/core/scenarios/', import.meta.url);
+const folder = new URL('./', import.meta.url);
 const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
 
 test('test/core/scenarios contains at least 20 scenario transcripts to replay', () => {

@@ -9,11 +9,11 @@ import {
   type NodeId,
   nodeId,
   type RaftOptions,
-} from '../../../src/core/raft/index.js';
-import { Cluster } from '../raft/cluster.js';
-import type { NodeSetup } from '../raft/node.js';
-import { describeMembers } from './describe.js';
-import { ScenarioNode } from './scenario-node.js';
+} from '../../../src/core/raft/index.ts';
+import { Cluster } from '../raft/cluster.ts';
+import type { NodeSetup } from '../raft/node.ts';
+import { describeMembers } from './describe.ts';
+import { ScenarioNode } from './scenario-node.ts';
 
 type MessageFilter = (message: Message) => boolean;
 

@@ -1,7 +1,7 @@
 /** Runs the commands of a transcript, and regenerates the output below each command. */
 
-import { play } from './commands.js';
-import { arrow, Stage } from './stage.js';
+import { play } from './commands.ts';
+import { arrow, Stage } from './stage.ts';
 
 const indent = '  ';
 

@@ -2,9 +2,9 @@
  * Admin commands that operators send in a simulation. For the commands of clients see operation.ts.
  */
 
-import type { AdminCommand, NodeId } from '../../../src/core/raft/index.js';
-import type { AdminAnswer, AdminRequest } from '../../../src/core/replica/index.js';
-import type { SimNode } from './node.js';
+import type { AdminCommand, NodeId } from '../../../src/core/raft/index.ts';
+import type { AdminAnswer, AdminRequest } from '../../../src/core/replica/index.ts';
+import type { SimNode } from './node.ts';
 
 /**
  * An admin command sent to a node, with what the simulated operator and the invariant checkers know about it. `life`

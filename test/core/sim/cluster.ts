@@ -3,28 +3,28 @@
  * and driver.ts makes one node handle its queued inputs.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import type { StateMachine } from '../../../src/core/kv/index.js';
-import type { DurableState, Message, NodeId, SnapshotDrop } from '../../../src/core/raft/index.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
+import type { DurableState, Message, NodeId, SnapshotDrop } from '../../../src/core/raft/index.ts';
 import {
   type Input,
   machineOn,
   Replica,
   type ReplicaOptions,
-} from '../../../src/core/replica/index.js';
-import { VirtualCluster } from '../../../src/engines/world/virtual-cluster.js';
-import { nodeIdOf, noMembers } from '../../../src/engines/world/virtual-node.js';
-import { Checkers } from './checkers/checkers.js';
-import { Driver } from './driver.js';
-import { exponential, Network } from './network.js';
-import { SimNode } from './node.js';
-import { type NodeClock, PrivateClock } from './node-clock.js';
-import type { Operation } from './operation.js';
-import { type DiskSettings, firstMachine, type Settings, timerLateMsMax } from './settings.js';
-import { SharedTime } from './shared-time.js';
-import { sharesTime } from './time-faults.js';
-import type { Trace } from './trace.js';
-import { leaderOf } from './workload.js';
+} from '../../../src/core/replica/index.ts';
+import { VirtualCluster } from '../../../src/engines/world/virtual-cluster.ts';
+import { nodeIdOf, noMembers } from '../../../src/engines/world/virtual-node.ts';
+import { Checkers } from './checkers/checkers.ts';
+import { Driver } from './driver.ts';
+import { exponential, Network } from './network.ts';
+import { SimNode } from './node.ts';
+import { type NodeClock, PrivateClock } from './node-clock.ts';
+import type { Operation } from './operation.ts';
+import { type DiskSettings, firstMachine, type Settings, timerLateMsMax } from './settings.ts';
+import { SharedTime } from './shared-time.ts';
+import { sharesTime } from './time-faults.ts';
+import type { Trace } from './trace.ts';
+import { leaderOf } from './workload.ts';
 
 export type CreateReplica = (
   options: ReplicaOptions,

@@ -3,7 +3,7 @@
  * keys, but a command sometimes gets a key of the wrong type.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
 
 /**
  * Generates random arguments for a command. `key()` returns a random key of any type, and `value` is a string that is

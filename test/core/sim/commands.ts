@@ -3,13 +3,13 @@
  * table.
  */
 
-import { assertPresent } from '../../../src/core/base/assert.js';
-import type { Prng } from '../../../src/core/base/prng.js';
-import { type Command, type CommandSpec, findCommand } from '../../../src/core/kv/index.js';
-import { collectionReads, collectionWrites, type Draw, type Kinds } from './collection-commands.js';
-import { otherReads, otherWrites } from './other-commands.js';
-import { scriptReads, scriptWrites } from './script-commands.js';
-import type { WorkloadSettings } from './settings.js';
+import { assertPresent } from '../../../src/core/base/assert.ts';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import { type Command, type CommandSpec, findCommand } from '../../../src/core/kv/index.ts';
+import { collectionReads, collectionWrites, type Draw, type Kinds } from './collection-commands.ts';
+import { otherReads, otherWrites } from './other-commands.ts';
+import { scriptReads, scriptWrites } from './script-commands.ts';
+import type { WorkloadSettings } from './settings.ts';
 
 interface Kind {
   readonly spec: CommandSpec;

@@ -3,27 +3,27 @@
  * elected, all members reach the same state, every request is answered, and writes work again.
  */
 
-import { assertPresent } from '../../../src/core/base/assert.js';
-import { findCommand, type StateMachine } from '../../../src/core/kv/index.js';
-import { textOf } from '../../../src/core/kv/values/chunked-string.js';
-import { isMember } from '../../../src/core/raft/configuration.js';
+import { assertPresent } from '../../../src/core/base/assert.ts';
+import { findCommand, type StateMachine } from '../../../src/core/kv/index.ts';
+import { textOf } from '../../../src/core/kv/values/chunked-string.ts';
+import { isMember } from '../../../src/core/raft/configuration.ts';
 import {
   type LogIndex,
   ownHealthProblem,
   peerHealthProblem,
   type RaftState,
-} from '../../../src/core/raft/index.js';
-import { majority } from '../../../src/core/raft/quorum.js';
-import { noMembers } from '../../../src/engines/world/virtual-node.js';
-import { entriesOf } from '../kv/content.js';
-import { isSameConfiguration } from './checkers/memberships.js';
-import { isSameState } from './checkers/state-machine.js';
-import type { DisturbedCluster } from './disturbed-cluster.js';
-import type { SimNode } from './node.js';
-import type { Operation } from './operation.js';
-import { longTurnMsMaxOf, type Settings, timerLateMsMax } from './settings.js';
-import { Violation, violate } from './violation.js';
-import { leaderOf } from './workload.js';
+} from '../../../src/core/raft/index.ts';
+import { majority } from '../../../src/core/raft/quorum.ts';
+import { noMembers } from '../../../src/engines/world/virtual-node.ts';
+import { entriesOf } from '../kv/content.ts';
+import { isSameConfiguration } from './checkers/memberships.ts';
+import { isSameState } from './checkers/state-machine.ts';
+import type { DisturbedCluster } from './disturbed-cluster.ts';
+import type { SimNode } from './node.ts';
+import type { Operation } from './operation.ts';
+import { longTurnMsMaxOf, type Settings, timerLateMsMax } from './settings.ts';
+import { Violation, violate } from './violation.ts';
+import { leaderOf } from './workload.ts';
 
 /**
  * The number of election timeouts after the last fault within which a leader must be elected and all members must catch

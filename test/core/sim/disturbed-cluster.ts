@@ -3,18 +3,18 @@
  * randomness comes from one seed.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import type { Command } from '../../../src/core/kv/index.js';
-import type { ReadMode } from '../../../src/core/raft/index.js';
-import { newAdminRequest, type SimAdminRequest } from './admin-request.js';
-import { Cluster, type SimOptions } from './cluster.js';
-import { Faults } from './faults.js';
-import { exponential } from './network.js';
-import type { SimNode } from './node.js';
-import { newOperation, type Operation, SimClient } from './operation.js';
-import { Operators } from './operators.js';
-import type { Settings } from './settings.js';
-import { Workload } from './workload.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import type { Command } from '../../../src/core/kv/index.ts';
+import type { ReadMode } from '../../../src/core/raft/index.ts';
+import { newAdminRequest, type SimAdminRequest } from './admin-request.ts';
+import { Cluster, type SimOptions } from './cluster.ts';
+import { Faults } from './faults.ts';
+import { exponential } from './network.ts';
+import type { SimNode } from './node.ts';
+import { newOperation, type Operation, SimClient } from './operation.ts';
+import { Operators } from './operators.ts';
+import type { Settings } from './settings.ts';
+import { Workload } from './workload.ts';
 
 /** A cluster with clients, operators and faults. */
 export class DisturbedCluster extends Cluster {

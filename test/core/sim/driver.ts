@@ -3,24 +3,24 @@
  * of a real node does. Here the disk, network and clock are simulated, and a node may crash before any effect.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import type { ChunkRequest, Message, NodeId, Persist } from '../../../src/core/raft/index.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import type { ChunkRequest, Message, NodeId, Persist } from '../../../src/core/raft/index.ts';
 import type {
   AdminAnswer,
   Answer,
   Effects,
   Input,
   Replica,
-} from '../../../src/core/replica/index.js';
-import { adminRequestText, type SimAdminRequest } from './admin-request.js';
-import { checkNoEffects } from './checkers/announced-effects.js';
-import type { Checkers } from './checkers/checkers.js';
-import { leaderContactOf } from './checkers/elections.js';
-import type { SimQueue } from './cluster.js';
-import { exponential, type Network } from './network.js';
-import type { SimNode } from './node.js';
-import type { Operation } from './operation.js';
-import type { DiskSettings, Settings } from './settings.js';
+} from '../../../src/core/replica/index.ts';
+import { adminRequestText, type SimAdminRequest } from './admin-request.ts';
+import { checkNoEffects } from './checkers/announced-effects.ts';
+import type { Checkers } from './checkers/checkers.ts';
+import { leaderContactOf } from './checkers/elections.ts';
+import type { SimQueue } from './cluster.ts';
+import { exponential, type Network } from './network.ts';
+import type { SimNode } from './node.ts';
+import type { Operation } from './operation.ts';
+import type { DiskSettings, Settings } from './settings.ts';
 import {
   inputText,
   messageText,
@@ -28,8 +28,8 @@ import {
   outcomeText,
   persistText,
   type Trace,
-} from './trace.js';
-import { bytesOfEffects, bytesOfInput, longTurnMsOf } from './turn-weight.js';
+} from './trace.ts';
+import { bytesOfEffects, bytesOfInput, longTurnMsOf } from './turn-weight.ts';
 
 /** What the driver needs from the simulated cluster. */
 interface DriverContext {

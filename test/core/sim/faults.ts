@@ -1,14 +1,14 @@
 /** The faults of a simulation: what each kind does to the nodes, links, disks and clocks. */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import { majority } from '../../../src/core/raft/quorum.js';
-import { nodeIdOf, noMembers } from '../../../src/engines/world/virtual-node.js';
-import type { Network } from './network.js';
-import type { SimNode } from './node.js';
-import type { FaultKind, FaultSettings } from './settings.js';
-import type { SharedTime } from './shared-time.js';
-import { disturbTime, isTimeFault, type TimeFault } from './time-faults.js';
-import { leaderOf } from './workload.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import { majority } from '../../../src/core/raft/quorum.ts';
+import { nodeIdOf, noMembers } from '../../../src/engines/world/virtual-node.ts';
+import type { Network } from './network.ts';
+import type { SimNode } from './node.ts';
+import type { FaultKind, FaultSettings } from './settings.ts';
+import type { SharedTime } from './shared-time.ts';
+import { disturbTime, isTimeFault, type TimeFault } from './time-faults.ts';
+import { leaderOf } from './workload.ts';
 
 /** The operations on the simulated cluster that faults can use. */
 interface FaultTarget {

@@ -3,12 +3,12 @@
  * follower dies, and may return far behind.
  */
 
-import { bestTransferTarget, ownHealthProblem } from '../../../src/core/raft/index.js';
-import { newAdminRequest } from './admin-request.js';
-import { flush, happensWithin, limitOf, set, settle } from './convergence.js';
-import type { DisturbedCluster } from './disturbed-cluster.js';
-import type { SimNode } from './node.js';
-import { violate } from './violation.js';
+import { bestTransferTarget, ownHealthProblem } from '../../../src/core/raft/index.ts';
+import { newAdminRequest } from './admin-request.ts';
+import { flush, happensWithin, limitOf, set, settle } from './convergence.ts';
+import type { DisturbedCluster } from './disturbed-cluster.ts';
+import type { SimNode } from './node.ts';
+import { violate } from './violation.ts';
 
 const share = 0.3;
 /** How many writes a follower misses while it is stopped. */

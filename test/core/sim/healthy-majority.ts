@@ -3,13 +3,13 @@
  * and the links among them. Those faults remain, and the cluster must still commit a write.
  */
 
-import { hungWriteMs, majority } from '../../../src/core/raft/index.js';
-import { catchUpMsOf, flush, happensWithin, settle } from './convergence.js';
-import type { DisturbedCluster } from './disturbed-cluster.js';
-import { leaveBehind } from './health.js';
-import type { SimNode } from './node.js';
-import { violate } from './violation.js';
-import { leaderOf } from './workload.js';
+import { hungWriteMs, majority } from '../../../src/core/raft/index.ts';
+import { catchUpMsOf, flush, happensWithin, settle } from './convergence.ts';
+import type { DisturbedCluster } from './disturbed-cluster.ts';
+import { leaveBehind } from './health.ts';
+import type { SimNode } from './node.ts';
+import { violate } from './violation.ts';
+import { leaderOf } from './workload.ts';
 
 const share = 0.6;
 /** The time that docs/reference/guarantees.md states, in maximum election timeouts. */

@@ -4,9 +4,9 @@
  * settings are in settings.ts.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import { nodesMax, type Settings } from './settings.js';
-import { sharesTime } from './time-faults.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import { nodesMax, type Settings } from './settings.ts';
+import { sharesTime } from './time-faults.ts';
 
 /** The share of the seeds in which nodes need simulated time to process entries and snapshots. */
 const loadShare = 0.15;

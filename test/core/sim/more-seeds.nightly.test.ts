@@ -1,3 +1,3 @@
-import { quickSeeds, testSeeds } from './seed-range.js';
+import { quickSeeds, testSeeds } from './seed-range.ts';
 
 testSeeds(quickSeeds + 1, 4000);

@@ -4,9 +4,9 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { mutants } from './mutants/mutants.js';
-import { simulate } from './simulation.js';
-import { type Invariant, invariants } from './violation.js';
+import { mutants } from './mutants/mutants.ts';
+import { simulate } from './simulation.ts';
+import { type Invariant, invariants } from './violation.ts';
 
 /** The number of seeds within which a planted bug must be found. */
 const seedsMax = 5000;

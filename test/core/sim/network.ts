@@ -1,8 +1,8 @@
 /** The links between the nodes of a simulation. Messages themselves are events in the queue. */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import type { Message } from '../../../src/core/raft/index.js';
-import type { NetworkSettings } from './settings.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import type { Message } from '../../../src/core/raft/index.ts';
+import type { NetworkSettings } from './settings.ts';
 
 /** The most messages in flight in the whole cluster. Further messages are dropped. */
 const inFlightMax = 600;

@@ -1,8 +1,8 @@
 /** The clocks that nodes read. shared-time.ts changes the time of a whole cluster. */
 
-import type { ClusterClock } from '../../../src/core/control/index.js';
-import type { Replica } from '../../../src/core/replica/index.js';
-import { ClockReader } from '../../../src/node/runtime/clock-reader.js';
+import type { ClusterClock } from '../../../src/core/control/index.ts';
+import type { Replica } from '../../../src/core/replica/index.ts';
+import { ClockReader } from '../../../src/node/runtime/clock-reader.ts';
 
 /** The date at the beginning of a simulation, in ms since 1970. */
 export const startDateMs = Date.UTC(2026, 0, 1);

@@ -1,10 +1,10 @@
 /** The state of one simulated node that only the simulator needs: its clock, faults and requests. */
 
-import { newMemoryDisk, type SnapshotDrop } from '../../../src/core/raft/index.js';
-import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.js';
-import type { SimAdminRequest } from './admin-request.js';
-import { type NodeClock, PrivateClock } from './node-clock.js';
-import type { Operation } from './operation.js';
+import { newMemoryDisk, type SnapshotDrop } from '../../../src/core/raft/index.ts';
+import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.ts';
+import type { SimAdminRequest } from './admin-request.ts';
+import { type NodeClock, PrivateClock } from './node-clock.ts';
+import type { Operation } from './operation.ts';
 
 /** A node that faults may hit. */
 export class SimNode extends VirtualNode {

@@ -1,9 +1,9 @@
 /** Requests of clients in a simulation. For admin commands see admin-request.ts. */
 
-import type { Command, SessionSerial } from '../../../src/core/kv/index.js';
-import { beforeLog, type LogIndex, type ReadMode } from '../../../src/core/raft/index.js';
-import type { Outcome, Request, RequestClient } from '../../../src/core/replica/index.js';
-import type { SimNode } from './node.js';
+import type { Command, SessionSerial } from '../../../src/core/kv/index.ts';
+import { beforeLog, type LogIndex, type ReadMode } from '../../../src/core/raft/index.ts';
+import type { Outcome, Request, RequestClient } from '../../../src/core/replica/index.ts';
+import type { SimNode } from './node.ts';
 
 /**
  * One request of a client, with what the client and the checkers know of it. A `failed` request

@@ -1,16 +1,16 @@
 /** Simulates administrators, who send random admin commands to the nodes. */
 
-import type { Prng } from '../../../src/core/base/prng.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
 import {
   type AdminCommand,
   type Configuration,
   type NodeId,
   nodeId,
-} from '../../../src/core/raft/index.js';
-import { newAdminRequest, type SimAdminRequest } from './admin-request.js';
-import type { SimNode } from './node.js';
-import type { OperatorSettings } from './settings.js';
-import { leaderOf } from './workload.js';
+} from '../../../src/core/raft/index.ts';
+import { newAdminRequest, type SimAdminRequest } from './admin-request.ts';
+import type { SimNode } from './node.ts';
+import type { OperatorSettings } from './settings.ts';
+import { leaderOf } from './workload.ts';
 
 /** While this many admin commands are unanswered in the cluster, no more are sent. */
 const openRequestsMax = 20;

@@ -3,9 +3,9 @@
  * workload covers the whole command table. Scripts, functions and users are in script-commands.ts.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import { drawPart, type Kinds } from './collection-commands.js';
-import { startDateMs } from './node-clock.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import { drawPart, type Kinds } from './collection-commands.ts';
+import { startDateMs } from './node-clock.ts';
 
 const { hash, list, set, zset, stream, member, score } = drawPart;
 

@@ -2,8 +2,8 @@
 
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { assertPresent } from '../../../src/core/base/assert.js';
-import { type SimulationResult, type Statistics, simulate } from './simulation.js';
+import { assertPresent } from '../../../src/core/base/assert.ts';
+import { type SimulationResult, type Statistics, simulate } from './simulation.ts';
 
 /** The sums of the results of several seeds. */
 export interface Totals {

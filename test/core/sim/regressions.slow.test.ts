@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { simulate } from './simulation.js';
+import { simulate } from './simulation.ts';
 
 /**
  * A seed that once failed, and the bug that it exposed. A change to the simulator may change what

@@ -3,10 +3,10 @@
  */
 
 import { parseArgs } from 'node:util';
-import { type BatchResult, simulateAll, sumOf, type Totals } from './parallel.js';
-import { loadState, type RunState, saveState } from './run-state.js';
-import { simulate } from './simulation.js';
-import { Trace } from './trace.js';
+import { type BatchResult, simulateAll, sumOf, type Totals } from './parallel.ts';
+import { loadState, type RunState, saveState } from './run-state.ts';
+import { simulate } from './simulation.ts';
+import { Trace } from './trace.ts';
 
 const traceLinesMax = 60;
 const batchSeeds = 20;

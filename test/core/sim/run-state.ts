@@ -1,7 +1,7 @@
 /** The progress file of `npm run sim -- --resume`. */
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { noTotals, type Totals } from './parallel.js';
+import { noTotals, type Totals } from './parallel.ts';
 
 /** The progress of a long run. */
 export interface RunState {

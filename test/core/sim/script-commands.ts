@@ -3,9 +3,9 @@
  * state.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import { sha1 } from '../../../src/core/lua/index.js';
-import type { Draw, Kinds } from './collection-commands.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import { sha1 } from '../../../src/core/lua/index.ts';
+import type { Draw, Kinds } from './collection-commands.ts';
 
 /** Each script gets one key and one argument. Some use random numbers, and some read the date. */
 const writingScripts = [

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { noTotals, runBatch, simulateAll, sumOf } from './parallel.js';
-import { simulate } from './simulation.js';
+import { noTotals, runBatch, simulateAll, sumOf } from './parallel.ts';
+import { simulate } from './simulation.ts';
 
 /** `npm test` runs the seeds up to this one, and `npm run test:all` continues from there. */
 export const quickSeeds = 100;

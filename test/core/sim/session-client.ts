@@ -1,8 +1,8 @@
 /** Clients with sessions, which retry their writes. The other clients are in workload.ts. */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import type { Command, SessionSerial } from '../../../src/core/kv/index.js';
-import type { Operation } from './operation.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import type { Command, SessionSerial } from '../../../src/core/kv/index.ts';
+import type { Operation } from './operation.ts';
 
 /** The probability that a client retries a write while its answer may still come. */
 const resendChance = 0.3;

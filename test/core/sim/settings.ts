@@ -1,11 +1,11 @@
 /** Derives from a seed all the random settings that are fixed before a simulation starts. */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import type { StateMachine } from '../../../src/core/kv/index.js';
-import { sessionsMax, sessionTtlMs } from '../../../src/core/kv/machine/sessions.js';
-import type { RaftOptions } from '../../../src/core/raft/index.js';
-import type { ReplicaOptions } from '../../../src/core/replica/index.js';
-import { newMachine } from '../../helpers/machines.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import type { StateMachine } from '../../../src/core/kv/index.ts';
+import { sessionsMax, sessionTtlMs } from '../../../src/core/kv/machine/sessions.ts';
+import type { RaftOptions } from '../../../src/core/raft/index.ts';
+import type { ReplicaOptions } from '../../../src/core/replica/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
 
 /** The settings of a simulation. Times are in virtual milliseconds. */
 export interface Settings {

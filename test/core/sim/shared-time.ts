@@ -5,15 +5,15 @@
  * when the clock changes.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import { ClusterClock } from '../../../src/core/control/index.js';
-import type { Message } from '../../../src/core/raft/index.js';
-import type { Input } from '../../../src/core/replica/index.js';
-import { HeldMessages } from '../../../src/node/runtime/held-messages.js';
-import type { SimQueue } from './cluster.js';
-import { exponential } from './network.js';
-import type { SimNode } from './node.js';
-import { type NodeClock, SharedClock } from './node-clock.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import { ClusterClock } from '../../../src/core/control/index.ts';
+import type { Message } from '../../../src/core/raft/index.ts';
+import type { Input } from '../../../src/core/replica/index.ts';
+import { HeldMessages } from '../../../src/node/runtime/held-messages.ts';
+import type { SimQueue } from './cluster.ts';
+import { exponential } from './network.ts';
+import type { SimNode } from './node.ts';
+import { type NodeClock, SharedClock } from './node-clock.ts';
 
 /** What SharedTime needs from the simulated cluster. */
 interface TimeContext {

@@ -1,12 +1,12 @@
 /** Runs one seed, from the cluster's first election until it has recovered from all faults. */
 
-import { LetoError } from '../../../src/core/base/errors.js';
-import { Prng } from '../../../src/core/base/prng.js';
-import { type CreateReplica, createRealReplica } from './cluster.js';
-import { converge } from './convergence.js';
-import { DisturbedCluster } from './disturbed-cluster.js';
-import { checkHealth } from './health.js';
-import { checkHealthyMajority } from './healthy-majority.js';
+import { LetoError } from '../../../src/core/base/errors.ts';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { type CreateReplica, createRealReplica } from './cluster.ts';
+import { converge } from './convergence.ts';
+import { DisturbedCluster } from './disturbed-cluster.ts';
+import { checkHealth } from './health.ts';
+import { checkHealthyMajority } from './healthy-majority.ts';
 import {
   withFewSessions,
   withLateReplies,
@@ -15,7 +15,7 @@ import {
   withManyVoters,
   withPackedKeys,
   withRareCommands,
-} from './load-settings.js';
+} from './load-settings.ts';
 import {
   drawSettings,
   type FaultKind,
@@ -24,11 +24,11 @@ import {
   withDrift,
   withEviction,
   withParts,
-} from './settings.js';
-import { checkSlowDisks } from './slow-disks.js';
-import { withTimeFaults } from './time-faults.js';
-import type { Trace } from './trace.js';
-import { type Invariant, Violation } from './violation.js';
+} from './settings.ts';
+import { checkSlowDisks } from './slow-disks.ts';
+import { withTimeFaults } from './time-faults.ts';
+import type { Trace } from './trace.ts';
+import { type Invariant, Violation } from './violation.ts';
 
 interface SimulationOptions {
   readonly seed: number;

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import { allCommands } from '../../../src/core/kv/index.js';
-import { drawCommand, maybeReplace } from './commands.js';
-import { quickSeeds, steps, testSeeds } from './seed-range.js';
-import { drawSettings } from './settings.js';
-import { simulate } from './simulation.js';
-import { Trace } from './trace.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { allCommands } from '../../../src/core/kv/index.ts';
+import { drawCommand, maybeReplace } from './commands.ts';
+import { quickSeeds, steps, testSeeds } from './seed-range.ts';
+import { drawSettings } from './settings.ts';
+import { simulate } from './simulation.ts';
+import { Trace } from './trace.ts';
 
 function tracedRun(seed: number) {
   const trace = new Trace(Number.MAX_SAFE_INTEGER);

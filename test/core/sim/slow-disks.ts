@@ -3,13 +3,13 @@
  * than an election timeout.
  */
 
-import { majority } from '../../../src/core/raft/index.js';
-import { flush, happensWithin, settle } from './convergence.js';
-import type { DisturbedCluster } from './disturbed-cluster.js';
-import { leaveBehind } from './health.js';
-import type { SimNode } from './node.js';
-import { violate } from './violation.js';
-import { leaderOf } from './workload.js';
+import { majority } from '../../../src/core/raft/index.ts';
+import { flush, happensWithin, settle } from './convergence.ts';
+import type { DisturbedCluster } from './disturbed-cluster.ts';
+import { leaveBehind } from './health.ts';
+import type { SimNode } from './node.ts';
+import { violate } from './violation.ts';
+import { leaderOf } from './workload.ts';
 
 /** An election on slow disks may take this many times the sum of the slowest disk write and one election timeout. */
 const writesMax = 30;

@@ -4,9 +4,9 @@
  * out.
  */
 
-import type { Prng } from '../../../src/core/base/prng.js';
-import type { FaultKind, Settings } from './settings.js';
-import type { SharedTime } from './shared-time.js';
+import type { Prng } from '../../../src/core/base/prng.ts';
+import type { FaultKind, Settings } from './settings.ts';
+import type { SharedTime } from './shared-time.ts';
 
 const timeFaults = ['changeSpeed', 'stopTime', 'alignTimers'] as const satisfies FaultKind[];
 export type TimeFault = (typeof timeFaults)[number];

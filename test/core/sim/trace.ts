@@ -1,10 +1,10 @@
 /** The readable trace of a simulation, and the texts of its events. */
 
-import type { Entry, Message, Persist, SnapshotPersist } from '../../../src/core/raft/index.js';
-import type { Input, Outcome } from '../../../src/core/replica/index.js';
-import { adminRequestText } from './admin-request.js';
-import { replyText } from './checkers/replies.js';
-import type { Operation } from './operation.js';
+import type { Entry, Message, Persist, SnapshotPersist } from '../../../src/core/raft/index.ts';
+import type { Input, Outcome } from '../../../src/core/replica/index.ts';
+import { adminRequestText } from './admin-request.ts';
+import { replyText } from './checkers/replies.ts';
+import type { Operation } from './operation.ts';
 
 /** Keeps one line per event: all of them or the last `linesMax`. */
 export class Trace {

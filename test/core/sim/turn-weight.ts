@@ -9,8 +9,8 @@ import {
   type Message,
   type RaftState,
   successor,
-} from '../../../src/core/raft/index.js';
-import type { Effects, Input, Replica, ReplicaOptions } from '../../../src/core/replica/index.js';
+} from '../../../src/core/raft/index.ts';
+import type { Effects, Input, Replica, ReplicaOptions } from '../../../src/core/replica/index.ts';
 
 /**
  * Returns the size of the log entries or the snapshot chunk in a node's input. A message from an older term is rejected

@@ -51,13 +51,12 @@ export type Invariant = (typeof invariants)[number];
 
 /** The error for a broken invariant. The message says what was seen. */
 export class Violation extends Error {
+  readonly invariant: Invariant;
   override readonly name = 'Violation';
 
-  constructor(
-    readonly invariant: Invariant,
-    message: string,
-  ) {
+  constructor(invariant: Invariant, message: string) {
     super(message);
+    this.invariant = invariant;
   }
 }
 

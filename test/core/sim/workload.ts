@@ -1,13 +1,13 @@
 /** The clients of a simulation: which requests they send, to which node and when. */
 
-import { Prng } from '../../../src/core/base/prng.js';
-import type { Command } from '../../../src/core/kv/index.js';
-import type { ReadMode } from '../../../src/core/raft/index.js';
-import { drawCommand, maybeReplace, readOf } from './commands.js';
-import type { SimNode } from './node.js';
-import { type Connection, newOperation, type Operation, SimClient } from './operation.js';
-import { SessionClient } from './session-client.js';
-import type { WorkloadSettings } from './settings.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import type { Command } from '../../../src/core/kv/index.ts';
+import type { ReadMode } from '../../../src/core/raft/index.ts';
+import { drawCommand, maybeReplace, readOf } from './commands.ts';
+import type { SimNode } from './node.ts';
+import { type Connection, newOperation, type Operation, SimClient } from './operation.ts';
+import { SessionClient } from './session-client.ts';
+import type { WorkloadSettings } from './settings.ts';
 
 /** The most requests on one connection, after which its client opens another. */
 const connectionOperationsMax = 30;

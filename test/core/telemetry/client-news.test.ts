@@ -8,12 +8,12 @@ import {
   integerReply,
   mapReply,
   okReply,
-} from '../../../src/core/base/index.js';
-import { findCommand, type SessionSerial } from '../../../src/core/kv/index.js';
-import { ClientRequests, describeEnd } from '../../../src/core/telemetry/client-requests.js';
-import { ClientNews, findKeys } from '../../../src/core/telemetry/index.js';
-import { n2 } from '../raft/node.js';
-import { bulk, connection, missing, notLeader, ok, oneReplica } from '../replica/replica-node.js';
+} from '../../../src/core/base/index.ts';
+import { findCommand, type SessionSerial } from '../../../src/core/kv/index.ts';
+import { ClientRequests, describeEnd } from '../../../src/core/telemetry/client-requests.ts';
+import { ClientNews, findKeys } from '../../../src/core/telemetry/index.ts';
+import { n2 } from '../raft/node.ts';
+import { bulk, connection, missing, notLeader, ok, oneReplica } from '../replica/replica-node.ts';
 
 function requestOf(line: string, session: SessionSerial | null = null) {
   const [name = '', ...args] = line.split(' ');

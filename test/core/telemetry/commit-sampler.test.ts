@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CommitSampler } from '../../../src/core/telemetry/commit-sampler.js';
-import { clusterWith } from '../raft/cluster.js';
-import { n1, n2, n3 } from '../raft/node.js';
+import { CommitSampler } from '../../../src/core/telemetry/commit-sampler.ts';
+import { clusterWith } from '../raft/cluster.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
 
 function newCluster() {
   const cluster = clusterWith([{}, {}, {}]);

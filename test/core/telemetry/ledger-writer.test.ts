@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Ledger, type MarkKind } from '../../../src/core/control/index.js';
-import { defaultRaftOptions, type LogIndex } from '../../../src/core/raft/index.js';
-import { Replica } from '../../../src/core/replica/index.js';
-import { LedgerWriter } from '../../../src/core/telemetry/ledger-writer.js';
-import { newMachine } from '../../helpers/machines.js';
-import { request } from '../../node/runtime/requests.js';
-import { appendEntries } from '../raft/messages.js';
-import { entriesOf, type NodeSetup, n1, n2, storeOf } from '../raft/node.js';
-import { connection, replicaDefaults } from '../replica/replica-node.js';
+import { Ledger, type MarkKind } from '../../../src/core/control/index.ts';
+import { defaultRaftOptions, type LogIndex } from '../../../src/core/raft/index.ts';
+import { Replica } from '../../../src/core/replica/index.ts';
+import { LedgerWriter } from '../../../src/core/telemetry/ledger-writer.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { request } from '../../node/runtime/requests.ts';
+import { appendEntries } from '../raft/messages.ts';
+import { entriesOf, type NodeSetup, n1, n2, storeOf } from '../raft/node.ts';
+import { connection, replicaDefaults } from '../replica/replica-node.ts';
 
 /** Node n1 with a ledger (the history of each log entry). A test feeds it one batch of inputs at a time. */
 class Turns {

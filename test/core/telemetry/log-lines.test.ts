@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeCommand, encodePart, encodeTime, findCommand } from '../../../src/core/kv/index.js';
-import type { Entry } from '../../../src/core/raft/index.js';
-import { describeEntry, readLog } from '../../../src/core/telemetry/index.js';
-import { keysOfEntry } from '../../../src/core/telemetry/log-lines.js';
-import { n4 } from '../raft/node.js';
-import { connection, join, threeReplicas } from '../replica/replica-node.js';
+import { encodeCommand, encodePart, encodeTime, findCommand } from '../../../src/core/kv/index.ts';
+import type { Entry } from '../../../src/core/raft/index.ts';
+import { describeEntry, readLog } from '../../../src/core/telemetry/index.ts';
+import { keysOfEntry } from '../../../src/core/telemetry/log-lines.ts';
+import { n4 } from '../raft/node.ts';
+import { connection, join, threeReplicas } from '../replica/replica-node.ts';
 
 function encoded(line: string, database = 0, id?: string): string {
   const [name = '', ...args] = line.split(' ');

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LogTerms, logTermsOf } from '../../../src/core/telemetry/log-terms.js';
-import { appendEntries } from '../raft/messages.js';
-import { entriesOf, Node, n1, n2 } from '../raft/node.js';
+import { LogTerms, logTermsOf } from '../../../src/core/telemetry/log-terms.ts';
+import { appendEntries } from '../raft/messages.ts';
+import { entriesOf, Node, n1, n2 } from '../raft/node.ts';
 
 test('the cached first index of each term stays correct as the Raft log grows and is truncated', () => {
   const node = new Node({ log: [1, 1, 2] });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
-import { toMessageNote } from '../../../src/core/telemetry/message-note.js';
+import type { Message } from '../../../src/core/raft/index.ts';
+import { toMessageNote } from '../../../src/core/telemetry/message-note.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -15,8 +15,8 @@ import {
   requestVote,
   requestVoteReply,
   timeoutNow,
-} from '../raft/messages.js';
-import { chunkOf, entriesOf, n1, n2 } from '../raft/node.js';
+} from '../raft/messages.ts';
+import { chunkOf, entriesOf, n1, n2 } from '../raft/node.ts';
 
 const snapshot = { last: [7, 2], chunk: chunkOf(['a', 'b'], 1), voters: [n1, n2] } as const;
 

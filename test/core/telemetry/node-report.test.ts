@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { termRunsMax } from '../../../src/core/control/index.js';
-import { toNodeReport } from '../../../src/core/telemetry/node-report.js';
-import { clusterWith } from '../raft/cluster.js';
-import { Node, n1, n2, n3 } from '../raft/node.js';
+import { termRunsMax } from '../../../src/core/control/index.ts';
+import { toNodeReport } from '../../../src/core/telemetry/node-report.ts';
+import { clusterWith } from '../raft/cluster.ts';
+import { Node, n1, n2, n3 } from '../raft/node.ts';
 
 const counts = { keys: 3, usedBytes: 400, clients: 5, sessions: 1, syncMsP99: 2 };
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { RefusalFilter } from '../../../src/core/telemetry/refusal-filter.js';
-import { exampleEvent } from '../control/example-events.js';
+import { RefusalFilter } from '../../../src/core/telemetry/refusal-filter.ts';
+import { exampleEvent } from '../control/example-events.ts';
 
 const refusal = exampleEvent('preVoteRefused');
 const later = exampleEvent('preVoteRefused', { reason: { ...refusal.reason, heardMsAgo: 90 } });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ClusterRows } from '../../../src/core/control/index.js';
-import { logTermsOf } from '../../../src/core/telemetry/log-terms.js';
-import { toNodeRow } from '../../../src/core/telemetry/node-report.js';
-import { RowWriter } from '../../../src/core/telemetry/row-writer.js';
-import { clusterWith } from '../raft/cluster.js';
-import { change } from '../raft/members.js';
-import { n1, n2, n3 } from '../raft/node.js';
+import { ClusterRows } from '../../../src/core/control/index.ts';
+import { logTermsOf } from '../../../src/core/telemetry/log-terms.ts';
+import { toNodeRow } from '../../../src/core/telemetry/node-report.ts';
+import { RowWriter } from '../../../src/core/telemetry/row-writer.ts';
+import { clusterWith } from '../raft/cluster.ts';
+import { change } from '../raft/members.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
 
 test('a node publishes its Raft status to shared memory whenever the status changes', () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);

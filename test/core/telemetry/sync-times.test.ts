@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { SyncTimes } from '../../../src/core/telemetry/sync-times.js';
+import { SyncTimes } from '../../../src/core/telemetry/sync-times.ts';
 
 test('the p99 of disk sync times is null before the first disk write', () => {
   assert.equal(new SyncTimes().p99Ms, null);

@@ -5,8 +5,8 @@ import { existsSync, rmdirSync } from 'node:fs';
 import { Server } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { deleteAbandonedFolders } from '../../../src/engines/cluster/data/temporary-folders.js';
-import { creators, leaveFolder, usePrivateTmpdir, whileLocked } from './left-folders.js';
+import { deleteAbandonedFolders } from '../../../src/engines/cluster/data/temporary-folders.ts';
+import { creators, leaveFolder, usePrivateTmpdir, whileLocked } from './left-folders.ts';
 
 const skip = process.platform !== 'linux' && 'only Linux tells the start time of a process';
 const creator = creators.withOtherStart;

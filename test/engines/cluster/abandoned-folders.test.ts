@@ -8,10 +8,10 @@ import {
   createTemporaryFolder,
   deleteAbandonedFolders,
   deleteTemporaryFolder,
-} from '../../../src/engines/cluster/data/temporary-folders.js';
-import { claimFolder } from '../../../src/node/platform/index.js';
-import { atEnd } from '../../helpers/resources.js';
-import { creators, leaveFolder, usePrivateTmpdir, whileLocked } from './left-folders.js';
+} from '../../../src/engines/cluster/data/temporary-folders.ts';
+import { claimFolder } from '../../../src/node/platform/index.ts';
+import { atEnd } from '../../helpers/resources.ts';
+import { creators, leaveFolder, usePrivateTmpdir, whileLocked } from './left-folders.ts';
 
 test('a temporary folder is deleted if its creator is gone, but not if it runs or is on another host', async (t) => {
   usePrivateTmpdir(t);

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { ClusterCounters, ClusterRows } from '../../../src/core/control/index.js';
-import { Board } from '../../../src/engines/cluster/watch/board.js';
-import { exampleEvent } from '../../core/control/example-events.js';
-import { clusterView } from '../../core/control/fixtures.js';
+import { ClusterCounters, ClusterRows } from '../../../src/core/control/index.ts';
+import { Board } from '../../../src/engines/cluster/watch/board.ts';
+import { exampleEvent } from '../../core/control/example-events.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
 
 const n1 = 'n1' as never;
 const sharedNowMs = performance.timeOrigin + performance.now();

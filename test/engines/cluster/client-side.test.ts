@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { waitTimeoutMs, withClient } from './fault-cluster.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { waitTimeoutMs, withClient } from './fault-cluster.ts';
 
 async function startReady(t: TestContext, hideValues: boolean): Promise<LocalCluster> {
   const options = { nodes: 1, hideValues, ...(await clusterPorts()) };

@@ -7,12 +7,12 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { planCluster } from '../../../src/core/control/index.js';
-import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
-import { repairAdvice } from '../../../src/engines/cluster/data/cluster-record.js';
-import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, fileListing, withData } from '../../node/storage/fixtures.js';
+import { planCluster } from '../../../src/core/control/index.ts';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.ts';
+import { repairAdvice } from '../../../src/engines/cluster/data/cluster-record.ts';
+import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { dataOptions, fileListing, withData } from '../../node/storage/fixtures.ts';
 
 const damages: Record<string, (text: string) => string | null> = {
   removed: () => null,

@@ -5,10 +5,10 @@ import { mkdir, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { clusterPorts, holdPort, reservePorts } from '../../helpers/ports.js';
-import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { clusterPorts, holdPort, reservePorts } from '../../helpers/ports.ts';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 
 const folder = temporaryFolder(fileScope());
 

@@ -1,13 +1,13 @@
 import { connect } from 'node:net';
 import { before, test } from 'node:test';
-import { ControlServer, LocalCluster } from '../../../src/engines/cluster/index.js';
-import { unreadMax } from '../../../src/engines/cluster/socket/control-feed.js';
-import { socketPath } from '../../../src/engines/cluster/socket/home.js';
-import { shortPause } from '../../helpers/load.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { waitTimeoutMs } from './fault-cluster.js';
+import { ControlServer, LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { unreadMax } from '../../../src/engines/cluster/socket/control-feed.ts';
+import { socketPath } from '../../../src/engines/cluster/socket/home.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { waitTimeoutMs } from './fault-cluster.ts';
 
 const name = 'remote';
 const file = fileScope();

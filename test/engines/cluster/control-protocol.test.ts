@@ -7,8 +7,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { test } from 'node:test';
-import { toMessageConnection } from '../../../src/engines/cluster/socket/control-protocol.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { toMessageConnection } from '../../../src/engines/cluster/socket/control-protocol.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 function timerCount(): number {
   return process.getActiveResourcesInfo().filter((type) => type === 'Timeout').length;

@@ -3,10 +3,10 @@
  */
 
 import { test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { othersThan, waitTimeoutMs } from './fault-cluster.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { othersThan, waitTimeoutMs } from './fault-cluster.ts';
 
 /** Long enough that no election resets a timer before the test has seen it count down. */
 const electionTimeoutMs = [30_000, 40_000] as const;

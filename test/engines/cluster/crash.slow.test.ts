@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import { rmdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { Piscina } from 'piscina';
-import { leaderOf } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/local-cluster.js';
-import type { NodeTask } from '../../../src/node/runtime/worker.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { waitTimeoutMs, writeToLeader } from './fault-cluster.js';
+import { leaderOf } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/local-cluster.ts';
+import type { NodeTask } from '../../../src/node/runtime/worker.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { waitTimeoutMs, writeToLeader } from './fault-cluster.ts';
 
 const threads = {
-  node: new URL('./fixture-worker.js', import.meta.url),
-  disk: new URL('../../../src/node/storage/disk-worker.js', import.meta.url),
+  node: new URL('./fixture-worker.ts', import.meta.url),
+  disk: new URL('../../../src/node/storage/disk-worker.ts', import.meta.url),
   resourceLimits: { maxOldGenerationSizeMb: 64 },
 };
 

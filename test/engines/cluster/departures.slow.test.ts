@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { NodeView } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { othersThan, waitTimeoutMs, withClient, write } from './fault-cluster.js';
+import type { NodeView } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { othersThan, waitTimeoutMs, withClient, write } from './fault-cluster.ts';
 
 async function optionsFor(dataDir: string) {
   return { ...steadyTiming, ...(await clusterPorts()), dataDir };

@@ -9,14 +9,14 @@ import { closeSync, openSync, readdirSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   type Cluster,
   startCluster,
   waitTimeoutMs,
   withClient,
   write,
-} from '../../product/releases/library-helpers.js';
+} from '../../product/releases/library-helpers.ts';
 
 /** Runs `task` while every thread of Node's thread pool is blocked on opening a named pipe. */
 async function withBusyPool(t: TestContext, task: () => Promise<void>): Promise<void> {

@@ -10,34 +10,34 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
-import { LetoError } from '../../../src/core/base/index.js';
+import { LetoError } from '../../../src/core/base/index.ts';
 import {
   type AdminCommand,
   type NodeSettings,
   planCluster,
-} from '../../../src/core/control/index.js';
+} from '../../../src/core/control/index.ts';
 import {
   ClusterFolder,
   openClusterFolder,
-} from '../../../src/engines/cluster/data/cluster-folder.js';
-import { Board, DiskHandle, LocalCluster } from '../../../src/engines/cluster/index.js';
-import { KeptConnections } from '../../../src/engines/cluster/primary/kept-connections.js';
-import { drainMsMax } from '../../../src/engines/cluster/primary/leader-connection.js';
-import { ControlServer } from '../../../src/engines/cluster/socket/control-server.js';
+} from '../../../src/engines/cluster/data/cluster-folder.ts';
+import { Board, DiskHandle, LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { KeptConnections } from '../../../src/engines/cluster/primary/kept-connections.ts';
+import { drainMsMax } from '../../../src/engines/cluster/primary/leader-connection.ts';
+import { ControlServer } from '../../../src/engines/cluster/socket/control-server.ts';
 import {
   makeClusterHome,
   readHomeRecord,
   socketPath,
   writeHomeRecord,
-} from '../../../src/engines/cluster/socket/home.js';
-import { DiskThread } from '../../../src/engines/cluster/threads/disk-thread.js';
-import { type LifeResources, NodeLife } from '../../../src/engines/cluster/threads/node-life.js';
-import { listen } from '../../../src/node/platform/index.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { watchTimers } from '../../node/runtime/stopped-time.js';
-import { startCluster, write } from '../../product/releases/library-helpers.js';
-import { n2, replaceBuiltIn, setVariable, stub } from './fakes.js';
+} from '../../../src/engines/cluster/socket/home.ts';
+import { DiskThread } from '../../../src/engines/cluster/threads/disk-thread.ts';
+import { type LifeResources, NodeLife } from '../../../src/engines/cluster/threads/node-life.ts';
+import { listen } from '../../../src/node/platform/index.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { watchTimers } from '../../node/runtime/stopped-time.ts';
+import { startCluster, write } from '../../product/releases/library-helpers.ts';
+import { n2, replaceBuiltIn, setVariable, stub } from './fakes.ts';
 
 const anyPort = { host: '127.0.0.1', port: 0, flag: '--port' };
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { EventSequence, heldMax } from '../../../src/engines/cluster/watch/event-sequence.js';
+import { EventSequence, heldMax } from '../../../src/engines/cluster/watch/event-sequence.ts';
 
 function newSequence(t: TestContext) {
   t.mock.timers.enable({ apis: ['setTimeout'] });

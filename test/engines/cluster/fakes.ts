@@ -12,20 +12,20 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../src/core/base/index.js';
+} from '../../../src/core/base/index.ts';
 import {
   type NodeId,
   type NodeReport,
   type NodeView,
   nodeId,
   type Order,
-} from '../../../src/core/control/index.js';
-import { Board, type ClusterEngine, LocalCluster } from '../../../src/engines/cluster/index.js';
-import { listen } from '../../../src/node/platform/index.js';
-import { encodeReply, RequestDecoder, requestLimits } from '../../../src/node/resp/index.js';
-import { clusterView, leaderReport, nodeView, report } from '../../core/control/fixtures.js';
-import { shortPause } from '../../helpers/load.js';
-import { atEnd, type CleanupScope, endWithTest } from '../../helpers/resources.js';
+} from '../../../src/core/control/index.ts';
+import { Board, type ClusterEngine, LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { listen } from '../../../src/node/platform/index.ts';
+import { encodeReply, RequestDecoder, requestLimits } from '../../../src/node/resp/index.ts';
+import { clusterView, leaderReport, nodeView, report } from '../../core/control/fixtures.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { atEnd, type CleanupScope, endWithTest } from '../../helpers/resources.ts';
 
 /** Returns an object with only the members that the code under test uses. */
 export function stub<T>(members: { readonly [Name in keyof T]?: unknown }): T {

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import type { Redis } from 'ioredis';
-import type { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { openClient, shortPause } from '../../helpers/load.js';
+import type { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { openClient, shortPause } from '../../helpers/load.ts';
 
 export const waitTimeoutMs = 60_000;
 

@@ -6,11 +6,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { withClient } from './fault-cluster.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { withClient } from './fault-cluster.ts';
 
 /** Enough rounds to catch a request that overtakes the fault, if that race exists. */
 const rounds = 20;

@@ -3,10 +3,10 @@
  * pass it to the supervisor, which loads its threads by URL.
  */
 
-import { ClusterCounters, type FromNode } from '../../../src/core/control/index.js';
-import { type NodeTask, runNode as runRealNode } from '../../../src/node/runtime/worker.js';
+import { ClusterCounters, type FromNode } from '../../../src/core/control/index.ts';
+import { type NodeTask, runNode as runRealNode } from '../../../src/node/runtime/worker.ts';
 
-export { loadNode } from '../../../src/node/runtime/worker.js';
+export { loadNode } from '../../../src/node/runtime/worker.ts';
 
 const faults: Readonly<Record<string, (task: NodeTask) => void>> = {
   throws: () => {

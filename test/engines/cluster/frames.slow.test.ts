@@ -6,17 +6,17 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { createRecordingFile } from '../../../src/engines/cluster/watch/recording-file.js';
-import { Recorder, type Recording } from '../../../src/engines/recording/index.js';
-import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
-import { findImpossible } from '../../helpers/frames.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { leaderIn, WriteLoad } from '../../helpers/load.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { folderFor } from '../recording/fixtures.js';
-import { othersThan } from './fault-cluster.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { createRecordingFile } from '../../../src/engines/cluster/watch/recording-file.ts';
+import { Recorder, type Recording } from '../../../src/engines/recording/index.ts';
+import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.ts';
+import { findImpossible } from '../../helpers/frames.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { leaderIn, WriteLoad } from '../../helpers/load.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { folderFor } from '../recording/fixtures.ts';
+import { othersThan } from './fault-cluster.ts';
 
 /** The number of cluster views to check. Set LETO_FRAMES to check more, which takes longer. */
 const framesMin = Number(process.env.LETO_FRAMES ?? 1000);

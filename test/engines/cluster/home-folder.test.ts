@@ -3,9 +3,9 @@ import { existsSync, rmdirSync } from 'node:fs';
 import files from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { makeClusterHome } from '../../../src/engines/cluster/socket/home.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { replaceBuiltIn, setVariable } from './fakes.js';
+import { makeClusterHome } from '../../../src/engines/cluster/socket/home.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { replaceBuiltIn, setVariable } from './fakes.ts';
 
 test('a cluster gets its folder although another deletes the empty home folder at that moment', async (t) => {
   const home = temporaryFolder(t);

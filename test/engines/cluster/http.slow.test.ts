@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { ask } from '../../node/server/http-node.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { ask } from '../../node/server/http-node.ts';
 
 test('a node keeps its auto-assigned HTTP port across restarts, and an added node gets one too', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0, httpPort: 0 });

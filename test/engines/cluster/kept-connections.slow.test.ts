@@ -4,18 +4,18 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { sha1 } from '../../../src/core/lua/index.js';
+import { sha1 } from '../../../src/core/lua/index.ts';
 import {
   type Cluster,
   connectCluster,
   type StartOptions,
   startCluster,
-} from '../../../src/programs/library/index.js';
-import { until } from '../../helpers/leto.js';
-import { Program } from '../../helpers/program.js';
-import { atEnd, endWithTest, fileScope } from '../../helpers/resources.js';
-import { TestClient } from '../../node/server/test-client.js';
-import { skip } from '../sentinel/engine.js';
+} from '../../../src/programs/library/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { Program } from '../../helpers/program.ts';
+import { atEnd, endWithTest, fileScope } from '../../helpers/resources.ts';
+import { TestClient } from '../../node/server/test-client.ts';
+import { skip } from '../sentinel/engine.ts';
 
 const program = Program.create(fileScope());
 process.env.LETO_CLUSTER_HOME = String(program.env.LETO_CLUSTER_HOME);

@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { until } from '../../helpers/leto.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { fileListing } from '../../node/storage/fixtures.js';
-import { withClient, write } from './fault-cluster.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { fileListing } from '../../node/storage/fixtures.ts';
+import { withClient, write } from './fault-cluster.ts';
 
 test('a kill resolves once the write that a slow disk held is in the folder', async (t) => {
   const options = { ...steadyTiming, ...(await clusterPorts()), nodes: 1 };

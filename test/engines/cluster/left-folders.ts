@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimFolder, ownProcess } from '../../../src/node/platform/index.js';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { atEnd, type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
+import { claimFolder, ownProcess } from '../../../src/node/platform/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { atEnd, type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
 
 const [space, pid, start] = ownProcess().split('-');
 /** Higher than any pid that a system gives out. */

@@ -5,17 +5,17 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type NodeId, planCluster } from '../../../src/core/control/index.js';
-import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
-import { readFields } from '../../../src/engines/cluster/data/cluster-record.js';
-import { Departures } from '../../../src/engines/cluster/departures.js';
-import { Board } from '../../../src/engines/cluster/index.js';
-import { changeMembers, type Members } from '../../../src/engines/cluster/members.js';
-import { Promotions } from '../../../src/engines/cluster/promotions.js';
-import type { NodeHandle } from '../../../src/engines/cluster/threads/node-handle.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { eventually, n1, n2, n3, n4, reporting, skipPauses, stub } from './fakes.js';
+import { type NodeId, planCluster } from '../../../src/core/control/index.ts';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.ts';
+import { readFields } from '../../../src/engines/cluster/data/cluster-record.ts';
+import { Departures } from '../../../src/engines/cluster/departures.ts';
+import { Board } from '../../../src/engines/cluster/index.ts';
+import { changeMembers, type Members } from '../../../src/engines/cluster/members.ts';
+import { Promotions } from '../../../src/engines/cluster/promotions.ts';
+import type { NodeHandle } from '../../../src/engines/cluster/threads/node-handle.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { eventually, n1, n2, n3, n4, reporting, skipPauses, stub } from './fakes.ts';
 
 /** The nodes answer admin commands with the `outcomes`, and then with `done`. `log` lists all that they were told. */
 async function membersWith(t: TestContext, ...outcomes: object[]) {

@@ -5,10 +5,10 @@ import { cpSync, existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { planCluster } from '../../../src/core/control/index.js';
-import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
-import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { planCluster } from '../../../src/core/control/index.ts';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.ts';
+import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 test('a data folder cannot be opened during a restore from backup, or after the restore was killed midway', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');

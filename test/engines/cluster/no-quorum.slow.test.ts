@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { leaderOf } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import { leaderOf } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 
 test('without a quorum, remove(), transfer() and add() fail with an error that names the dead nodes, while snapshot() succeeds', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import {
   processOptions,
   threadOptions,
-} from '../../../src/engines/cluster/threads/node-options.js';
+} from '../../../src/engines/cluster/threads/node-options.ts';
 
 test("a worker thread does not inherit the parent process's preloads, loaders or flags such as --test and --inspect", () => {
   const host = '--import ./a.mjs -r b --loader=tsx --input-type=module --test --inspect -e code';

@@ -5,28 +5,28 @@ import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setEnvironmentData } from 'node:worker_threads';
-import { type ClusterOptions, type NodeId, planCluster } from '../../../src/core/control/index.js';
+import { type ClusterOptions, type NodeId, planCluster } from '../../../src/core/control/index.ts';
 import {
   deleteClusterData,
   openClusterFolder,
-} from '../../../src/engines/cluster/data/cluster-folder.js';
-import { keepFiles } from '../../../src/engines/cluster/data/keep-files.js';
-import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
+} from '../../../src/engines/cluster/data/cluster-folder.ts';
+import { keepFiles } from '../../../src/engines/cluster/data/keep-files.ts';
+import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.ts';
 import {
   checkDescriptors,
   flushingThreadsMax,
-} from '../../../src/engines/cluster/descriptor-need.js';
-import { intentsToEndFaults } from '../../../src/engines/cluster/end-faults.js';
-import { Board, LocalCluster } from '../../../src/engines/cluster/index.js';
-import { shareAddresses } from '../../../src/engines/cluster/threads/mesh.js';
-import type { NodeHandle } from '../../../src/engines/cluster/threads/node-handle.js';
-import { toNodeSettings } from '../../../src/engines/cluster/threads/node-settings.js';
-import { readDescriptorsMax } from '../../../src/node/platform/index.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { cutLink, eventually, n1, n2, stub } from './fakes.js';
-import { withClient } from './fault-cluster.js';
+} from '../../../src/engines/cluster/descriptor-need.ts';
+import { intentsToEndFaults } from '../../../src/engines/cluster/end-faults.ts';
+import { Board, LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { shareAddresses } from '../../../src/engines/cluster/threads/mesh.ts';
+import type { NodeHandle } from '../../../src/engines/cluster/threads/node-handle.ts';
+import { toNodeSettings } from '../../../src/engines/cluster/threads/node-settings.ts';
+import { readDescriptorsMax } from '../../../src/node/platform/index.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { cutLink, eventually, n1, n2, stub } from './fakes.ts';
+import { withClient } from './fault-cluster.ts';
 
 test('the ports count up from those of n1 unless they are free ones, and only n1 campaigns at once', () => {
   const settingsOf = (id: string, options: ClusterOptions) => {

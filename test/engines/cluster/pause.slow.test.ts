@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { until } from '../../helpers/leto.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { othersThan, waitTimeoutMs } from './fault-cluster.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { until } from '../../helpers/leto.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { othersThan, waitTimeoutMs } from './fault-cluster.ts';
 
 function stateOf(cluster: LocalCluster, id: string): string | undefined {
   return cluster.status().nodes.find((node) => node.id === id)?.state;

@@ -6,17 +6,17 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { Redis, type RedisOptions } from 'ioredis';
-import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.ts';
 import {
   type Cluster,
   type StartOptions,
   startCluster,
-} from '../../../src/programs/library/index.js';
-import { Authority } from '../../helpers/certificates.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { skip } from '../sentinel/engine.js';
+} from '../../../src/programs/library/index.ts';
+import { Authority } from '../../helpers/certificates.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { skip } from '../sentinel/engine.ts';
 
 const start = (t: TestContext, options: StartOptions = {}) =>
   endWithTest(t, startCluster({ ...steadyTiming, primaryPort: 0, ...options }));

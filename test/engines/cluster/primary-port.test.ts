@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type NodeId, type NodeView, planCluster } from '../../../src/core/control/index.js';
-import { Board } from '../../../src/engines/cluster/index.js';
-import { PrimaryPort } from '../../../src/engines/cluster/primary/primary-port.js';
-import type { Threads } from '../../../src/engines/cluster/threads/threads.js';
-import { ClientConnection } from '../../../src/node/client/index.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { eventually, fakeRedis, n1, n2, replyOf, reporting, stub } from './fakes.js';
+import { type NodeId, type NodeView, planCluster } from '../../../src/core/control/index.ts';
+import { Board } from '../../../src/engines/cluster/index.ts';
+import { PrimaryPort } from '../../../src/engines/cluster/primary/primary-port.ts';
+import type { Threads } from '../../../src/engines/cluster/threads/threads.ts';
+import { ClientConnection } from '../../../src/node/client/index.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { eventually, fakeRedis, n1, n2, replyOf, reporting, stub } from './fakes.ts';
 
 test('the primary port moves its clients to each new leader, and refuses them only while all nodes are dead', async (t) => {
   const [first, second] = [await fakeRedis(t, () => 1), await fakeRedis(t, () => 2)];
@@ -19,7 +19,7 @@ test('the primary port moves its clients to each new leader, and refuses them on
     nodeView('n2', { respPort: second.port }),
   ];
   const board = new Board({ ...clusterView(), nodes });
-  const relay = new URL('../../../app/relay/relay.cjs', import.meta.url);
+  const relay = new URL('../../../dist/app/relay/relay.cjs', import.meta.url);
   const primary = endWithTest(t, new PrimaryPort(stub<Threads>({ relay })));
   const port = await reservePorts(1);
   await primary.open(board, planCluster({ primaryPort: port }));

@@ -7,13 +7,13 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { until } from '../../helpers/leto.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { waitTimeoutMs } from './fault-cluster.js';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { waitTimeoutMs } from './fault-cluster.ts';
 
 function createRunner(t: TestContext) {
   const dataDir = temporaryFolder(t, 'promotions');

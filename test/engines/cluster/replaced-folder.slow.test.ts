@@ -6,17 +6,17 @@ import assert from 'node:assert/strict';
 import { cpSync, existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { planCluster } from '../../../src/core/control/index.js';
-import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { verifyFolder } from '../../../src/node/storage/index.js';
-import { until } from '../../helpers/leto.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { fileListing } from '../../node/storage/fixtures.js';
-import { replacements } from '../../node/storage/replacements.js';
-import { withClient, write } from './fault-cluster.js';
+import { planCluster } from '../../../src/core/control/index.ts';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { verifyFolder } from '../../../src/node/storage/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { fileListing } from '../../node/storage/fixtures.ts';
+import { replacements } from '../../node/storage/replacements.ts';
+import { withClient, write } from './fault-cluster.ts';
 
 const foreign = { code: 'LETO_DATA_FOREIGN', message: /was deleted, moved or replaced/ };
 

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { NodeView } from '../../../src/core/control/index.js';
-import type { Aim, FaultEnd } from '../../../src/engines/cluster/index.js';
-import { askSentinels } from '../../../src/engines/cluster/primary/ask-sentinels.js';
-import { ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.js';
-import { EncryptedTap, RespTap } from '../../../src/engines/cluster/primary/taps.js';
-import { encodeReply, encodeRequest } from '../../../src/node/resp/index.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { fakeRedis, replyOf } from './fakes.js';
+import type { NodeView } from '../../../src/core/control/index.ts';
+import type { Aim, FaultEnd } from '../../../src/engines/cluster/index.ts';
+import { askSentinels } from '../../../src/engines/cluster/primary/ask-sentinels.ts';
+import { ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.ts';
+import { EncryptedTap, RespTap } from '../../../src/engines/cluster/primary/taps.ts';
+import { encodeReply, encodeRequest } from '../../../src/node/resp/index.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { fakeRedis, replyOf } from './fakes.ts';
 
 const any: Aim = { commands: null, key: null };
 const named = (...commands: string[]): Aim => ({ commands, key: null });

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 
 test("when two recordings of a cluster's events are started concurrently, the second is rejected", async (t) => {
   const folder = temporaryFolder(t);

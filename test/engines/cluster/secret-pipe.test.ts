@@ -8,9 +8,9 @@ import {
   connectToPipe,
   listenOnPipe,
   newPipeName,
-} from '../../../src/node/platform/secret-pipe.js';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/node/platform/secret-pipe.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 /** Returns a named pipe on Windows, and a Unix socket on other systems. */
 function pipeFor(t: TestContext): string {

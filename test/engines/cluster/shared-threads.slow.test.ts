@@ -6,14 +6,14 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { DiskThread } from '../../../src/engines/cluster/threads/disk-thread.js';
-import { NodePool } from '../../../src/engines/cluster/threads/node-pool.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { DiskThread } from '../../../src/engines/cluster/threads/disk-thread.ts';
+import { NodePool } from '../../../src/engines/cluster/threads/node-pool.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 const threads = {
-  node: new URL('./fixture-worker.js', import.meta.url),
-  disk: new URL('../../../src/node/storage/disk-worker.js', import.meta.url),
+  node: new URL('./fixture-worker.ts', import.meta.url),
+  disk: new URL('../../../src/node/storage/disk-worker.ts', import.meta.url),
 };
 
 // Idle pool threads do not keep the process alive, so this timer does.

@@ -5,7 +5,7 @@ import {
   startCluster,
   waitTimeoutMs,
   writeWithRetry,
-} from '../../product/releases/library-helpers.js';
+} from '../../product/releases/library-helpers.ts';
 
 test("two of three nodes elect a leader even if one's disk sync takes longer than the election timeout", async () => {
   await using cluster = await startCluster({ port: 0 });

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { connectTo } from '../../helpers/load.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { startCluster, withClient, write } from '../../product/releases/library-helpers.js';
+import { connectTo } from '../../helpers/load.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { startCluster, withClient, write } from '../../product/releases/library-helpers.ts';
 
 test('a node takes a snapshot during a graceful stop only if its log has grown large', async (t) => {
   const dataDir = join(temporaryFolder(t), 'kept');

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LetoError } from '../../../src/core/base/index.js';
-import type { ForcedEvent, NodeId, StepReport } from '../../../src/core/control/index.js';
-import { Board } from '../../../src/engines/cluster/index.js';
-import type { NodeHandle } from '../../../src/engines/cluster/threads/node-handle.js';
-import { StepRequests } from '../../../src/engines/cluster/time/step-requests.js';
-import { Stepper } from '../../../src/engines/cluster/time/stepper.js';
-import { ClusterTime } from '../../../src/engines/cluster/time/time.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { n1, n2, n3, stub } from './fakes.js';
+import { LetoError } from '../../../src/core/base/index.ts';
+import type { ForcedEvent, NodeId, StepReport } from '../../../src/core/control/index.ts';
+import { Board } from '../../../src/engines/cluster/index.ts';
+import type { NodeHandle } from '../../../src/engines/cluster/threads/node-handle.ts';
+import { StepRequests } from '../../../src/engines/cluster/time/step-requests.ts';
+import { Stepper } from '../../../src/engines/cluster/time/stepper.ts';
+import { ClusterTime } from '../../../src/engines/cluster/time/time.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { n1, n2, n3, stub } from './fakes.ts';
 
 /** n1 leads, and the timers of n1 to n3 are due in 300, 100 and 200 ms. `log` lists what each node was made to do. */
 function stopped() {

@@ -7,8 +7,8 @@ import assert from 'node:assert/strict';
 import { readdirSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { until } from '../../helpers/leto.js';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { until } from '../../helpers/leto.ts';
 
 const dayMs = 24 * 60 * 60_000;
 

@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import type { ClusterEvent, TransportKind } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { countRetry, retryUntil } from '../../helpers/retries.js';
-import { steadyTimeouts } from '../../helpers/timing.js';
+import type { ClusterEvent, TransportKind } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { countRetry, retryUntil } from '../../helpers/retries.ts';
+import { steadyTimeouts } from '../../helpers/timing.ts';
 import {
   assertEqualLogs,
   othersThan,
   waitTimeoutMs,
   withClient,
   writeToLeader,
-} from './fault-cluster.js';
+} from './fault-cluster.ts';
 
 const transports: readonly TransportKind[] = ['message-port', 'tcp'];
 /** More steps than any of these tests needs. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 
 async function readyCluster(t: TestContext): Promise<LocalCluster> {
   const cluster = await endWithTest(

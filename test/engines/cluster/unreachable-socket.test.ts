@@ -13,11 +13,11 @@ import {
   ControlClient,
   ControlServer,
   knownClusterNames,
-} from '../../../src/engines/cluster/index.js';
-import { socketPath } from '../../../src/engines/cluster/socket/home.js';
-import { connectToPipe } from '../../../src/node/platform/secret-pipe.js';
-import { failCalls } from '../../helpers/failing-files.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/engines/cluster/index.ts';
+import { socketPath } from '../../../src/engines/cluster/socket/home.ts';
+import { connectToPipe } from '../../../src/node/platform/secret-pipe.ts';
+import { failCalls } from '../../helpers/failing-files.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 /**
  * Returns the path of a socket in a new home folder. Connections to it fail with each of `codes` in

@@ -5,13 +5,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Biography } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { shortPause } from '../../helpers/load.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { withClient, write } from './fault-cluster.js';
+import type { Biography } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { withClient, write } from './fault-cluster.ts';
 
 const uncertain = /UNCERTAIN/;
 

@@ -10,16 +10,16 @@ import {
   type ClusterHandle,
   planCluster,
   type Telemetry,
-} from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { attachToMembers } from '../../../src/engines/remote/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { LiveLab } from '../../../src/lab/grader/live/live-lab.js';
-import { LetoNodes, until } from '../../helpers/leto.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTimeouts } from '../../helpers/timing.js';
+} from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { attachToMembers } from '../../../src/engines/remote/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { LiveLab } from '../../../src/lab/grader/live/live-lab.ts';
+import { LetoNodes, until } from '../../helpers/leto.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTimeouts } from '../../helpers/timing.ts';
 
 export interface Subject extends Pick<ClusterHandle, 'view' | 'dispatch'> {
   /** Lets time pass until the condition holds. */

@@ -11,9 +11,9 @@ import {
   isSupported,
   leaderOf,
   parseVerbLine,
-} from '../../../src/core/control/index.js';
-import { missing } from '../../helpers/tools.js';
-import { engines, type Subject } from './engines.js';
+} from '../../../src/core/control/index.ts';
+import { missing } from '../../helpers/tools.ts';
+import { engines, type Subject } from './engines.ts';
 
 /**
  * A command line, with either its expected error, or the affected nodes and the resulting faults.

@@ -8,9 +8,9 @@ import {
   isReady,
   leaderOf,
   type Telemetry,
-} from '../../../src/core/control/index.js';
+} from '../../../src/core/control/index.ts';
 
-import { engines, type Subject } from './engines.js';
+import { engines, type Subject } from './engines.ts';
 
 /** An action, the events that it must cause, and whether the cluster is ready again after them. */
 interface Step {

@@ -8,18 +8,18 @@ import {
   type ClusterView,
   nodeId,
   type Telemetry,
-} from '../../../src/core/control/index.js';
-import type { LogIndex } from '../../../src/core/raft/index.js';
+} from '../../../src/core/control/index.ts';
+import type { LogIndex } from '../../../src/core/raft/index.ts';
 import {
   type RecordingLine,
   recordingFormat,
   recordingVersion,
-} from '../../../src/engines/recording/format.js';
-import type { Recording } from '../../../src/engines/recording/index.js';
-import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
-import { exampleClusterEvent } from '../../core/control/example-events.js';
-import { clusterView, report } from '../../core/control/fixtures.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/engines/recording/format.ts';
+import type { Recording } from '../../../src/engines/recording/index.ts';
+import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.ts';
+import { exampleClusterEvent } from '../../core/control/example-events.ts';
+import { clusterView, report } from '../../core/control/fixtures.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 export const startedAt = '2026-01-02T03:04:05.000Z';
 const startedAtMs = Date.parse(startedAt);

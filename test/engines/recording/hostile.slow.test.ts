@@ -5,15 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, toStatus } from '../../../src/core/control/index.js';
-import type { Recording } from '../../../src/engines/recording/index.js';
-import { reportPage, summarize } from '../../../src/screens/report/index.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
-import { Program } from '../../helpers/program.js';
-import { show } from '../../screens/tui/harness.js';
-import { fileWith } from './fixtures.js';
-import { hostileRecording, sampleOf, textWith, tryOpen } from './hostile.js';
+import { type ClusterView, toStatus } from '../../../src/core/control/index.ts';
+import type { Recording } from '../../../src/engines/recording/index.ts';
+import { reportPage, summarize } from '../../../src/screens/report/index.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { assertNoControls, hostile } from '../../helpers/hostile-text.ts';
+import { Program } from '../../helpers/program.ts';
+import { show } from '../../screens/tui/harness.ts';
+import { fileWith } from './fixtures.ts';
+import { hostileRecording, sampleOf, textWith, tryOpen } from './hostile.ts';
 
 const marked = hostileRecording();
 

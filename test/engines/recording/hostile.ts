@@ -1,9 +1,9 @@
 /** Helpers that corrupt recordings from earlier releases, one field at a time. */
 
-import { LetoError } from '../../../src/core/base/index.js';
-import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
-import { hostile, mapValues } from '../../helpers/hostile-text.js';
-import { fixtureText } from '../../product/releases/format-fixtures.js';
+import { LetoError } from '../../../src/core/base/index.ts';
+import { linesOfText, Recording } from '../../../src/engines/recording/index.ts';
+import { hostile, mapValues } from '../../helpers/hostile-text.ts';
+import { fixtureText } from '../../product/releases/format-fixtures.ts';
 
 /**
  * Reduces a real recording to the lines that contain a field not seen on any earlier line. `places` maps the path of

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
-import { firstView, textOf } from './fixtures.js';
+import { linesOfText, Recording } from '../../../src/engines/recording/index.ts';
+import { firstView, textOf } from './fixtures.ts';
 
 const view = firstView();
 

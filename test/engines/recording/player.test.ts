@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Player } from '../../../src/engines/recording/index.js';
-import { playbackSpeeds } from '../../../src/engines/recording/player.js';
-import { eventLine, firstView, recordingOf, startedAt } from './fixtures.js';
+import { Player } from '../../../src/engines/recording/index.ts';
+import { playbackSpeeds } from '../../../src/engines/recording/player.ts';
+import { eventLine, firstView, recordingOf, startedAt } from './fixtures.ts';
 
 const lines = [
   { t: 5, view: firstView() },

@@ -5,18 +5,18 @@ import {
   foldTelemetry,
   nodeId,
   type Telemetry,
-} from '../../../src/core/control/index.js';
-import type { Term } from '../../../src/core/raft/index.js';
-import { withoutClients } from '../../../src/engines/recording/index.js';
+} from '../../../src/core/control/index.ts';
+import type { Term } from '../../../src/core/raft/index.ts';
+import { withoutClients } from '../../../src/engines/recording/index.ts';
 import {
   changesQueuedCharsMax,
   messagesQueuedCharsMax,
   Recorder,
   type RecordingSink,
-} from '../../../src/engines/recording/recorder.js';
-import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { commitOf, fileWith, firstView, head, startedAt } from './fixtures.js';
+} from '../../../src/engines/recording/recorder.ts';
+import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { commitOf, fileWith, firstView, head, startedAt } from './fixtures.ts';
 
 /** The cluster's clock when the recording begins. It deliberately differs from the wall clock. */
 const clockMs = 7000;

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import { type ClusterView, foldTelemetry } from '../../../src/core/control/index.js';
-import type { RecordingLine } from '../../../src/engines/recording/format.js';
-import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
-import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { textEncodings } from '../../helpers/text-encodings.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { type ClusterView, foldTelemetry } from '../../../src/core/control/index.ts';
+import type { RecordingLine } from '../../../src/engines/recording/format.ts';
+import { linesOfText, Recording } from '../../../src/engines/recording/index.ts';
+import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { textEncodings } from '../../helpers/text-encodings.ts';
 import {
   commitOf,
   eventAt,
@@ -19,7 +19,7 @@ import {
   head,
   recordingOf,
   textOf,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 const first = firstView();
 const beginning: RecordingLine = { t: 5, view: first };

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type MessageNote, nodeId, type Telemetry } from '../../../src/core/control/index.js';
-import type { LogIndex, Term } from '../../../src/core/raft/index.js';
+import { type MessageNote, nodeId, type Telemetry } from '../../../src/core/control/index.ts';
+import type { LogIndex, Term } from '../../../src/core/raft/index.ts';
 import {
   notesRecordedMax,
   TelemetryFilter,
-} from '../../../src/engines/recording/telemetry-filter.js';
-import { report } from '../../core/control/fixtures.js';
+} from '../../../src/engines/recording/telemetry-filter.ts';
+import { report } from '../../core/control/fixtures.ts';
 
 const n1 = nodeId('n1');
 const n2 = nodeId('n2');

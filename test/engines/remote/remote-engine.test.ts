@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import type { NodeView, Observation } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { describeFailure } from '../../../src/engines/remote/member-connection.js';
-import { memberObservations, nodeObservations } from '../../../src/engines/remote/observations.js';
-import { attachToMembers } from '../../../src/engines/remote/remote-engine.js';
-import { nodeView } from '../../core/control/fixtures.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { eventually, fakeRedis, n1, n2, n3, reporting, skipPauses } from '../cluster/fakes.js';
+import type { NodeView, Observation } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { describeFailure } from '../../../src/engines/remote/member-connection.ts';
+import { memberObservations, nodeObservations } from '../../../src/engines/remote/observations.ts';
+import { attachToMembers } from '../../../src/engines/remote/remote-engine.ts';
+import { nodeView } from '../../core/control/fixtures.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { eventually, fakeRedis, n1, n2, n3, reporting, skipPauses } from '../cluster/fakes.ts';
 
 const access = { password: null, passwordAlias: null, tls: null };
 const position = {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { NodeReport } from '../../../src/core/control/index.js';
-import { findTermRuns } from '../../../src/engines/remote/term-runs.js';
-import { fc } from '../../helpers/fast-check.js';
+import type { NodeReport } from '../../../src/core/control/index.ts';
+import { findTermRuns } from '../../../src/engines/remote/term-runs.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 test('findTermRuns finds the first index of each term in a log, even after compaction', async () => {
   const length = fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 1e6 }));

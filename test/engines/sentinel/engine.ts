@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import type { TestContext } from 'node:test';
-import { type StartOptions, startCluster } from '../../../src/programs/library/index.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+import { type StartOptions, startCluster } from '../../../src/programs/library/index.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
 
 export const skip = missing('redis-server') || (!existsSync('/proc/self/cwd') && 'it needs /proc');
 

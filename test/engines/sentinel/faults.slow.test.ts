@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { redisCli } from '../../helpers/tools.js';
-import { skip, start } from './engine.js';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { redisCli } from '../../helpers/tools.ts';
+import { skip, start } from './engine.ts';
 
 for (const [engine, expected] of [
   ['sentinel', { isAcknowledged: true, balance: '100' }],

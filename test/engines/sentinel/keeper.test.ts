@@ -10,19 +10,19 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { type TestContext, test } from 'node:test';
 import timers, { setImmediate as nextTurn } from 'node:timers/promises';
-import { type NodeId, nodeId } from '../../../src/core/control/index.js';
-import { Board } from '../../../src/engines/cluster/index.js';
-import { sentinelConfig, sentinelIdOf } from '../../../src/engines/keeper/config-files.js';
-import { Keeper } from '../../../src/engines/keeper/keeper.js';
-import { scanKeys } from '../../../src/engines/keeper/key-search.js';
-import { describeLogLine } from '../../../src/engines/keeper/log-events.js';
-import { RelayedNetwork } from '../../../src/engines/keeper/network.js';
-import type { RedisHost } from '../../../src/engines/keeper/redis-host.js';
-import { RedisRoles } from '../../../src/engines/keeper/roles.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { shortPause } from '../../helpers/load.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { type NodeId, nodeId } from '../../../src/core/control/index.ts';
+import { Board } from '../../../src/engines/cluster/index.ts';
+import { sentinelConfig, sentinelIdOf } from '../../../src/engines/keeper/config-files.ts';
+import { Keeper } from '../../../src/engines/keeper/keeper.ts';
+import { scanKeys } from '../../../src/engines/keeper/key-search.ts';
+import { describeLogLine } from '../../../src/engines/keeper/log-events.ts';
+import { RelayedNetwork } from '../../../src/engines/keeper/network.ts';
+import type { RedisHost } from '../../../src/engines/keeper/redis-host.ts';
+import { RedisRoles } from '../../../src/engines/keeper/roles.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 import {
   cutLink,
   eventually,
@@ -34,7 +34,7 @@ import {
   replaceBuiltIn,
   replyOf,
   stub,
-} from '../cluster/fakes.js';
+} from '../cluster/fakes.ts';
 
 const member = (id: NodeId, port: number) => ({
   id,

@@ -11,13 +11,13 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { until } from '../../helpers/leto.js';
-import { holdPort } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { redisCli } from '../../helpers/tools.js';
-import { skip, start } from './engine.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { holdPort } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { redisCli } from '../../helpers/tools.ts';
+import { skip, start } from './engine.ts';
 
 function processesIn(folder: string): string[] {
   return readdirSync('/proc').filter((pid) => {

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { defaultFaults, faultsFor } from '../../../src/programs/check/faults.js';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { defaultFaults, faultsFor } from '../../../src/programs/check/faults.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 test('starting a Redis Sentinel cluster with an unsupported option throws an error that names the option', async (t) => {
   for (const [options, name] of [

@@ -6,10 +6,10 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { runsRedis } from '../../../src/node/platform/index.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { n1, n2, n3, replaceBuiltIn } from '../cluster/fakes.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { runsRedis } from '../../../src/node/platform/index.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { n1, n2, n3, replaceBuiltIn } from '../cluster/fakes.ts';
 
 /** Reports each order as a log line of n1, refuses a pause, and dies at a kill. */
 const script = `process.on('message', ({ number, order }) => {

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { DiskFault } from '../../../src/core/control/index.js';
-import { createWorld, type World } from '../../../src/engines/world/index.js';
-import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.js';
+import type { DiskFault } from '../../../src/core/control/index.ts';
+import { createWorld, type World } from '../../../src/engines/world/index.ts';
+import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.ts';
 
 const hang: DiskFault = { type: 'slow', delayMs: 60_000 };
 

@@ -5,15 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { integerReply } from '../../../src/core/base/index.js';
-import { type Intent, toStatus } from '../../../src/core/control/index.js';
+import { integerReply } from '../../../src/core/base/index.ts';
+import { type Intent, toStatus } from '../../../src/core/control/index.ts';
 import {
   createWorld,
   replayWorld,
   type World,
   type WorldOptions,
-} from '../../../src/engines/world/index.js';
-import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
+} from '../../../src/engines/world/index.ts';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.ts';
 
 const statusOf = (world: World) => toStatus(world.view, world.nowMs);
 const votersOf = (world: World) => world.view.nodes[0]?.report?.voters;

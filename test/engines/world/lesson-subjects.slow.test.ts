@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { type Slide, slideOf } from '../../../src/screens/picture/index.js';
-import { runLessonAsClass } from './simulated-class.js';
+import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { type Slide, slideOf } from '../../../src/screens/picture/index.ts';
+import { runLessonAsClass } from './simulated-class.ts';
 
 /** Runs a lesson, and returns a function that finds the picture drawn for a step by the step's title. */
 async function slidesOf(name: string, signal: AbortSignal) {

@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { replayWorld } from '../../../src/engines/world/index.js';
-import { type LessonEvent, parseLesson } from '../../../src/screens/lesson/index.js';
-import { StepPlayback } from '../../../src/screens/lesson/playback.js';
-import { momentOf } from '../../product/releases/world-moment.js';
-import { runLessonAsClass } from './simulated-class.js';
+import { replayWorld } from '../../../src/engines/world/index.ts';
+import { type LessonEvent, parseLesson } from '../../../src/screens/lesson/index.ts';
+import { StepPlayback } from '../../../src/screens/lesson/playback.ts';
+import { momentOf } from '../../product/releases/world-moment.ts';
+import { runLessonAsClass } from './simulated-class.ts';
 
 function lessonOf(...steps: readonly (readonly string[])[]) {
   const texts = steps.map(

@@ -5,13 +5,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { needsRedis, parseLesson } from '../../../src/screens/lesson/index.js';
-import { type Direction, slideOf } from '../../../src/screens/picture/index.js';
-import { fixtureText } from '../../product/releases/format-fixtures.js';
-import { runLessonAsClass } from './simulated-class.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { needsRedis, parseLesson } from '../../../src/screens/lesson/index.ts';
+import { type Direction, slideOf } from '../../../src/screens/picture/index.ts';
+import { fixtureText } from '../../product/releases/format-fixtures.ts';
+import { runLessonAsClass } from './simulated-class.ts';
 
 const talkMsMax = 5 * 60_000;
 

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import type { Message } from '../../../src/core/raft/index.js';
-import { EventQueue } from '../../../src/engines/world/event-queue.js';
-import { Links } from '../../../src/engines/world/links.js';
-import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import type { Message } from '../../../src/core/raft/index.ts';
+import { EventQueue } from '../../../src/engines/world/event-queue.ts';
+import { Links } from '../../../src/engines/world/links.ts';
+import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.ts';
 
 const [n1, n2] = [new VirtualNode(0, noMembers), new VirtualNode(1, noMembers)];
 const message = { from: n1.id, to: n2.id } as Message;

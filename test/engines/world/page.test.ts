@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import vm from 'node:vm';
 import { buildSync } from 'esbuild';
-import { root } from '../../product/style/source-files.js';
+import { root } from '../../product/style/source-files.ts';
 
 test('a simulated cluster runs without Node APIs, DOM APIs or SharedArrayBuffer', () => {
   const { outputFiles } = buildSync({

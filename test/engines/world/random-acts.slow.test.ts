@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LetoError, Prng } from '../../../src/core/base/index.js';
-import type { DiskFault, Intent } from '../../../src/core/control/index.js';
-import { createWorld, replayWorld, type World } from '../../../src/engines/world/index.js';
-import { findImpossible } from '../../helpers/frames.js';
+import { LetoError, Prng } from '../../../src/core/base/index.ts';
+import type { DiskFault, Intent } from '../../../src/core/control/index.ts';
+import { createWorld, replayWorld, type World } from '../../../src/engines/world/index.ts';
+import { findImpossible } from '../../helpers/frames.ts';
 
 const seeds = 15;
 const actsPerSeed = 40;

@@ -6,21 +6,21 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
-import { LetoError } from '../../../src/core/base/index.js';
+import { LetoError } from '../../../src/core/base/index.ts';
 import {
   actsMax,
   createWorld,
   replayInSteps,
   replayWorld,
   type WorldRecipe,
-} from '../../../src/engines/world/index.js';
-import { linkLimits } from '../../../src/screens/picture/index.js';
+} from '../../../src/engines/world/index.ts';
+import { linkLimits } from '../../../src/screens/picture/index.ts';
 import {
   fromWorldLink,
   linkToShare,
   replayOfLink,
-} from '../../../src/screens/web/page/sources/world-link.js';
-import { mapValues } from '../../helpers/hostile-text.js';
+} from '../../../src/screens/web/page/sources/world-link.ts';
+import { mapValues } from '../../helpers/hostile-text.ts';
 
 const hourMs = 3_600_000;
 

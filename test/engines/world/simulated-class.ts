@@ -4,17 +4,17 @@
  */
 
 import { setImmediate } from 'node:timers/promises';
-import { type ClusterView, expandWord, parseVerbLine } from '../../../src/core/control/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
+import { type ClusterView, expandWord, parseVerbLine } from '../../../src/core/control/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
 import {
   type Lesson,
   type LessonEvent,
   type LessonRequest,
   runLesson,
   type StudentAction,
-} from '../../../src/screens/lesson/index.js';
-import type { Direction } from '../../../src/screens/picture/index.js';
-import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
+} from '../../../src/screens/lesson/index.ts';
+import type { Direction } from '../../../src/screens/picture/index.ts';
+import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.ts';
 
 /** The simulated time between two checks of the lesson's conditions. */
 const pollIntervalMs = 50;

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { armedFaultTexts, toStatus } from '../../../src/core/control/index.js';
+import { armedFaultTexts, toStatus } from '../../../src/core/control/index.ts';
 import {
   createWorld,
   replayWorld,
   type World,
   type WorldOptions,
-} from '../../../src/engines/world/index.js';
-import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
-import { momentOf } from '../../product/releases/world-moment.js';
+} from '../../../src/engines/world/index.ts';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.ts';
+import { momentOf } from '../../product/releases/world-moment.ts';
 
 const statusOf = (world: World) => toStatus(world.view, world.nowMs);
 const handoversOf = ({ view }: World) =>

@@ -6,8 +6,8 @@ import {
   type HeldEvent,
   isReady,
   leaderOf,
-} from '../../../src/core/control/index.js';
-import { createWorld, replayWorld, type World } from '../../../src/engines/world/index.js';
+} from '../../../src/core/control/index.ts';
+import { createWorld, replayWorld, type World } from '../../../src/engines/world/index.ts';
 
 /** Returns a simulated cluster that has a leader, and in which every node has applied its first entry. */
 function readyWorld(options: Parameters<typeof createWorld>[0] = {}): World {

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { answersOf, readTable, solveTable } from '../../../src/lab/harness/exercise/index.js';
-import { paperTables } from '../../../src/lab/page/browser/exercise/paper-tables.js';
+import { answersOf, readTable, solveTable } from '../../../src/lab/harness/exercise/index.ts';
+import { paperTables } from '../../../src/lab/page/browser/exercise/paper-tables.ts';
 
 function answerLines(text: string): string[][] {
   return answersOf(solveTable(readTable(text))).map(({ verdict, claims }) => [

@@ -1,7 +1,7 @@
 /** Writes random tables of logs as people type them and spreadsheets save them, with text around them. */
 
-import type { Prng } from '../../../src/core/base/index.js';
-import type { LogTable } from '../../../src/lab/harness/exercise/index.js';
+import type { Prng } from '../../../src/core/base/index.ts';
+import type { LogTable } from '../../../src/lab/harness/exercise/index.ts';
 
 const nameSets = {
   numbered: ['S1', 'S2', 'S3', 'S4', 'S5'],

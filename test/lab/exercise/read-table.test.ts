@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import { readTable, tableText } from '../../../src/lab/harness/exercise/index.js';
-import { pastedTable } from './pasted-tables.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { readTable, tableText } from '../../../src/lab/harness/exercise/index.ts';
+import { pastedTable } from './pasted-tables.ts';
 
 const logs = [[1, 1, 2], [1], []];
 

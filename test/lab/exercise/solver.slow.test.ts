@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
+import { Prng } from '../../../src/core/base/index.ts';
 import {
   type LogTable,
   playTableRun,
@@ -10,7 +10,7 @@ import {
   solveTable,
   type TableRun,
   tableText,
-} from '../../../src/lab/harness/exercise/index.js';
+} from '../../../src/lab/harness/exercise/index.ts';
 import {
   LabCluster,
   type LabMoment,
@@ -18,14 +18,14 @@ import {
   nodesOfClass,
   PaperRaft,
   type PlainStep,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 import {
   allTables,
   committableThrough,
   reachableTables,
   safeThrough,
   tableKey,
-} from './exhaustive-search.js';
+} from './exhaustive-search.ts';
 
 const tableOf = (logs: LogTable['logs']): LogTable => ({
   crashed: [],

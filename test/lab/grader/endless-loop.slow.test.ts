@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { test } from 'node:test';
-import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.js';
-import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { missing, pythonName } from '../../helpers/tools.js';
+import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.ts';
+import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { missing, pythonName } from '../../helpers/tools.ts';
 
 const init = {
   type: 'Init',

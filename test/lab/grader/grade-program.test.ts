@@ -9,7 +9,7 @@ import {
   type LabCheckOptions,
   type LabGrade,
   replayOnProgram,
-} from '../../../src/lab/grader/index.js';
+} from '../../../src/lab/grader/index.ts';
 import {
   type LabAnswer,
   type LabInput,
@@ -18,17 +18,17 @@ import {
   type ProgramFault,
   raftWithout,
   trialsOf,
-} from '../../../src/lab/harness/index.js';
-import { RandomTrial } from '../../../src/lab/harness/search/random-trial.js';
-import { failureDocument } from '../../../src/lab/page/index.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { type AnyNodeClass, CountedNodes } from '../harness/counted-nodes.js';
-import { elected, electWith, heartbeatAt, restart, timeoutAt } from '../harness/short-steps.js';
-import { lostWriteFailure } from '../page/lab-failures.js';
-import { playbackIn } from '../page/saved-playback.js';
-import { starterNode } from '../paper/starter-node.js';
-import { timeoutOf } from '../paper/timers.js';
-import { runInProcess } from './in-process.js';
+} from '../../../src/lab/harness/index.ts';
+import { RandomTrial } from '../../../src/lab/harness/search/random-trial.ts';
+import { failureDocument } from '../../../src/lab/page/index.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { type AnyNodeClass, CountedNodes } from '../harness/counted-nodes.ts';
+import { elected, electWith, heartbeatAt, restart, timeoutAt } from '../harness/short-steps.ts';
+import { lostWriteFailure } from '../page/lab-failures.ts';
+import { playbackIn } from '../page/saved-playback.ts';
+import { starterNode } from '../paper/starter-node.ts';
+import { timeoutOf } from '../paper/timers.ts';
+import { runInProcess } from './in-process.ts';
 
 const command = ['in-process'];
 const Forgetful = raftWithout['persistent-vote'];

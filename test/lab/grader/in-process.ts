@@ -2,9 +2,9 @@
 
 import type { TestContext } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { NodePrograms } from '../../../src/lab/grader/index.js';
-import type { LabTask } from '../../../src/lab/harness/index.js';
-import type { CountedNodes } from '../harness/counted-nodes.js';
+import { NodePrograms } from '../../../src/lab/grader/index.ts';
+import type { LabTask } from '../../../src/lab/harness/index.ts';
+import type { CountedNodes } from '../harness/counted-nodes.ts';
 
 /** Until the test ends, `start` makes each new set of nodes. It gets the number of sets that have run before. */
 export function runInProcess(t: TestContext, start: (earlier: number) => CountedNodes): void {

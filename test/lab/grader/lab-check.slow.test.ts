@@ -7,16 +7,16 @@ import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
-import { gradeProgram } from '../../../src/lab/grader/index.js';
-import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.js';
-import { checkLab, type LabGrade, replayLab } from '../../../src/programs/library/lab.js';
-import { shortPause } from '../../helpers/load.js';
-import { fileAppears, programFile } from '../../helpers/program.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { blocksOfDocument } from '../../product/docs/documents.js';
-import { releasedStarter } from '../../product/releases/released-starters.js';
-import { root } from '../../product/style/source-files.js';
-import { idleNode } from './programs.js';
+import { gradeProgram } from '../../../src/lab/grader/index.ts';
+import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.ts';
+import { checkLab, type LabGrade, replayLab } from '../../../src/programs/library/lab.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { fileAppears, programFile } from '../../helpers/program.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { blocksOfDocument } from '../../product/docs/documents.ts';
+import { releasedStarter } from '../../product/releases/released-starters.ts';
+import { root } from '../../product/style/source-files.ts';
+import { idleNode } from './programs.ts';
 
 type Edit = readonly [old: string, replacement: string];
 

@@ -9,10 +9,10 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
-import { until } from '../../helpers/leto.js';
-import { holdPort, reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { until } from '../../helpers/leto.ts';
+import { holdPort, reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 /**
  * A wrapper around the node that records its process id in a file, and crashes on the key "poison".

@@ -5,13 +5,13 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
-import { nodeId } from '../../../src/core/control/index.js';
-import { LiveLab } from '../../../src/lab/grader/live/live-lab.js';
-import { type LabCommand, PaperRaft } from '../../../src/lab/harness/index.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { CountedNodes } from '../harness/counted-nodes.js';
-import { runInProcess } from './in-process.js';
+import { nodeId } from '../../../src/core/control/index.ts';
+import { LiveLab } from '../../../src/lab/grader/live/live-lab.ts';
+import { type LabCommand, PaperRaft } from '../../../src/lab/harness/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { CountedNodes } from '../harness/counted-nodes.ts';
+import { runInProcess } from './in-process.ts';
 
 class Fragile extends PaperRaft {
   override onClientRequest(command: LabCommand): void {

@@ -2,23 +2,23 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Intent, leaderOf, nodeId, parseVerbLine } from '../../../src/core/control/index.js';
-import { readLabCommand } from '../../../src/lab/grader/live/lab-commands.js';
-import { LiveBoard } from '../../../src/lab/grader/live/live-board.js';
-import { LiveEngine } from '../../../src/lab/grader/live/live-engine.js';
-import { liveLimits } from '../../../src/lab/grader/live/live-limits.js';
-import { LiveLinks } from '../../../src/lab/grader/live/live-links.js';
-import { LiveRun } from '../../../src/lab/grader/live/live-run.js';
-import { PacedClock } from '../../../src/lab/grader/live/paced-clock.js';
+import { type Intent, leaderOf, nodeId, parseVerbLine } from '../../../src/core/control/index.ts';
+import { readLabCommand } from '../../../src/lab/grader/live/lab-commands.ts';
+import { LiveBoard } from '../../../src/lab/grader/live/live-board.ts';
+import { LiveEngine } from '../../../src/lab/grader/live/live-engine.ts';
+import { liveLimits } from '../../../src/lab/grader/live/live-limits.ts';
+import { LiveLinks } from '../../../src/lab/grader/live/live-links.ts';
+import { LiveRun } from '../../../src/lab/grader/live/live-run.ts';
+import { PacedClock } from '../../../src/lab/grader/live/paced-clock.ts';
 import {
   AnswerReader,
   type LabNodeClass,
   nodesOfClass,
   PaperRaft,
   raftWithout,
-} from '../../../src/lab/harness/index.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
-import { ForwardingRaft } from '../harness/forwarding-raft.js';
+} from '../../../src/lab/harness/index.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
+import { ForwardingRaft } from '../harness/forwarding-raft.ts';
 
 /** Returns a three-node cluster whose leader is n1. */
 function liveLab(NodeClass: LabNodeClass = PaperRaft, proxies = true) {

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { NodePrograms } from '../../../src/lab/grader/index.js';
-import { transcribed } from '../../../src/lab/grader/transcript.js';
-import { type LabStep, replayTrace } from '../../../src/lab/harness/index.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { idleNode } from './programs.js';
+import { NodePrograms } from '../../../src/lab/grader/index.ts';
+import { transcribed } from '../../../src/lab/grader/transcript.ts';
+import { type LabStep, replayTrace } from '../../../src/lab/harness/index.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { idleNode } from './programs.ts';
 
 function programsOf(t: TestContext, command: string[], answerMsMax = 60_000): NodePrograms {
   return endWithTest(t, new NodePrograms({ command, answerMsMax }));

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { replayLab } from '../../../src/programs/library/lab.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { idleNode } from './programs.js';
+import { replayLab } from '../../../src/programs/library/lab.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { idleNode } from './programs.ts';
 
 /** Runs one node through a timeout. `starts` says for each of its processes whether it got `nowMs`. */
 async function replayOn(t: TestContext, code: string) {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertPresent } from '../../../src/core/base/index.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
 import {
   type Challenge,
   challengeStepsMax,
@@ -13,7 +13,7 @@ import {
   SolutionSearch,
   stepsAsText,
   stepsOfText,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 
 function searched(challenge: Challenge, steps: readonly LabStep[]): FoundSolution {
   const search = new SolutionSearch(challenge, steps);

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
-import { assertPresent, Prng } from '../../../src/core/base/index.js';
+import { assertPresent, Prng } from '../../../src/core/base/index.ts';
 import {
   type Challenge,
   challenges,
@@ -19,8 +19,8 @@ import {
   playRestored,
   stepsAsText,
   stepsOfText,
-} from '../../../src/lab/harness/index.js';
-import { root } from '../../product/style/source-files.js';
+} from '../../../src/lab/harness/index.ts';
+import { root } from '../../product/style/source-files.ts';
 
 function named(name: string): Challenge {
   return assertPresent(

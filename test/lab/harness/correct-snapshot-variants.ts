@@ -6,8 +6,8 @@ import type {
   CustomMessage,
   LabCommand,
   LabNodeClass,
-} from '../../../src/lab/harness/index.js';
-import { RetryRaft, type Snapshot, SnapshotRaft } from './snapshot-raft.js';
+} from '../../../src/lab/harness/index.ts';
+import { RetryRaft, type Snapshot, SnapshotRaft } from './snapshot-raft.ts';
 
 export const retryVariants: Readonly<Record<string, LabNodeClass>> = {
   'skips duplicate commands at apply time': RetryRaft,

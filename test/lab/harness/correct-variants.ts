@@ -12,8 +12,8 @@ import {
   type LabNodeClass,
   type LabStage,
   PaperRaft,
-} from '../../../src/lab/harness/index.js';
-import { retryVariants, snapshotVariants } from './correct-snapshot-variants.js';
+} from '../../../src/lab/harness/index.ts';
+import { retryVariants, snapshotVariants } from './correct-snapshot-variants.ts';
 
 type Sent = Parameters<PaperRaft['send']>;
 

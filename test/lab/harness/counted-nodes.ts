@@ -3,7 +3,7 @@
  * counts as a crash, as it would in a child process.
  */
 
-import { assertPresent, thrownMessage } from '../../../src/core/base/index.js';
+import { assertPresent, thrownMessage } from '../../../src/core/base/index.ts';
 import {
   explainTrace,
   type InitBody,
@@ -17,7 +17,7 @@ import {
   type ProgramFault,
   scriptedTrialsOf,
   trialsOf,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 
 export type AnyNodeClass = new (init: InitBody) => Pick<InstanceType<LabNodeClass>, 'answer'>;
 

@@ -21,9 +21,9 @@ import {
   type RequestVoteReplyBody,
   raftWithout,
   trialsOf,
-} from '../../../src/lab/harness/index.js';
-import { correctVariants, ReadIndexRaft } from './correct-variants.js';
-import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
+} from '../../../src/lab/harness/index.ts';
+import { correctVariants, ReadIndexRaft } from './correct-variants.ts';
+import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.ts';
 
 const trialStride = 5;
 

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { LabStep } from '../../../src/lab/harness/index.js';
-import { type Draft, draftOfRun, runDraft } from '../../../src/lab/harness/search/draft.js';
+import type { LabStep } from '../../../src/lab/harness/index.ts';
+import { type Draft, draftOfRun, runDraft } from '../../../src/lab/harness/search/draft.ts';
 import {
   tidied,
   withCalmsSpelledOut,
@@ -17,8 +17,8 @@ import {
   withPlainerStep,
   withPlainRequests,
   withReplyMerged,
-} from '../../../src/lab/harness/search/edits.js';
-import { CountedNodes } from './counted-nodes.js';
+} from '../../../src/lab/harness/search/edits.ts';
+import { CountedNodes } from './counted-nodes.ts';
 import {
   askVote,
   deliver,
@@ -30,9 +30,9 @@ import {
   setAt,
   timeoutAt,
   written,
-} from './short-steps.js';
-import { runScenario } from './slips.js';
-import { SnapshotRaft } from './snapshot-raft.js';
+} from './short-steps.ts';
+import { runScenario } from './slips.ts';
+import { SnapshotRaft } from './snapshot-raft.ts';
 
 const draftOf = (steps: readonly LabStep[], size = 3) => draftOfRun(runScenario(steps, size), 0);
 const stepsOf = ({ steps }: Draft) => steps.map(({ step }) => step);

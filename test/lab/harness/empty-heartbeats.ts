@@ -1,4 +1,4 @@
-import { type LabCommand, PaperRaft } from '../../../src/lab/harness/index.js';
+import { type LabCommand, PaperRaft } from '../../../src/lab/harness/index.ts';
 
 /** A common mistake: the leader sends entries only after a write or a refusal, and never with a heartbeat. */
 export class EmptyHeartbeats extends PaperRaft {

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { failureOfRun } from '../../../src/lab/grader/diagnosis.js';
-import { gradeProgram, replayOnProgram } from '../../../src/lab/grader/index.js';
-import { StageDepartures } from '../../../src/lab/grader/stage-departures.js';
+import { failureOfRun } from '../../../src/lab/grader/diagnosis.ts';
+import { gradeProgram, replayOnProgram } from '../../../src/lab/grader/index.ts';
+import { StageDepartures } from '../../../src/lab/grader/stage-departures.ts';
 import {
   type AppendEntriesBody,
   cutSentences,
@@ -21,15 +21,15 @@ import {
   raftWithout,
   warningLines,
   withNeedOfCut,
-} from '../../../src/lab/harness/index.js';
-import { failureDocument } from '../../../src/lab/page/index.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { runInProcess } from '../grader/in-process.js';
-import { playbackIn } from '../page/saved-playback.js';
-import { NoOpRaft } from './correct-variants.js';
-import { CountedNodes, searchStage } from './counted-nodes.js';
-import { assertBlameless } from './search-checks.js';
-import { electWith, heartbeatAt, restart, runSteps, sendAppend, setAt } from './short-steps.js';
+} from '../../../src/lab/harness/index.ts';
+import { failureDocument } from '../../../src/lab/page/index.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { runInProcess } from '../grader/in-process.ts';
+import { playbackIn } from '../page/saved-playback.ts';
+import { NoOpRaft } from './correct-variants.ts';
+import { CountedNodes, searchStage } from './counted-nodes.ts';
+import { assertBlameless } from './search-checks.ts';
+import { electWith, heartbeatAt, restart, runSteps, sendAppend, setAt } from './short-steps.ts';
 
 type Sent = Parameters<PaperRaft['send']>;
 

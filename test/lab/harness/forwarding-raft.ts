@@ -3,7 +3,7 @@
  * and persists the number of requests it has forwarded.
  */
 
-import { type CustomMessage, type LabCommand, PaperRaft } from '../../../src/lab/harness/index.js';
+import { type CustomMessage, type LabCommand, PaperRaft } from '../../../src/lab/harness/index.ts';
 
 export class ForwardingRaft extends PaperRaft {
   override onClientRequest(command: LabCommand): void {

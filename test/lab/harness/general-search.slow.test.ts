@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { failureLines, type LabStage, stagesOfVersion } from '../../../src/lab/harness/index.js';
-import { independentNodes } from '../independent/sets.js';
-import { caught } from './counted-nodes.js';
-import { plantedBugs } from './planted-bugs.js';
-import { assertCaught, assertPassesCleanly } from './search-checks.js';
+import { failureLines, type LabStage, stagesOfVersion } from '../../../src/lab/harness/index.ts';
+import { independentNodes } from '../independent/sets.ts';
+import { caught } from './counted-nodes.ts';
+import { plantedBugs } from './planted-bugs.ts';
+import { assertCaught, assertPassesCleanly } from './search-checks.ts';
 
 const mistakes = {
   ...plantedBugs.replication,

@@ -7,7 +7,7 @@ import {
   nextDueStep,
   PaperRaft,
   raftWithout,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 import {
   askVote,
   compacted,
@@ -22,8 +22,8 @@ import {
   snapshotAt,
   timeoutAt,
   written,
-} from './short-steps.js';
-import { entryOf, logFrom, runScenario, slipping } from './slips.js';
+} from './short-steps.ts';
+import { entryOf, logFrom, runScenario, slipping } from './slips.ts';
 
 const logLengths = (run: JudgedRun) => run.moment.nodes.map(({ log }) => log.length);
 

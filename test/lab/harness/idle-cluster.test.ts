@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type AppendEntriesBody, likelyCause, PaperRaft } from '../../../src/lab/harness/index.js';
-import { caught } from './counted-nodes.js';
-import { EmptyHeartbeats } from './empty-heartbeats.js';
-import { deliver, elected, electWith, runSteps, setAt, written } from './short-steps.js';
-import { SnapshotRaft } from './snapshot-raft.js';
+import { type AppendEntriesBody, likelyCause, PaperRaft } from '../../../src/lab/harness/index.ts';
+import { caught } from './counted-nodes.ts';
+import { EmptyHeartbeats } from './empty-heartbeats.ts';
+import { deliver, elected, electWith, runSteps, setAt, written } from './short-steps.ts';
+import { SnapshotRaft } from './snapshot-raft.ts';
 
 const idle = { type: 'calm', goal: 'leader', catchesUp: true, dropsMessages: true } as const;
 

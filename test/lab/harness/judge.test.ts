@@ -7,9 +7,9 @@ import {
   likelyCause,
   PaperRaft,
   raftWithout,
-} from '../../../src/lab/harness/index.js';
-import { isSameCommand, mayVoteFor } from '../../../src/lab/harness/judge/entries.js';
-import { hasChanged } from '../../../src/lab/harness/judge/safety-judge.js';
+} from '../../../src/lab/harness/index.ts';
+import { isSameCommand, mayVoteFor } from '../../../src/lab/harness/judge/entries.ts';
+import { hasChanged } from '../../../src/lab/harness/judge/safety-judge.ts';
 import {
   askVote,
   compacted,
@@ -26,7 +26,7 @@ import {
   snapshotAt,
   timeoutAt,
   written,
-} from './short-steps.js';
+} from './short-steps.ts';
 import {
   entryOf,
   logFrom,
@@ -35,7 +35,7 @@ import {
   type Slip,
   slipping,
   withoutSlips,
-} from './slips.js';
+} from './slips.ts';
 
 class ReadsLocally extends PaperRaft {
   override onClientRequest(command: LabCommand) {

@@ -13,12 +13,12 @@ import {
   type LabTrace,
   likelyCause,
   replayTrace,
-} from '../../../src/lab/harness/index.js';
-import { RandomTrial } from '../../../src/lab/harness/search/random-trial.js';
-import { root } from '../../product/style/source-files.js';
-import { CountedNodes, searchStage } from './counted-nodes.js';
-import { plantedBugs } from './planted-bugs.js';
-import { retryBugs, snapshotBugs } from './planted-snapshot-bugs.js';
+} from '../../../src/lab/harness/index.ts';
+import { RandomTrial } from '../../../src/lab/harness/search/random-trial.ts';
+import { root } from '../../product/style/source-files.ts';
+import { CountedNodes, searchStage } from './counted-nodes.ts';
+import { plantedBugs } from './planted-bugs.ts';
+import { retryBugs, snapshotBugs } from './planted-snapshot-bugs.ts';
 import {
   compacted,
   deliver,
@@ -31,8 +31,8 @@ import {
   snapshotAt,
   timeoutAt,
   written,
-} from './short-steps.js';
-import { runScenario, type Scenario, slipping } from './slips.js';
+} from './short-steps.ts';
+import { runScenario, type Scenario, slipping } from './slips.ts';
 
 interface FailingRun {
   readonly stage: LabStage;

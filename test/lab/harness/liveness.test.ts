@@ -10,8 +10,8 @@ import {
   labCommandText,
   likelyCause,
   PaperRaft,
-} from '../../../src/lab/harness/index.js';
-import { calmLimits } from '../../../src/lab/harness/judge/calm-limits.js';
+} from '../../../src/lab/harness/index.ts';
+import { calmLimits } from '../../../src/lab/harness/judge/calm-limits.ts';
 import {
   elected,
   getAt,
@@ -21,8 +21,8 @@ import {
   setAt,
   timeoutAt,
   written,
-} from './short-steps.js';
-import { runScenario, type Scenario, slipping } from './slips.js';
+} from './short-steps.ts';
+import { runScenario, type Scenario, slipping } from './slips.ts';
 
 const calm = (goal: CalmStep['goal'], more = {}): CalmStep => ({ type: 'calm', goal, ...more });
 

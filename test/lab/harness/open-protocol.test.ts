@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type PeerBody, stepSentences } from '../../../src/lab/harness/index.js';
-import { noteOfMessage } from '../../../src/lab/harness/view/message-notes.js';
-import { messageWords } from '../../../src/screens/picture/index.js';
-import { ForwardingRaft } from './forwarding-raft.js';
-import { electWith, runSteps, sendAppend, setAt } from './short-steps.js';
+import { type PeerBody, stepSentences } from '../../../src/lab/harness/index.ts';
+import { noteOfMessage } from '../../../src/lab/harness/view/message-notes.ts';
+import { messageWords } from '../../../src/screens/picture/index.ts';
+import { ForwardingRaft } from './forwarding-raft.ts';
+import { electWith, runSteps, sendAppend, setAt } from './short-steps.ts';
 
 const noteOf = (body: object) =>
   noteOfMessage({ src: 'n1', dest: 'n2', body: body as PeerBody }, false);

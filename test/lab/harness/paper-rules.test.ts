@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { departuresOf, warningLines } from '../../../src/lab/harness/index.js';
+import { departuresOf, warningLines } from '../../../src/lab/harness/index.ts';
 import {
   compacted,
   deliver,
@@ -17,7 +17,7 @@ import {
   snapshotAt,
   timeoutAt,
   written,
-} from './short-steps.js';
+} from './short-steps.ts';
 import {
   entryOf,
   logFrom,
@@ -26,7 +26,7 @@ import {
   type Slip,
   slipping,
   withoutSlips,
-} from './slips.js';
+} from './slips.ts';
 
 const delivery =
   (message: string) =>

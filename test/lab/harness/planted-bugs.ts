@@ -11,14 +11,14 @@ import {
   type RequestVoteBody,
   type RequestVoteReplyBody,
   raftWithout,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 import {
   EmptyHeartbeatRaft,
   NoOpBacktrackingRaft,
   NoOpRaft,
   ReadIndexRaft,
-} from './correct-variants.js';
-import { type NamedBug, retryBugs, snapshotBugs } from './planted-snapshot-bugs.js';
+} from './correct-variants.ts';
+import { type NamedBug, retryBugs, snapshotBugs } from './planted-snapshot-bugs.ts';
 
 type Bugs = Readonly<Record<string, LabNodeClass>>;
 

@@ -5,14 +5,14 @@ import type {
   LabCommand,
   LabNodeClass,
   RequestVoteBody,
-} from '../../../src/lab/harness/index.js';
-import { PaperRaft } from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
+import { PaperRaft } from '../../../src/lab/harness/index.ts';
 import {
   type InstallSnapshotReply,
   RetryRaft,
   type Snapshot,
   SnapshotRaft,
-} from './snapshot-raft.js';
+} from './snapshot-raft.ts';
 
 /**
  * A buggy node class, with a pattern for the rule that the grader must report as the likely cause.

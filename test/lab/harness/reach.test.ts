@@ -10,10 +10,10 @@ import {
   replayTrace,
   stepSentences,
   unreachedAims,
-} from '../../../src/lab/harness/index.js';
-import { correctVariants } from './correct-variants.js';
-import { compacted, deliver, electWith, setAt, snapshotAt } from './short-steps.js';
-import { runScenario } from './slips.js';
+} from '../../../src/lab/harness/index.ts';
+import { correctVariants } from './correct-variants.ts';
+import { compacted, deliver, electWith, setAt, snapshotAt } from './short-steps.ts';
+import { runScenario } from './slips.ts';
 
 const played = (steps: LabStep[], seed = 1) =>
   nodesOfClass(PaperRaft)(replayTrace({ nodes: 3, seed, steps }));

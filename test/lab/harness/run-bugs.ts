@@ -11,12 +11,12 @@
 
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { gradeProgram } from '../../../src/lab/grader/index.js';
-import { type LabStage, labStages } from '../../../src/lab/harness/index.js';
-import { independentNodes, stagesOfSet } from '../independent/sets.js';
-import { correctVariants } from './correct-variants.js';
-import { type AnyNodeClass, caught } from './counted-nodes.js';
-import { plantedBugs } from './planted-bugs.js';
+import { gradeProgram } from '../../../src/lab/grader/index.ts';
+import { type LabStage, labStages } from '../../../src/lab/harness/index.ts';
+import { independentNodes, stagesOfSet } from '../independent/sets.ts';
+import { correctVariants } from './correct-variants.ts';
+import { type AnyNodeClass, caught } from './counted-nodes.ts';
+import { plantedBugs } from './planted-bugs.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -30,7 +30,7 @@ const { values, positionals } = parseArgs({
 });
 if (values.set && values.processes) throw new Error('--processes runs only the planted bugs');
 const seeds = Array.from({ length: Number(values.seeds) }, (_, at) => Number(values.seed) + at);
-const server = fileURLToPath(new URL('run-planted-node.js', import.meta.url));
+const server = fileURLToPath(new URL('run-planted-node.ts', import.meta.url));
 
 function printRow(cells: readonly (string | number)[]): void {
   process.stdout.write(`| ${cells.join(' | ')} |\n`);

@@ -1,14 +1,14 @@
 /**
  * Runs a planted bug or a correct variant as a lab node on stdin and stdout. Usage:
- * `run-planted-node.js <name>`.
+ * `run-planted-node.ts <name>`.
  */
 
 import { createInterface } from 'node:readline';
-import { assertPresent } from '../../../src/core/base/index.js';
-import type { LabInput } from '../../../src/lab/harness/index.js';
-import { correctVariants } from './correct-variants.js';
-import { CountedNodes } from './counted-nodes.js';
-import { plantedBugs } from './planted-bugs.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
+import type { LabInput } from '../../../src/lab/harness/index.ts';
+import { correctVariants } from './correct-variants.ts';
+import { CountedNodes } from './counted-nodes.ts';
+import { plantedBugs } from './planted-bugs.ts';
 
 const [name = ''] = process.argv.slice(2);
 const groups = [...Object.values(plantedBugs), ...Object.values(correctVariants)];

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { failureLines, raftWithout } from '../../../src/lab/harness/index.js';
-import { readDocument } from '../../product/docs/documents.js';
-import { caught } from './counted-nodes.js';
+import { failureLines, raftWithout } from '../../../src/lab/harness/index.ts';
+import { readDocument } from '../../product/docs/documents.ts';
+import { caught } from './counted-nodes.ts';
 
 const unwrapped = (text: string) => text.replace(/\s+/g, ' ').trim();
 

@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { Prng } from '../../../src/core/base/index.js';
+import { Prng } from '../../../src/core/base/index.ts';
 import {
   addReach,
   departuresOf,
@@ -13,11 +13,11 @@ import {
   type LabStage,
   trialsOf,
   unreachedAims,
-} from '../../../src/lab/harness/index.js';
-import { Explorer } from '../../../src/lab/harness/search/explorer.js';
-import { endFaults, runAtRandom } from '../../../src/lab/harness/search/random-run.js';
-import { powersOfStage } from '../../../src/lab/harness/search/stages.js';
-import { type AnyNodeClass, CountedNodes, caught } from './counted-nodes.js';
+} from '../../../src/lab/harness/index.ts';
+import { Explorer } from '../../../src/lab/harness/search/explorer.ts';
+import { endFaults, runAtRandom } from '../../../src/lab/harness/search/random-run.ts';
+import { powersOfStage } from '../../../src/lab/harness/search/stages.ts';
+import { type AnyNodeClass, CountedNodes, caught } from './counted-nodes.ts';
 
 const safetyStepsMax = 21;
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { labStages, PaperRaft, stagesOfVersion } from '../../../src/lab/harness/index.js';
-import { correctVariants } from './correct-variants.js';
-import { CountedNodes, scriptedFailure, searchStage } from './counted-nodes.js';
-import { plantedBugs } from './planted-bugs.js';
-import { assertBlameless, assertCaught } from './search-checks.js';
+import { labStages, PaperRaft, stagesOfVersion } from '../../../src/lab/harness/index.ts';
+import { correctVariants } from './correct-variants.ts';
+import { CountedNodes, scriptedFailure, searchStage } from './counted-nodes.ts';
+import { plantedBugs } from './planted-bugs.ts';
+import { assertBlameless, assertCaught } from './search-checks.ts';
 
 /**
  * A shrunk failing run normally has to be short. These bugs, listed by name, are allowed more steps. The one below only

@@ -13,12 +13,12 @@ import {
   replayTrace,
   searchOn,
   shrinkTrace,
-} from '../../../src/lab/harness/index.js';
-import { correctVariants } from './correct-variants.js';
-import { CountedNodes, caught } from './counted-nodes.js';
-import { plantedBugs } from './planted-bugs.js';
-import { assertBlameless, assertCaught } from './search-checks.js';
-import { electWith, setAt } from './short-steps.js';
+} from '../../../src/lab/harness/index.ts';
+import { correctVariants } from './correct-variants.ts';
+import { CountedNodes, caught } from './counted-nodes.ts';
+import { plantedBugs } from './planted-bugs.ts';
+import { assertBlameless, assertCaught } from './search-checks.ts';
+import { electWith, setAt } from './short-steps.ts';
 
 const losesWrite = (harm: Harm) => harm.losesWrite;
 

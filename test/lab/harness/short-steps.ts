@@ -4,7 +4,7 @@ import {
   nodesOfClass,
   PaperRaft,
   replayTrace,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 
 export const timeoutAt = (node: string): LabStep => ({ type: 'timeout', node });
 export const setAt = (node: string, value: string): LabStep => ({

@@ -10,9 +10,9 @@ import {
   type LabTask,
   type ProgramFault,
   runTask,
-} from '../../../src/lab/harness/index.js';
-import { CountedNodes } from './counted-nodes.js';
-import { SnapshotRaft } from './snapshot-raft.js';
+} from '../../../src/lab/harness/index.ts';
+import { CountedNodes } from './counted-nodes.ts';
+import { SnapshotRaft } from './snapshot-raft.ts';
 
 export interface Slip {
   /** Fields that the node misreads in its input. */

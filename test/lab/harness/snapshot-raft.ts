@@ -13,7 +13,7 @@ import {
   type LabInput,
   type LabSnapshot,
   PaperRaft,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 
 export interface Snapshot extends LabSnapshot {
   readonly store: Record<string, string>;

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { failureLines } from '../../../src/lab/harness/index.js';
-import { retryVariants, snapshotVariants } from './correct-snapshot-variants.js';
-import { caught } from './counted-nodes.js';
-import { retryBugs, snapshotBugs } from './planted-snapshot-bugs.js';
-import { assertPassesCleanly } from './search-checks.js';
+import { failureLines } from '../../../src/lab/harness/index.ts';
+import { retryVariants, snapshotVariants } from './correct-snapshot-variants.ts';
+import { caught } from './counted-nodes.ts';
+import { retryBugs, snapshotBugs } from './planted-snapshot-bugs.ts';
+import { assertPassesCleanly } from './search-checks.ts';
 
 for (const [stage, bugs, variants] of [
   ['retries', retryBugs, retryVariants],

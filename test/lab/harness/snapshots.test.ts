@@ -11,10 +11,10 @@ import {
   labSupport,
   PaperRaft,
   stepSentences,
-} from '../../../src/lab/harness/index.js';
-import { retryVariants } from './correct-snapshot-variants.js';
-import { deliver, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
-import { RetryRaft, SnapshotRaft } from './snapshot-raft.js';
+} from '../../../src/lab/harness/index.ts';
+import { retryVariants } from './correct-snapshot-variants.ts';
+import { deliver, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.ts';
+import { RetryRaft, SnapshotRaft } from './snapshot-raft.ts';
 
 const twoWrites = [
   ...electWith('n1', 'n2'),

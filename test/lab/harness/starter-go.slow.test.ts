@@ -3,10 +3,10 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.js';
-import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { testStarter } from './starter-tests.js';
+import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.ts';
+import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { testStarter } from './starter-tests.ts';
 
 const skip = spawnSync('go', ['version']).status !== 0 && 'Go is not installed';
 

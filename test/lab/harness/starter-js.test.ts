@@ -1,4 +1,4 @@
-import { testStarter } from './starter-tests.js';
+import { testStarter } from './starter-tests.ts';
 
 testStarter({
   language: 'js',

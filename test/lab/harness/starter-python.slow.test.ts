@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
-import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.js';
-import { testStarter } from './starter-tests.js';
+import { starterOf } from '../../../src/programs/cli/cluster/lab/init-starter.ts';
+import { testStarter } from './starter-tests.ts';
 
 // On Windows, python3 may be a stub that offers to install Python and then fails, so try each name.
 const runner = ['python3', 'python', 'py'].find(

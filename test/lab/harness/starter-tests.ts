@@ -5,8 +5,8 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import { installsSnapshot } from '../../../src/lab/harness/cluster/snapshots.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { installsSnapshot } from '../../../src/lab/harness/cluster/snapshots.ts';
 import {
   JudgedRun,
   type LabInput,
@@ -15,15 +15,15 @@ import {
   type LabTurn,
   nameOfMessage,
   nodesOfClass,
-} from '../../../src/lab/harness/index.js';
-import { retryStepOf } from '../../../src/lab/harness/judge/calm-goal.js';
+} from '../../../src/lab/harness/index.ts';
+import { retryStepOf } from '../../../src/lab/harness/judge/calm-goal.ts';
 import {
   type StarterLanguage,
   starterOf,
-} from '../../../src/programs/cli/cluster/lab/init-starter.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { blocksOfDocument } from '../../product/docs/documents.js';
-import { SnapshotRaft } from './snapshot-raft.js';
+} from '../../../src/programs/cli/cluster/lab/init-starter.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { blocksOfDocument } from '../../product/docs/documents.ts';
+import { SnapshotRaft } from './snapshot-raft.ts';
 
 interface Line {
   readonly body: { readonly type: string } | undefined;

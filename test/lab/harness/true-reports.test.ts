@@ -13,7 +13,7 @@ import {
   PaperRaft,
   stderrOfStep,
   stepSentences,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 import {
   askVote,
   deliver,
@@ -29,9 +29,9 @@ import {
   snapshotAt,
   timeoutAt,
   written,
-} from './short-steps.js';
-import { runScenario, type Scenario, type Slip, slipping } from './slips.js';
-import { SnapshotRaft } from './snapshot-raft.js';
+} from './short-steps.ts';
+import { runScenario, type Scenario, type Slip, slipping } from './slips.ts';
+import { SnapshotRaft } from './snapshot-raft.ts';
 
 const twoCommits = [
   ...electWith('n1', 'n2'),

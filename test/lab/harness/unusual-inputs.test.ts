@@ -12,10 +12,10 @@ import {
   labCommandText,
   likelyCause,
   randomTrialsOf,
-} from '../../../src/lab/harness/index.js';
-import { CountedNodes, caught, searchStage } from './counted-nodes.js';
-import { electWith, runSteps, sendAppend, setAt } from './short-steps.js';
-import { RetryRaft, SnapshotRaft } from './snapshot-raft.js';
+} from '../../../src/lab/harness/index.ts';
+import { CountedNodes, caught, searchStage } from './counted-nodes.ts';
+import { electWith, runSteps, sendAppend, setAt } from './short-steps.ts';
+import { RetryRaft, SnapshotRaft } from './snapshot-raft.ts';
 
 type Write = Extract<LabCommand, { op: 'set' }>;
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
+import { Prng } from '../../../src/core/base/index.ts';
 import {
   type ClusterView,
   describeLeader,
@@ -10,7 +10,7 @@ import {
   serviceOf,
   toStatus,
   verbCompletions,
-} from '../../../src/core/control/index.js';
+} from '../../../src/core/control/index.ts';
 import {
   heldEventsOf,
   heldStep,
@@ -29,7 +29,7 @@ import {
   PaperRaft,
   raftWithout,
   timeoutStep,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 import {
   commandsIn,
   isFold,
@@ -38,23 +38,23 @@ import {
   slideOf,
   spaceTimeFigure,
   stepStartOf,
-} from '../../../src/screens/picture/index.js';
-import { decide } from '../../../src/screens/tui/input/decide.js';
-import { decideCommand } from '../../../src/screens/tui/input/decide-command.js';
-import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.js';
-import { helpPanel } from '../../../src/screens/tui/panels/help.js';
-import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.js';
-import { logPanel } from '../../../src/screens/tui/panels/log-panel.js';
-import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.js';
-import { nodeTable } from '../../../src/screens/tui/panels/node-table.js';
+} from '../../../src/screens/picture/index.ts';
+import { decide } from '../../../src/screens/tui/input/decide.ts';
+import { decideCommand } from '../../../src/screens/tui/input/decide-command.ts';
+import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.ts';
+import { helpPanel } from '../../../src/screens/tui/panels/help.ts';
+import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.ts';
+import { logPanel } from '../../../src/screens/tui/panels/log-panel.ts';
+import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.ts';
+import { nodeTable } from '../../../src/screens/tui/panels/node-table.ts';
 import {
   nodeButtons,
   quickButtons,
   rareButtons,
-} from '../../../src/screens/web/page/input/buttons.js';
-import { logLayout } from '../../../src/screens/web/page/logs/log-layout.js';
-import { checkFits, linesOf, sceneOf, textOf } from '../../screens/tui/panel-fixtures.js';
-import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
+} from '../../../src/screens/web/page/input/buttons.ts';
+import { logLayout } from '../../../src/screens/web/page/logs/log-layout.ts';
+import { checkFits, linesOf, sceneOf, textOf } from '../../screens/tui/panel-fixtures.ts';
+import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.ts';
 
 function watch(steps: readonly LabStep[], NodeClass: LabNodeClass = PaperRaft) {
   const { records, moment } = runSteps(steps, NodeClass);

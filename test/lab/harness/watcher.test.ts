@@ -10,8 +10,8 @@ import {
   labSupport,
   type PeerBody,
   timeoutStep,
-} from '../../../src/lab/harness/index.js';
-import { noteOfMessage, SendingRate } from '../../../src/lab/harness/view/message-notes.js';
+} from '../../../src/lab/harness/index.ts';
+import { noteOfMessage, SendingRate } from '../../../src/lab/harness/view/message-notes.ts';
 import {
   askVote,
   deliver,
@@ -26,8 +26,8 @@ import {
   setAt,
   timeoutAt,
   written,
-} from './short-steps.js';
-import { entryOf, logFrom, runScenario, type Scenario, type Slip, slipping } from './slips.js';
+} from './short-steps.ts';
+import { entryOf, logFrom, runScenario, type Scenario, type Slip, slipping } from './slips.ts';
 
 function watch(scenario: Scenario, size = 3) {
   const { records, moment } = runScenario(scenario, size);

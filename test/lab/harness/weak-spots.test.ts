@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { labStages, powersOfStage } from '../../../src/lab/harness/index.js';
-import { Explorer } from '../../../src/lab/harness/search/explorer.js';
-import { goalOfPowers } from '../../../src/lab/harness/search/stages.js';
+import { labStages, powersOfStage } from '../../../src/lab/harness/index.ts';
+import { Explorer } from '../../../src/lab/harness/search/explorer.ts';
+import { goalOfPowers } from '../../../src/lab/harness/search/stages.ts';
 import {
   attackOnWeakSpot,
   nodesUnsaved,
   restartUnsaved,
-} from '../../../src/lab/harness/search/weak-spots.js';
-import { CountedNodes } from './counted-nodes.js';
+} from '../../../src/lab/harness/search/weak-spots.ts';
+import { CountedNodes } from './counted-nodes.ts';
 import {
   askVote,
   elected,
@@ -22,9 +22,9 @@ import {
   setAt,
   timeoutAt,
   written,
-} from './short-steps.js';
-import { entryOf, logFrom, play, type Scenario, slipping, withoutSlips } from './slips.js';
-import { SnapshotRaft } from './snapshot-raft.js';
+} from './short-steps.ts';
+import { entryOf, logFrom, play, type Scenario, slipping, withoutSlips } from './slips.ts';
+import { SnapshotRaft } from './snapshot-raft.ts';
 
 function explore(scenario: Scenario) {
   const nodes = new CountedNodes(SnapshotRaft);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AnswerReader, type WireResult } from '../../../src/lab/harness/index.js';
+import { AnswerReader, type WireResult } from '../../../src/lab/harness/index.ts';
 
 const state = { role: 'follower', currentTerm: 1, votedFor: null, commitIndex: 0, lastApplied: 0 };
 const append = { type: 'AppendEntries', term: 1, leaderId: 'n1', prevLogIndex: 0, prevLogTerm: 0 };

@@ -9,10 +9,10 @@ import {
   PaperRaft,
   raftWithout,
   withWrongValues,
-} from '../../../src/lab/harness/index.js';
-import { requestsOf } from '../../../src/screens/web/page/motion/requests.js';
-import { shownKeys } from '../../../src/screens/web/page/stage/shown-keys.js';
-import { electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
+} from '../../../src/lab/harness/index.ts';
+import { requestsOf } from '../../../src/screens/web/page/motion/requests.ts';
+import { shownKeys } from '../../../src/screens/web/page/stage/shown-keys.ts';
+import { electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.ts';
 
 function viewAfter(steps: readonly LabStep[], NodeClass: LabNodeClass) {
   const { records } = runSteps(steps, NodeClass);

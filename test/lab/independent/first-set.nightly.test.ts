@@ -1,3 +1,3 @@
-import { testSet } from './set-tests.js';
+import { testSet } from './set-tests.ts';
 
 await testSet('first');

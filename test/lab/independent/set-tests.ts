@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { scriptedFailure } from '../harness/counted-nodes.js';
-import { assertPassesCleanly } from '../harness/search-checks.js';
-import { independentNodes, stagesOfSet } from './sets.js';
+import { scriptedFailure } from '../harness/counted-nodes.ts';
+import { assertPassesCleanly } from '../harness/search-checks.ts';
+import { independentNodes, stagesOfSet } from './sets.ts';
 
 export async function testSet(set: string): Promise<void> {
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'harmful'))) {

@@ -12,8 +12,8 @@ import {
   type LabStage,
   stagesOfVersion,
   type WireSender,
-} from '../../../src/lab/harness/index.js';
-import type { AnyNodeClass } from '../harness/counted-nodes.js';
+} from '../../../src/lab/harness/index.ts';
+import type { AnyNodeClass } from '../harness/counted-nodes.ts';
 
 /** Returns the stages that a set is written for. */
 export function stagesOfSet(set: string): readonly LabStage[] {
@@ -29,7 +29,7 @@ export async function independentNodes(
   kind: 'harmful' | 'correct',
   addedFlags: string[] = [],
 ): Promise<Record<string, AnyNodeClass>> {
-  const folder = new URL(`../../../../test/lab/independent/${set}/`, import.meta.url);
+  const folder = new URL(`./${set}/`, import.meta.url);
   const { createNode } = await import(new URL('node.mjs', folder).href);
   const listed: { name: string; flags: string[] }[] = JSON.parse(
     readFileSync(new URL('set.json', folder), 'utf8'),

@@ -8,12 +8,12 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { labStages } from '../../../src/lab/harness/index.js';
-import { checkLab } from '../../../src/programs/library/lab.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { root } from '../../product/style/source-files.js';
-import { assertPassed } from './grades.js';
+import { labStages } from '../../../src/lab/harness/index.ts';
+import { checkLab } from '../../../src/programs/library/lab.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { root } from '../../product/style/source-files.ts';
+import { assertPassed } from './grades.ts';
 
 const example = join(root, 'examples/lab-etcd');
 const goPath = '/usr/share/gocode';

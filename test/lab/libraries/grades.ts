@@ -5,7 +5,7 @@
  */
 
 import assert from 'node:assert/strict';
-import type { LabGrade } from '../../../src/programs/library/lab.js';
+import type { LabGrade } from '../../../src/programs/library/lab.ts';
 
 /**
  * Asserts that each stage passed and met its coverage goals, with no warnings except the `known`

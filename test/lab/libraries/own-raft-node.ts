@@ -3,7 +3,7 @@
  * key-value store, but contains no Raft logic.
  */
 
-import type { InitBody, LabCommand, LabEntry, LabInput } from '../../../src/lab/harness/index.js';
+import type { InitBody, LabCommand, LabEntry, LabInput } from '../../../src/lab/harness/index.ts';
 import {
   defaultRaftOptions,
   type Entry,
@@ -16,7 +16,7 @@ import {
   type RaftOptions,
   type Ready,
   type SnapshotChunk,
-} from '../../../src/programs/library/raft.js';
+} from '../../../src/programs/library/raft.ts';
 
 interface OwnRaftOptions extends Pick<RaftOptions, 'preVote' | 'checkQuorum'> {
   /** Whether to serve GET with `requestRead` (on followers too) instead of through the log. */

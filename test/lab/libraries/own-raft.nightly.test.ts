@@ -2,10 +2,10 @@
 
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { checkLab } from '../../../src/programs/library/lab.js';
-import { assertPassed } from './grades.js';
+import { checkLab } from '../../../src/programs/library/lab.ts';
+import { assertPassed } from './grades.ts';
 
-const program = [process.execPath, fileURLToPath(new URL('run-own-raft.js', import.meta.url))];
+const program = [process.execPath, fileURLToPath(new URL('run-own-raft.ts', import.meta.url))];
 
 /**
  * A grader warning that is expected with CheckQuorum: while a leader may be alive, the library deliberately does not

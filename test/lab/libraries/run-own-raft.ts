@@ -1,12 +1,12 @@
 /**
- * Runs `leto-cluster/raft` as a lab node on stdin and stdout. Usage: `run-own-raft.js [prevote]
+ * Runs `leto-cluster/raft` as a lab node on stdin and stdout. Usage: `run-own-raft.ts [prevote]
  * [checkquorum] [readindex]`.
  */
 
 import { createInterface } from 'node:readline';
-import { assertPresent } from '../../../src/core/base/index.js';
-import type { LabInput } from '../../../src/lab/harness/index.js';
-import { OwnRaftNode } from './own-raft-node.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
+import type { LabInput } from '../../../src/lab/harness/index.ts';
+import { OwnRaftNode } from './own-raft-node.ts';
 
 const options = {
   preVote: process.argv.includes('prevote'),

@@ -3,15 +3,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
-import { type ReadTable, readTable } from '../../../src/lab/harness/exercise/index.js';
-import { exerciseDocument } from '../../../src/lab/page/index.js';
-import { DocumentServer } from '../../../src/screens/web/index.js';
-import { eventually } from '../../engines/cluster/fakes.js';
-import { type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { newPage, openBrowser } from '../../screens/web/browser.js';
-import { illegibleTexts } from '../../screens/web/legible-text.js';
-import { checkAccessible } from '../../screens/web/measure-page.js';
+import { type ReadTable, readTable } from '../../../src/lab/harness/exercise/index.ts';
+import { exerciseDocument } from '../../../src/lab/page/index.ts';
+import { DocumentServer } from '../../../src/screens/web/index.ts';
+import { eventually } from '../../engines/cluster/fakes.ts';
+import { type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { newPage, openBrowser } from '../../screens/web/browser.ts';
+import { illegibleTexts } from '../../screens/web/legible-text.ts';
+import { checkAccessible } from '../../screens/web/measure-page.ts';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 const scope = fileScope();

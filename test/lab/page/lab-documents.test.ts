@@ -10,11 +10,11 @@ import {
   isChallengesDocument,
   labTraceSchema,
   traceOfFailureDocument,
-} from '../../../src/lab/page/index.js';
-import { playbackOfTable, valueTableOf } from '../../../src/lab/page/playback.js';
-import { hostile } from '../../helpers/hostile-text.js';
-import { sendAppend, setAt } from '../harness/short-steps.js';
-import { lostWriteFailure, stalledFailure } from './lab-failures.js';
+} from '../../../src/lab/page/index.ts';
+import { playbackOfTable, valueTableOf } from '../../../src/lab/page/playback.ts';
+import { hostile } from '../../helpers/hostile-text.ts';
+import { sendAppend, setAt } from '../harness/short-steps.ts';
+import { lostWriteFailure, stalledFailure } from './lab-failures.ts';
 
 /** The size limit for the lab's page after gzip. */
 const labPageBytesMax = 200_000;

@@ -1,6 +1,6 @@
 /** Sample lab failures for testing the page that replays them. */
 
-import { assertPresent } from '../../../src/core/base/index.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
 import {
   type LabFailure,
   type LabNodeClass,
@@ -10,7 +10,7 @@ import {
   PaperRaft,
   raftWithout,
   replayTrace,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 
 function failureOf(NodeClass: LabNodeClass, steps: readonly LabStep[]): LabFailure {
   const { trace, records, harms } = nodesOfClass(NodeClass)(

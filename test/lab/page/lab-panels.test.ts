@@ -8,14 +8,15 @@ import {
   type LabStep,
   playChallenge,
   stepsOfText,
-} from '../../../src/lab/harness/index.js';
-import { deliver, elected, kill, sendAppend, setAt } from '../harness/short-steps.js';
-import { runScenario, slipping } from '../harness/slips.js';
+} from '../../../src/lab/harness/index.ts';
+import '../../helpers/load-tsx.ts';
+import { deliver, elected, kill, sendAppend, setAt } from '../harness/short-steps.ts';
+import { runScenario, slipping } from '../harness/slips.ts';
 
 /** A variable hides these imports from the type check of the tests, which lacks the browser's types. */
 const folder = '../../../src/lab/page/browser';
-const { MovePanel } = await import(`${folder}/move-panel.js`);
-const { AttemptVerdict } = await import(`${folder}/harm-banner.js`);
+const { MovePanel } = await import(`${folder}/move-panel.tsx`);
+const { AttemptVerdict } = await import(`${folder}/harm-banner.tsx`);
 
 interface Props {
   readonly children?: unknown;

@@ -5,8 +5,8 @@ import {
   type FailurePlayback,
   playbackId,
   playbackOfTable,
-} from '../../../src/lab/page/playback.js';
-import { dataTagOf } from '../../../src/screens/web/index.js';
+} from '../../../src/lab/page/playback.ts';
+import { dataTagOf } from '../../../src/screens/web/index.ts';
 
 export function playbackIn(html: string): FailurePlayback {
   const base64 = JSON.parse(html.split(dataTagOf(playbackId))[1]?.split('<', 1)[0] ?? '');

@@ -1,7 +1,7 @@
 /** Mistakes in the part "AppendEntries RPC" of the paper's Figure 2. */
 
-import { after, before, field, harmful, harmless, type PaperRule, remove, within } from './rule.js';
-import { followerCommit, followSender } from './solution-text.js';
+import { after, before, field, harmful, harmless, type PaperRule, remove, within } from './rule.ts';
+import { followerCommit, followSender } from './solution-text.ts';
 
 const isStale = 'request.term < this.currentTerm || ';
 const lacksPrevious = '!this.hasPreviousEntry(request)';

@@ -1,7 +1,7 @@
 /** Mistakes in the paper's section 8, and in the rule of Figure 2 on when a leader answers a client. */
 
-import { after, before, field, harmful, harmless, type PaperRule, remove, within } from './rule.js';
-import { clientRequest, leaderAppend, restoreAtStart } from './solution-text.js';
+import { after, before, field, harmful, harmless, type PaperRule, remove, within } from './rule.ts';
+import { clientRequest, leaderAppend, restoreAtStart } from './solution-text.ts';
 
 const isNoLeader = "if (this.role !== 'leader') {";
 const answersClient = "if (this.role === 'leader')\n";

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { labStages } from '../../../src/lab/harness/index.js';
-import { CountedNodes, scriptedFailure, searchStage } from '../harness/counted-nodes.js';
-import { assertPassesCleanly } from '../harness/search-checks.js';
-import { designs } from './designs.js';
-import { starterNode } from './starter-node.js';
-import { variants } from './variants.js';
+import { labStages } from '../../../src/lab/harness/index.ts';
+import { CountedNodes, scriptedFailure, searchStage } from '../harness/counted-nodes.ts';
+import { assertPassesCleanly } from '../harness/search-checks.ts';
+import { designs } from './designs.ts';
+import { starterNode } from './starter-node.ts';
+import { variants } from './variants.ts';
 
 const alwaysMatches =
   'A leader sends its no-op until the follower confirms it, so an empty request only reaches a log that matches.';

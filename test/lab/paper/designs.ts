@@ -3,7 +3,7 @@
  * with any variant of that solution's text.
  */
 
-import { before, type Edit } from './rule.js';
+import { before, type Edit } from './rule.ts';
 
 /** Returns the edit that puts a subclass with these members in the place of the solution. */
 export function subclass(members: string): Edit {

@@ -1,7 +1,7 @@
 /** Mistakes in the paper's Figure 13 and section 7. */
 
-import { after, before, field, harmful, harmless, type PaperRule, remove, within } from './rule.js';
-import { restoreAtStart, snapshotReply } from './solution-text.js';
+import { after, before, field, harmful, harmless, type PaperRule, remove, within } from './rule.ts';
+import { restoreAtStart, snapshotReply } from './solution-text.ts';
 
 const lastIncludedTerm = 'lastIncludedTerm: this.termAt(this.lastApplied)';
 const needsSnapshot = 'if (prevLogIndex < this.snapshotIndex) {';

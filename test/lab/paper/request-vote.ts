@@ -1,7 +1,7 @@
 /** Mistakes in the part "RequestVote RPC" of the paper's Figure 2. */
 
-import { harmful, harmless, type PaperRule, remove, within } from './rule.js';
-import { grant, voteReply } from './solution-text.js';
+import { harmful, harmless, type PaperRule, remove, within } from './rule.ts';
+import { grant, voteReply } from './solution-text.ts';
 
 const isCurrent = 'request.term === this.currentTerm && ';
 const isUpToDate =

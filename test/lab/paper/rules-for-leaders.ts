@@ -9,8 +9,8 @@ import {
   type PaperRule,
   remove,
   within,
-} from './rule.js';
-import { heartbeat, leaderCommit, leaderPersist } from './solution-text.js';
+} from './rule.ts';
+import { heartbeat, leaderCommit, leaderPersist } from './solution-text.ts';
 
 const entries = 'const entries = this.log.slice(prevLogIndex + 1);';
 const ignoresReply = "this.role !== 'leader' || reply.term !== this.currentTerm";

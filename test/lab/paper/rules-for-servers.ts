@@ -1,6 +1,6 @@
 /** Mistakes in the rules of the paper's Figure 2 for all servers, for followers and for candidates. */
 
-import { after, before, field, harmful, harmless, type PaperRule, remove, within } from './rule.js';
+import { after, before, field, harmful, harmless, type PaperRule, remove, within } from './rule.ts';
 import {
   followerApply,
   followSender,
@@ -8,7 +8,7 @@ import {
   leaderApply,
   restoreAtStart,
   voteReply,
-} from './solution-text.js';
+} from './solution-text.ts';
 
 const applyLoop = 'while (this.lastApplied < this.commitIndex) {';
 const apply = 'this.applyCommitted();';

@@ -8,9 +8,9 @@
  */
 
 import { parseArgs } from 'node:util';
-import { unluckyElectionsMax } from '../../../src/lab/harness/judge/calm-limits.js';
-import { starterNode } from './starter-node.js';
-import { hardMoments, sampleElection, timeoutOf, timerDesigns } from './timers.js';
+import { unluckyElectionsMax } from '../../../src/lab/harness/judge/calm-limits.ts';
+import { starterNode } from './starter-node.ts';
+import { hardMoments, sampleElection, timeoutOf, timerDesigns } from './timers.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

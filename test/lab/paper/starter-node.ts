@@ -6,12 +6,12 @@ import {
   type InitBody,
   type LabInput,
   type WireSender,
-} from '../../../src/lab/harness/index.js';
-import type { AnyNodeClass } from '../harness/counted-nodes.js';
-import { type Edit, edited, remove } from './rule.js';
+} from '../../../src/lab/harness/index.ts';
+import type { AnyNodeClass } from '../harness/counted-nodes.ts';
+import { type Edit, edited, remove } from './rule.ts';
 
 function starterText(file: string): string {
-  const url = new URL(`../../../../starters/js/${file}`, import.meta.url);
+  const url = new URL(`../../../starters/js/${file}`, import.meta.url);
   return readFileSync(url, 'utf8').replaceAll('\r\n', '\n');
 }
 

@@ -1,6 +1,6 @@
 /** Mistakes in the part "State" of the paper's Figure 2. */
 
-import { after, before, harmful, harmless, type PaperRule, within } from './rule.js';
+import { after, before, harmful, harmless, type PaperRule, within } from './rule.ts';
 import {
   followerCommit,
   followerPersist,
@@ -8,7 +8,7 @@ import {
   leaderCommit,
   leaderPersist,
   restoreAtStart,
-} from './solution-text.js';
+} from './solution-text.ts';
 
 const persistBoth = "this.persist('currentTerm', 'votedFor');";
 const persistNewTerm = 'this.leaderId = null;\n    this.persistVote();';

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { explainTrace, type LabStage, scriptedTrialsOf } from '../../../src/lab/harness/index.js';
-import { CountedNodes } from '../harness/counted-nodes.js';
-import { subclass } from './designs.js';
-import type { Edit } from './rule.js';
-import { starterNode } from './starter-node.js';
-import { hardMoments, sampleElection, timeoutOf, timerDesigns } from './timers.js';
+import { explainTrace, type LabStage, scriptedTrialsOf } from '../../../src/lab/harness/index.ts';
+import { CountedNodes } from '../harness/counted-nodes.ts';
+import { subclass } from './designs.ts';
+import type { Edit } from './rule.ts';
+import { starterNode } from './starter-node.ts';
+import { hardMoments, sampleElection, timeoutOf, timerDesigns } from './timers.ts';
 
 const drawnOnce = [
   timeoutOf('this.drawn'),

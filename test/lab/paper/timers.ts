@@ -1,10 +1,10 @@
 /** Ways to handle the election timer, as edits of the model solution, and a sampler of the elections that they lead to. */
 
-import { Explorer } from '../../../src/lab/harness/search/explorer.js';
-import { powersOfStage } from '../../../src/lab/harness/search/stages.js';
-import { type AnyNodeClass, CountedNodes } from '../harness/counted-nodes.js';
-import { preVote, subclass } from './designs.js';
-import type { Edit } from './rule.js';
+import { Explorer } from '../../../src/lab/harness/search/explorer.ts';
+import { powersOfStage } from '../../../src/lab/harness/search/stages.ts';
+import { type AnyNodeClass, CountedNodes } from '../harness/counted-nodes.ts';
+import { preVote, subclass } from './designs.ts';
+import type { Edit } from './rule.ts';
 
 const restartsAtHigherTerm = subclass(`
   observeTerm(term) {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { explainTrace, labStages } from '../../../src/lab/harness/index.js';
-import { CountedNodes, scriptedFailure } from '../harness/counted-nodes.js';
-import { starterNode } from './starter-node.js';
-import { paperNodes } from './variants.js';
+import { explainTrace, labStages } from '../../../src/lab/harness/index.ts';
+import { CountedNodes, scriptedFailure } from '../harness/counted-nodes.ts';
+import { starterNode } from './starter-node.ts';
+import { paperNodes } from './variants.ts';
 
 /** The mistakes whose harm could also be blamed on another node or another rule, or that crash the node. */
 const causes: Record<string, RegExp> = {

@@ -3,15 +3,15 @@
  * and labelled each as harmful or harmless by reasoning about Raft, whether or not the grader catches it.
  */
 
-import type { AnyNodeClass } from '../harness/counted-nodes.js';
-import { appendEntriesRules } from './append-entries.js';
-import { clientRules } from './client-interaction.js';
-import { installSnapshotRules } from './install-snapshot.js';
-import { requestVoteRules } from './request-vote.js';
-import { leaderRules } from './rules-for-leaders.js';
-import { serverRules } from './rules-for-servers.js';
-import { starterNode } from './starter-node.js';
-import { stateRules } from './state.js';
+import type { AnyNodeClass } from '../harness/counted-nodes.ts';
+import { appendEntriesRules } from './append-entries.ts';
+import { clientRules } from './client-interaction.ts';
+import { installSnapshotRules } from './install-snapshot.ts';
+import { requestVoteRules } from './request-vote.ts';
+import { leaderRules } from './rules-for-leaders.ts';
+import { serverRules } from './rules-for-servers.ts';
+import { starterNode } from './starter-node.ts';
+import { stateRules } from './state.ts';
 
 export const variants = [
   stateRules,

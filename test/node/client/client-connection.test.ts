@@ -8,11 +8,11 @@ import {
   errorReply,
   integerReply,
   okReply,
-} from '../../../src/core/base/index.js';
-import { ClientConnection } from '../../../src/node/client/index.js';
-import { logIn } from '../../../src/node/client/log-in.js';
-import { fieldsIn, integerIn, itemsIn, stringIn } from '../../../src/node/client/reply-parts.js';
-import { endWithTest } from '../../helpers/resources.js';
+} from '../../../src/core/base/index.ts';
+import { ClientConnection } from '../../../src/node/client/index.ts';
+import { logIn } from '../../../src/node/client/log-in.ts';
+import { fieldsIn, integerIn, itemsIn, stringIn } from '../../../src/node/client/reply-parts.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 test('connections that share an abort signal add only one listener, and all close on abort', async (t) => {
   const server = endWithTest(

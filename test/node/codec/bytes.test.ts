@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ByteReader, ByteWriter } from '../../../src/node/codec/index.js';
-import { fc } from '../../helpers/fast-check.js';
+import { ByteReader, ByteWriter } from '../../../src/node/codec/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 const byteString = fc.uint8Array({ maxLength: 300 }).map((bytes) => String.fromCharCode(...bytes));
 

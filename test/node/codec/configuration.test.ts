@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Configuration, nodeId } from '../../../src/core/raft/index.js';
-import { readConfiguration, writeConfiguration } from '../../../src/node/codec/configuration.js';
-import { ByteReader, ByteWriter } from '../../../src/node/codec/index.js';
-import { fc } from '../../helpers/fast-check.js';
+import { type Configuration, nodeId } from '../../../src/core/raft/index.ts';
+import { readConfiguration, writeConfiguration } from '../../../src/node/codec/configuration.ts';
+import { ByteReader, ByteWriter } from '../../../src/node/codec/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 const ids = fc.array(fc.string({ maxLength: 20 }).map(nodeId), { maxLength: 9 });
 

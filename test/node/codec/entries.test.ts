@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Entry, EntryKind, LogIndex, Term } from '../../../src/core/raft/index.js';
+import type { Entry, EntryKind, LogIndex, Term } from '../../../src/core/raft/index.ts';
 import {
   ByteReader,
   ByteWriter,
   readEntryRun,
   writeEntryRun,
-} from '../../../src/node/codec/index.js';
-import { fc } from '../../helpers/fast-check.js';
+} from '../../../src/node/codec/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 const content = fc.record({
   term: fc.maxSafeNat().map((term) => term as Term),

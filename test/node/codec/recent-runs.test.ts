@@ -5,14 +5,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import type { Entry, LogIndex, Term } from '../../../src/core/raft/index.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import type { Entry, LogIndex, Term } from '../../../src/core/raft/index.ts';
 import {
   ByteReader,
   ByteWriter,
   readEntryRun,
   writeEntryRun,
-} from '../../../src/node/codec/index.js';
+} from '../../../src/node/codec/index.ts';
 
 function entriesOf(first: number, count: number, term: number, text = 'entry'): Entry[] {
   return Array.from({ length: count }, (_, at) => ({

@@ -1,10 +1,10 @@
 /** Runs the shared LogStore tests on a DiskStore in a data folder. */
 
-import { skipFlushes } from '../../../src/node/platform/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions } from '../storage/fixtures.js';
-import { testLogStore } from './log-store.js';
+import { skipFlushes } from '../../../src/node/platform/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { dataOptions } from '../storage/fixtures.ts';
+import { testLogStore } from './log-store.ts';
 
 // No test in this folder can tell whether a write was flushed. storage/flushes.test.ts can.
 skipFlushes();

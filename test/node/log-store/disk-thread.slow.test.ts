@@ -1,9 +1,9 @@
 /** Runs the shared LogStore tests on a store that runs in a separate disk thread, through that thread's client. */
 
-import { temporaryFolder } from '../../helpers/resources.js';
-import { Disk, persisted } from '../storage/disk.js';
-import { dataOptions } from '../storage/fixtures.js';
-import { testLogStore } from './log-store.js';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { Disk, persisted } from '../storage/disk.ts';
+import { dataOptions } from '../storage/fixtures.ts';
+import { testLogStore } from './log-store.ts';
 
 testLogStore('the disk thread satisfies the LogStore contract', (t) => {
   const options = dataOptions(temporaryFolder(t));

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { describe, type TestContext, test } from 'node:test';
-import type { DurableState, Entry, HardState } from '../../../src/core/raft/index.js';
-import type { LogStore } from '../../../src/node/storage/log-store.js';
-import { snapshotTests } from './snapshots.js';
-import { command, eachByte, genesis, noop, run, vote } from './states.js';
+import type { DurableState, Entry, HardState } from '../../../src/core/raft/index.ts';
+import type { LogStore } from '../../../src/node/storage/log-store.ts';
+import { snapshotTests } from './snapshots.ts';
+import { command, eachByte, genesis, noop, run, vote } from './states.ts';
 
 /**
  * Opens the same store on every call, like a restart. On the first call the store is new, and holds the initial state

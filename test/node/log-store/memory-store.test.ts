@@ -1,6 +1,6 @@
-import { MemoryStore } from '../storage/memory-store.js';
-import { testLogStore } from './log-store.js';
-import { genesis } from './states.js';
+import { MemoryStore } from '../storage/memory-store.ts';
+import { testLogStore } from './log-store.ts';
+import { genesis } from './states.ts';
 
 testLogStore('MemoryStore satisfies the LogStore contract', () => {
   const store = new MemoryStore(genesis);

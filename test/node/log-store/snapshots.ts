@@ -1,18 +1,18 @@
 /** The snapshot tests that every LogStore implementation must pass (dissertation chapter 5). */
 
 import assert from 'node:assert/strict';
-import type { ByteString } from '../../../src/core/base/bytes.js';
+import type { ByteString } from '../../../src/core/base/bytes.ts';
 import type {
   DurableState,
   LogIndex,
   Persist,
   SnapshotChunk,
   SnapshotInstall,
-} from '../../../src/core/raft/index.js';
-import type { LogStore } from '../../../src/node/storage/log-store.js';
-import { chunksOf, point, snapshotWrites } from '../storage/fixtures.js';
-import type { OpenStore } from './log-store.js';
-import { eachByte, genesis, run, vote } from './states.js';
+} from '../../../src/core/raft/index.ts';
+import type { LogStore } from '../../../src/node/storage/log-store.ts';
+import { chunksOf, point, snapshotWrites } from '../storage/fixtures.ts';
+import type { OpenStore } from './log-store.ts';
+import { eachByte, genesis, run, vote } from './states.ts';
 
 type SnapshotTest = [fact: string, check: (open: OpenStore) => Promise<void>];
 

@@ -8,7 +8,7 @@ import type {
   LogIndex,
   NodeId,
   Term,
-} from '../../../src/core/raft/index.js';
+} from '../../../src/core/raft/index.ts';
 
 const beginning: LogBase = {
   index: 0 as LogIndex,

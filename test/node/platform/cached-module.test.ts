@@ -7,8 +7,8 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { loadCachedModule } from '../../../src/node/platform/index.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { loadCachedModule } from '../../../src/node/platform/index.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 function writeModule(path: string, word: string): void {
   writeFileSync(path, `module.exports = () => require('node:path').basename('a/${word}');`);

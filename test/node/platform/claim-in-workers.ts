@@ -2,7 +2,7 @@
 
 import cluster from 'node:cluster';
 import { once } from 'node:events';
-import { claimFolder } from '../../../src/node/platform/index.js';
+import { claimFolder } from '../../../src/node/platform/index.ts';
 
 if (cluster.isPrimary) {
   for (let count = 0; count < 2; count += 1) {

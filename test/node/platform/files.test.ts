@@ -14,12 +14,12 @@ import {
   pathExists,
   renamePath,
   renamePathSync,
-} from '../../../src/node/platform/index.js';
-import { deviceOf } from '../../../src/node/platform/special-paths.js';
-import { isFromNpx, isOnPath, shellWord } from '../../../src/node/platform/typed-commands.js';
-import { writeWhole } from '../../../src/node/platform/write-whole.js';
-import { failCalls } from '../../helpers/failing-files.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/node/platform/index.ts';
+import { deviceOf } from '../../../src/node/platform/special-paths.ts';
+import { isFromNpx, isOnPath, shellWord } from '../../../src/node/platform/typed-commands.ts';
+import { writeWhole } from '../../../src/node/platform/write-whole.ts';
+import { failCalls } from '../../helpers/failing-files.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 test('renames and deletes are retried while another program briefly locks the file', async (t) => {
   const folder = temporaryFolder(t);

@@ -5,8 +5,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { claimFolder } from '../../../src/node/platform/index.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { claimFolder } from '../../../src/node/platform/index.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 const onLinux = { skip: process.platform !== 'linux' && 'only Linux has abstract sockets' };
 
@@ -24,7 +24,7 @@ test(
 );
 
 test('only one worker of node:cluster gets the lock on a folder', onLinux, (t) => {
-  const program = fileURLToPath(new URL('./claim-in-workers.js', import.meta.url));
+  const program = fileURLToPath(new URL('./claim-in-workers.ts', import.meta.url));
   const printed = execFileSync(process.execPath, [program, temporaryFolder(t)], {
     timeout: 50_000,
   });

@@ -4,8 +4,8 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { relay } from '../../../src/node/platform/relay.js';
-import { afterNextPoll, RelayQueue } from '../../../src/node/platform/relay-queue.js';
+import { relay } from '../../../src/node/platform/relay.ts';
+import { afterNextPoll, RelayQueue } from '../../../src/node/platform/relay-queue.ts';
 
 /** A socket whose buffer is full after each write, until the test takes the bytes. */
 function slowSocket() {

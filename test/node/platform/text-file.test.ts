@@ -5,9 +5,9 @@ import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { readTextFile } from '../../../src/node/platform/index.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { textEncodings } from '../../helpers/text-encodings.js';
+import { readTextFile } from '../../../src/node/platform/index.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { textEncodings } from '../../helpers/text-encodings.ts';
 
 const kind = { label: 'the lesson', bytesMax: 1024 ** 2, code: 'LETO_FILE_UNREADABLE' } as const;
 

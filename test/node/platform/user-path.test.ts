@@ -8,8 +8,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { choosePath, userPath } from '../../../src/node/platform/index.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { choosePath, userPath } from '../../../src/node/platform/index.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 test('userPath expands only a leading ~, $HOME or Windows equivalent to the home folder', () => {
   for (const home of ['~', '$HOME', `\${HOME}`, '%USERPROFILE%', '$env:USERPROFILE']) {

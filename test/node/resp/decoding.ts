@@ -1,7 +1,7 @@
 /** Helpers for the tests of the request decoder. */
 
 import { setImmediate } from 'node:timers/promises';
-import type { ByteString } from '../../../src/core/base/bytes.js';
+import type { ByteString } from '../../../src/core/base/bytes.ts';
 import {
   type DecodedRequests,
   encodeRequest,
@@ -9,7 +9,7 @@ import {
   RequestDecoder,
   type RequestLimits,
   requestLimits,
-} from '../../../src/node/resp/index.js';
+} from '../../../src/node/resp/index.ts';
 
 const turnBytes = 65_536;
 

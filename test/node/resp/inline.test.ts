@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { decodeAll, decodePieces } from './decoding.js';
+import { decodeAll, decodePieces } from './decoding.ts';
 
 const unbalanced = 'ERR Protocol error: unbalanced quotes in request';
 

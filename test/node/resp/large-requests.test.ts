@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { arrayReply, bulkReply, mapReply } from '../../../src/core/base/index.js';
+import { arrayReply, bulkReply, mapReply } from '../../../src/core/base/index.ts';
 import {
   encodeReply,
   encodeReplyPieces,
@@ -10,11 +10,11 @@ import {
   encodeRequestPieces,
   RequestDecoder,
   requestLimits,
-} from '../../../src/node/resp/index.js';
-import { bufferedBytesMax } from '../../../src/node/resp/large-request.js';
-import { longBulksOf } from '../../../src/node/resp/reply-encoder.js';
-import { fc } from '../../helpers/fast-check.js';
-import { bytes, decodeAll, decodePieces, encodeAll } from './decoding.js';
+} from '../../../src/node/resp/index.ts';
+import { bufferedBytesMax } from '../../../src/node/resp/large-request.ts';
+import { longBulksOf } from '../../../src/node/resp/reply-encoder.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { bytes, decodeAll, decodePieces, encodeAll } from './decoding.ts';
 
 function textOf(length: number): string {
   return '*1\r\n$\u00ff7'.repeat(length / 7 + 1).slice(0, length);

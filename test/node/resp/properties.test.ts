@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ByteString } from '../../../src/core/base/bytes.js';
+import type { ByteString } from '../../../src/core/base/bytes.ts';
 import {
   arrayReply,
   bulkReply,
@@ -10,10 +10,10 @@ import {
   integerReply,
   nullReply,
   type Reply,
-} from '../../../src/core/base/index.js';
-import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { bytes, decodeAll, decodePieces, encodeAll } from './decoding.js';
+} from '../../../src/core/base/index.ts';
+import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { bytes, decodeAll, decodePieces, encodeAll } from './decoding.ts';
 
 const byteStrings = fc
   .uint8Array({ maxLength: 60 })

@@ -13,9 +13,9 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../src/core/base/index.js';
-import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.js';
-import { bytes } from './decoding.js';
+} from '../../../src/core/base/index.ts';
+import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.ts';
+import { bytes } from './decoding.ts';
 
 function decode(...pieces: readonly string[]): Reply[] {
   const decoder = new ReplyDecoder();

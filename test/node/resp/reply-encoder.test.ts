@@ -12,8 +12,8 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../src/core/base/index.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
+} from '../../../src/core/base/index.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
 
 function simple(text: string): Reply {
   return { type: 'simple', text };

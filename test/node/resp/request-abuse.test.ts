@@ -10,8 +10,8 @@ import {
   RequestDecoder,
   requestLimits,
   unauthenticatedLimits,
-} from '../../../src/node/resp/index.js';
-import { bytes, decodeAll, decodePieces } from './decoding.js';
+} from '../../../src/node/resp/index.ts';
+import { bytes, decodeAll, decodePieces } from './decoding.ts';
 
 const ping = '*1\r\n$4\r\nPING\r\n';
 const line70KiB = '1'.repeat(70 * 1024);

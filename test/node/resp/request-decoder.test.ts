@@ -7,8 +7,8 @@ import {
   RequestDecoder,
   requestLimits,
   unauthenticatedLimits,
-} from '../../../src/node/resp/index.js';
-import { bytes, decodeAll, decodeBytes, decodePieces, encodeAll } from './decoding.js';
+} from '../../../src/node/resp/index.ts';
+import { bytes, decodeAll, decodeBytes, decodePieces, encodeAll } from './decoding.ts';
 
 /**
  * The timeout for tests that decode byte by byte. They need about a second, but a decoder that copied or scanned its

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Answers, entriesAskedMax } from '../../../src/core/control/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { answerQuestion, searchKeys } from '../../../src/node/runtime/answer-question.js';
-import { n1 } from '../../core/raft/node.js';
-import { newMachine } from '../../helpers/machines.js';
-import { startElected } from '../server/test-cluster.js';
-import { startLeader, type TestNode } from '../server/test-node.js';
+import { type Answers, entriesAskedMax } from '../../../src/core/control/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { answerQuestion, searchKeys } from '../../../src/node/runtime/answer-question.ts';
+import { n1 } from '../../core/raft/node.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { startElected } from '../server/test-cluster.ts';
+import { startLeader, type TestNode } from '../server/test-node.ts';
 
 async function logOf(node: TestNode, from: number | null, to: number | null, hideValues = false) {
   const question = { type: 'log', node: 'n1', from, to } as const;

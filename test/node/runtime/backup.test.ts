@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { crc32cOfString, LetoError } from '../../../src/core/base/index.js';
+import { crc32cOfString, LetoError } from '../../../src/core/base/index.ts';
 import {
   type CommandSpec,
   CommandSplitter,
@@ -15,9 +15,9 @@ import {
   encodePart,
   entryFailure,
   findCommand,
-} from '../../../src/core/kv/index.js';
-import { encodeConfiguration } from '../../../src/core/raft/configuration.js';
-import { nodeId } from '../../../src/core/raft/index.js';
+} from '../../../src/core/kv/index.ts';
+import { encodeConfiguration } from '../../../src/core/raft/configuration.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
 import {
   backupFolder,
   clusterIdIn,
@@ -26,12 +26,12 @@ import {
   nodeIdIn,
   restoreBackup,
   writeBackup,
-} from '../../../src/node/runtime/index.js';
-import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
-import { checkBeforeIndex, planBackup } from '../../../src/programs/cli/leto/plan.js';
-import { plain } from '../../core/kv/transcript.js';
-import { newMachine } from '../../helpers/machines.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/node/runtime/index.ts';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.ts';
+import { checkBeforeIndex, planBackup } from '../../../src/programs/cli/leto/plan.ts';
+import { plain } from '../../core/kv/transcript.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   dataOptions,
   entries,
@@ -40,7 +40,7 @@ import {
   point,
   snapshotWrites,
   withData,
-} from '../storage/fixtures.js';
+} from '../storage/fixtures.ts';
 
 const source = { takenAt: '2026-01-02T03:04:05.000Z', writtenBy: '9.0.0' };
 const emptySnapshot = newMachine().beginSnapshot().take(1024).data;

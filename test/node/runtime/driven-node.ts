@@ -1,16 +1,16 @@
 import type { TestContext } from 'node:test';
 import { setImmediate as turnOfTheLoop } from 'node:timers/promises';
-import { defaultRaftOptions, type NodeId } from '../../../src/core/raft/index.js';
-import { Replica, type ReplicaOptions } from '../../../src/core/replica/index.js';
-import { Driver } from '../../../src/node/runtime/driver.js';
-import { HeldMessages } from '../../../src/node/runtime/held-messages.js';
-import { preVoteReply, requestVoteReply } from '../../core/raft/messages.js';
-import { n1, n2, storeOf } from '../../core/raft/node.js';
-import { replicaDefaults } from '../../core/replica/replica-node.js';
-import { newMachine } from '../../helpers/machines.js';
-import { countUp } from './count-up.js';
-import { FakeHandlers } from './fake-handlers.js';
-import { ManualClock } from './manual-clock.js';
+import { defaultRaftOptions, type NodeId } from '../../../src/core/raft/index.ts';
+import { Replica, type ReplicaOptions } from '../../../src/core/replica/index.ts';
+import { Driver } from '../../../src/node/runtime/driver.ts';
+import { HeldMessages } from '../../../src/node/runtime/held-messages.ts';
+import { preVoteReply, requestVoteReply } from '../../core/raft/messages.ts';
+import { n1, n2, storeOf } from '../../core/raft/node.ts';
+import { replicaDefaults } from '../../core/replica/replica-node.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { countUp } from './count-up.ts';
+import { FakeHandlers } from './fake-handlers.ts';
+import { ManualClock } from './manual-clock.ts';
 
 /**
  * Starts a driver (the loop that feeds a node its inputs and carries out its output) for n1, in a cluster with the

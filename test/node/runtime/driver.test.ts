@@ -2,24 +2,24 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate as turnOfTheLoop } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
-import type { ForcedEvent, StepReport } from '../../../src/core/control/index.js';
-import { defaultRaftOptions, type Message } from '../../../src/core/raft/index.js';
-import type { Replica } from '../../../src/core/replica/index.js';
-import { ClockReader } from '../../../src/node/runtime/clock-reader.js';
-import { forceEvent } from '../../../src/node/runtime/force-event.js';
-import type { FaultyTransport } from '../../../src/node/transport/index.js';
+import type { ForcedEvent, StepReport } from '../../../src/core/control/index.ts';
+import { defaultRaftOptions, type Message } from '../../../src/core/raft/index.ts';
+import type { Replica } from '../../../src/core/replica/index.ts';
+import { ClockReader } from '../../../src/node/runtime/clock-reader.ts';
+import { forceEvent } from '../../../src/node/runtime/force-event.ts';
+import type { FaultyTransport } from '../../../src/node/transport/index.ts';
 import {
   appendEntries,
   appendEntriesReply,
   ofType,
   rejection,
   theOnly,
-} from '../../core/raft/messages.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import { connection } from '../../core/replica/replica-node.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { drive, lead, setSpeed, turns } from './driven-node.js';
-import { request } from './requests.js';
+} from '../../core/raft/messages.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import { connection } from '../../core/replica/replica-node.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { drive, lead, setSpeed, turns } from './driven-node.ts';
+import { request } from './requests.ts';
 
 test('requests that arrive in the same event loop turn are persisted in one disk write', async (t) => {
   const node = drive(t);

@@ -7,9 +7,9 @@ import type {
   Persist,
   RaftEvent,
   SnapshotChunk,
-} from '../../../src/core/raft/index.js';
-import type { AdminAnswer, Answer } from '../../../src/core/replica/index.js';
-import type { EffectHandlers } from '../../../src/node/runtime/driver.js';
+} from '../../../src/core/raft/index.ts';
+import type { AdminAnswer, Answer } from '../../../src/core/replica/index.ts';
+import type { EffectHandlers } from '../../../src/node/runtime/driver.ts';
 
 /** Records everything that the driver writes, sends and answers. A disk write finishes only when the test calls `sync`. */
 export class FakeHandlers implements EffectHandlers {

@@ -1,12 +1,12 @@
 /** Tests the state that `export` restores from a backup and reads like a Redis server. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeCommand } from '../../../src/core/kv/index.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
-import { FrozenState } from '../../../src/node/runtime/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { chunksOf } from '../storage/fixtures.js';
-import { command } from './requests.js';
+import { encodeCommand } from '../../../src/core/kv/index.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
+import { FrozenState } from '../../../src/node/runtime/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { chunksOf } from '../storage/fixtures.ts';
+import { command } from './requests.ts';
 
 test('a frozen state verifies its chunks, and answers as the cluster would have at the time of its last entry', async () => {
   const machine = newMachine();

@@ -4,9 +4,9 @@ import {
   GatheredRequests,
   gatheredWritesMax,
   gatherMsMax,
-} from '../../../src/node/runtime/gathered-requests.js';
-import { connection } from '../../core/replica/replica-node.js';
-import { request } from './requests.js';
+} from '../../../src/node/runtime/gathered-requests.ts';
+import { connection } from '../../core/replica/replica-node.ts';
+import { request } from './requests.ts';
 
 function gather(t: TestContext, uncommitted: number) {
   t.mock.timers.enable({ apis: ['setTimeout'] });

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { defaultRaftOptions } from '../../../src/core/raft/index.js';
-import { appendEntries, appendEntriesReply, ofType } from '../../core/raft/messages.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import { connection } from '../../core/replica/replica-node.js';
-import { drive, lead, turns } from './driven-node.js';
-import { request } from './requests.js';
+import { defaultRaftOptions } from '../../../src/core/raft/index.ts';
+import { appendEntries, appendEntriesReply, ofType } from '../../core/raft/messages.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import { connection } from '../../core/replica/replica-node.ts';
+import { drive, lead, turns } from './driven-node.ts';
+import { request } from './requests.ts';
 
 const { heartbeatIntervalMs } = defaultRaftOptions;
 const heartbeat = appendEntries(n2, n1, 1);

@@ -4,11 +4,11 @@ import {
   HeldMessages,
   heldBytesMax,
   heldMessagesMax,
-} from '../../../src/node/runtime/held-messages.js';
-import { requestVote } from '../../core/raft/messages.js';
-import { n1, n2 } from '../../core/raft/node.js';
-import { append, mebibyte } from '../transport/messages.js';
-import { countUp } from './count-up.js';
+} from '../../../src/node/runtime/held-messages.ts';
+import { requestVote } from '../../core/raft/messages.ts';
+import { n1, n2 } from '../../core/raft/node.ts';
+import { append, mebibyte } from '../transport/messages.ts';
+import { countUp } from './count-up.ts';
 
 const vote = (term: number) => requestVote(n2, n1, term, [0, 0]);
 

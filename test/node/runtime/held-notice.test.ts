@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import type { FromNode } from '../../../src/core/control/index.js';
-import { HeldNotice } from '../../../src/node/runtime/telemetry/held-notice.js';
+import type { FromNode } from '../../../src/core/control/index.ts';
+import { HeldNotice } from '../../../src/node/runtime/telemetry/held-notice.ts';
 
 function newNotice(t: TestContext) {
   mock.timers.enable({ apis: ['setTimeout'] });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import type { FromNode } from '../../../src/core/control/index.js';
+import type { FromNode } from '../../../src/core/control/index.ts';
 import {
   LogForwarder,
   linesPerIntervalMax,
-} from '../../../src/node/runtime/telemetry/log-forwarder.js';
-import { exampleEvent } from '../../core/control/example-events.js';
-import { n1, n2 } from '../../core/raft/node.js';
+} from '../../../src/node/runtime/telemetry/log-forwarder.ts';
+import { exampleEvent } from '../../core/control/example-events.ts';
+import { n1, n2 } from '../../core/raft/node.ts';
 
 function start(t: TestContext) {
   mock.timers.enable({ apis: ['setTimeout'] });

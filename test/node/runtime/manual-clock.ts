@@ -1,4 +1,4 @@
-import { ClusterClock } from '../../../src/core/control/index.js';
+import { ClusterClock } from '../../../src/core/control/index.ts';
 
 /** A clock whose time passes only when the test advances it. */
 export class ManualClock extends ClusterClock {

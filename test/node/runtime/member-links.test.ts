@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Address, formatAddress } from '../../../src/core/control/index.js';
-import type { AddressesById, NodeId } from '../../../src/core/raft/index.js';
-import { MemberLinks } from '../../../src/node/runtime/member-links.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
+import { type Address, formatAddress } from '../../../src/core/control/index.ts';
+import type { AddressesById, NodeId } from '../../../src/core/raft/index.ts';
+import { MemberLinks } from '../../../src/node/runtime/member-links.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
 
 /** Creates the MemberLinks of n1, and records in order each peer that it starts or stops dialling. */
 function start() {

@@ -6,18 +6,18 @@ import {
   ClusterCounters,
   type ElectionTimer,
   type WatchLevel,
-} from '../../../src/core/control/index.js';
-import type { RaftState } from '../../../src/core/raft/index.js';
-import { busyTicksMax } from '../../../src/node/runtime/adaptive-timer.js';
-import { ClientWatch } from '../../../src/node/runtime/telemetry/client-watch.js';
-import { NodeTelemetry } from '../../../src/node/runtime/telemetry/node-telemetry.js';
-import { timerReadingMs } from '../../../src/node/runtime/telemetry/timer-reading.js';
-import { report } from '../../core/control/fixtures.js';
-import { connection } from '../../core/replica/replica-node.js';
-import { vote } from '../transport/messages.js';
-import { drive } from './driven-node.js';
-import { request } from './requests.js';
-import { stopTime } from './stopped-time.js';
+} from '../../../src/core/control/index.ts';
+import type { RaftState } from '../../../src/core/raft/index.ts';
+import { busyTicksMax } from '../../../src/node/runtime/adaptive-timer.ts';
+import { ClientWatch } from '../../../src/node/runtime/telemetry/client-watch.ts';
+import { NodeTelemetry } from '../../../src/node/runtime/telemetry/node-telemetry.ts';
+import { timerReadingMs } from '../../../src/node/runtime/telemetry/timer-reading.ts';
+import { report } from '../../core/control/fixtures.ts';
+import { connection } from '../../core/replica/replica-node.ts';
+import { vote } from '../transport/messages.ts';
+import { drive } from './driven-node.ts';
+import { request } from './requests.ts';
+import { stopTime } from './stopped-time.ts';
 
 /** Returns the telemetry of a node that has been idle for a while. */
 function watchIdle(t: TestContext, level: WatchLevel, timer = (): ElectionTimer | null => null) {

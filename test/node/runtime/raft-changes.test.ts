@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { toNodeReport } from '../../../src/core/telemetry/node-report.js';
-import { RaftChanges } from '../../../src/node/runtime/telemetry/raft-changes.js';
-import { type Cluster, clusterWith } from '../../core/raft/cluster.js';
-import { change } from '../../core/raft/members.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
+import { toNodeReport } from '../../../src/core/telemetry/node-report.ts';
+import { RaftChanges } from '../../../src/node/runtime/telemetry/raft-changes.ts';
+import { type Cluster, clusterWith } from '../../core/raft/cluster.ts';
+import { change } from '../../core/raft/members.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
 
 const counts = { keys: 0, usedBytes: 0, clients: 0, sessions: 0, syncMsP99: null };
 

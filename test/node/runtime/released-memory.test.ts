@@ -6,12 +6,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
-import { printable } from '../../../src/core/base/index.js';
-import { CommandSplitter, encodePart } from '../../../src/core/kv/index.js';
-import { IdleCollector } from '../../../src/node/runtime/idle-collector.js';
-import { shownWords } from '../../../src/node/server/statistics/shown-words.js';
-import { usedHeapBytes } from '../../core/kv/heap.js';
-import { atEnd } from '../../helpers/resources.js';
+import { printable } from '../../../src/core/base/index.ts';
+import { CommandSplitter, encodePart } from '../../../src/core/kv/index.ts';
+import { IdleCollector } from '../../../src/node/runtime/idle-collector.ts';
+import { shownWords } from '../../../src/node/server/statistics/shown-words.ts';
+import { usedHeapBytes } from '../../core/kv/heap.ts';
+import { atEnd } from '../../helpers/resources.ts';
 
 const valueBytes = 32 * 2 ** 20;
 

@@ -4,11 +4,11 @@ import {
   ClusterCounters,
   type FromNode,
   type NodeReport,
-} from '../../../src/core/control/index.js';
-import type { Term } from '../../../src/core/raft/index.js';
-import { Reporter } from '../../../src/node/runtime/telemetry/reporter.js';
-import { exampleEvent } from '../../core/control/example-events.js';
-import { report } from '../../core/control/fixtures.js';
+} from '../../../src/core/control/index.ts';
+import type { Term } from '../../../src/core/raft/index.ts';
+import { Reporter } from '../../../src/node/runtime/telemetry/reporter.ts';
+import { exampleEvent } from '../../core/control/example-events.ts';
+import { report } from '../../core/control/fixtures.ts';
 
 const warned = exampleEvent('warned');
 

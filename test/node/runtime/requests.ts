@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { findCommand } from '../../../src/core/kv/index.js';
-import type { Request, RequestClient } from '../../../src/core/replica/index.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import type { Request, RequestClient } from '../../../src/core/replica/index.ts';
 
 /** Parses a command of the state machine from words separated by spaces. */
 export function command(line: string) {

@@ -34,7 +34,7 @@ const program = `
 `;
 
 test('the most deeply nested Lua scripts use less than half of the default Node stack', () => {
-  const engine = new URL('../../../src/core/lua/index.js', import.meta.url).href;
+  const engine = new URL('../../../src/core/lua/index.ts', import.meta.url).href;
   const flags = [`--stack-size=${stackKiB}`, '--input-type=module', '-e', program, engine];
   const output = execFileSync(process.execPath, flags, { encoding: 'utf8' });
   assert.equal(output.trim(), '22');

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { NodeId } from '../../../src/core/raft/index.js';
-import { StateComparison } from '../../../src/node/runtime/state-comparison.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import { connection, threeReplicas } from '../../core/replica/replica-node.js';
+import type { NodeId } from '../../../src/core/raft/index.ts';
+import { StateComparison } from '../../../src/node/runtime/state-comparison.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import { connection, threeReplicas } from '../../core/replica/replica-node.ts';
 
 function comparedCluster(peersRunSameVersion = true) {
   const cluster = threeReplicas({ peersRunSameVersion }, 1);

@@ -10,16 +10,16 @@ import {
   ClusterRows,
   type FromNode,
   Ledger,
-} from '../../../src/core/control/index.js';
-import { runNode } from '../../../src/node/runtime/worker.js';
-import { RespServer } from '../../../src/node/server/resp-server.js';
-import { n1, n2 } from '../../core/raft/node.js';
-import { cutLink } from '../../engines/cluster/fakes.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { settings } from '../server/test-node.js';
-import { ManualClock } from './manual-clock.js';
-import { openDisk, startPair } from './wired-nodes.js';
+} from '../../../src/core/control/index.ts';
+import { runNode } from '../../../src/node/runtime/worker.ts';
+import { RespServer } from '../../../src/node/server/resp-server.ts';
+import { n1, n2 } from '../../core/raft/node.ts';
+import { cutLink } from '../../engines/cluster/fakes.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { settings } from '../server/test-node.ts';
+import { ManualClock } from './manual-clock.ts';
+import { openDisk, startPair } from './wired-nodes.ts';
 
 test('a node does not notice that a peer has stopped while a fault cuts the link to it', async (t) => {
   const { leader, follower } = await startPair(t);

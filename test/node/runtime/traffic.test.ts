@@ -4,14 +4,14 @@ import {
   ClusterCounters,
   type FromNode,
   type TrafficReport,
-} from '../../../src/core/control/index.js';
-import { notesReportedMax, SentMessages } from '../../../src/core/telemetry/sent-messages.js';
-import { ClientWatch } from '../../../src/node/runtime/telemetry/client-watch.js';
-import { NodeTelemetry } from '../../../src/node/runtime/telemetry/node-telemetry.js';
-import { report } from '../../core/control/fixtures.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import { vote } from '../transport/messages.js';
-import { drive } from './driven-node.js';
+} from '../../../src/core/control/index.ts';
+import { notesReportedMax, SentMessages } from '../../../src/core/telemetry/sent-messages.ts';
+import { ClientWatch } from '../../../src/node/runtime/telemetry/client-watch.ts';
+import { NodeTelemetry } from '../../../src/node/runtime/telemetry/node-telemetry.ts';
+import { report } from '../../core/control/fixtures.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import { vote } from '../transport/messages.ts';
+import { drive } from './driven-node.ts';
 
 function start(t: TestContext) {
   const { replica, driver } = drive(t);

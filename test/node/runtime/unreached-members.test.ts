@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { MemberLink } from '../../../src/node/runtime/member-links.js';
+import type { MemberLink } from '../../../src/node/runtime/member-links.ts';
 import {
   repeatMsMin,
   UnreachedMembers,
   unreachedMsMin,
-} from '../../../src/node/runtime/unreached-members.js';
-import { n2, n3 } from '../../core/raft/node.js';
+} from '../../../src/node/runtime/unreached-members.ts';
+import { n2, n3 } from '../../core/raft/node.ts';
 
 function members(...linked: boolean[]): MemberLink[] {
   return [n2, n3].map((id, at) => ({

@@ -4,19 +4,19 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import type { TestContext } from 'node:test';
 import { MessageChannel } from 'node:worker_threads';
-import type { FromNode, NodeSettings } from '../../../src/core/control/index.js';
-import { activityText, loadHttp, startNode } from '../../../src/node/runtime/index.js';
-import type { DataOptions } from '../../../src/node/storage/index.js';
-import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
-import { n1, n2 } from '../../core/raft/node.js';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { ask } from '../server/http-node.js';
-import { TestClient } from '../server/test-client.js';
-import { settings } from '../server/test-node.js';
-import { dataOptions } from '../storage/fixtures.js';
-import { ManualClock } from './manual-clock.js';
+import type { FromNode, NodeSettings } from '../../../src/core/control/index.ts';
+import { activityText, loadHttp, startNode } from '../../../src/node/runtime/index.ts';
+import type { DataOptions } from '../../../src/node/storage/index.ts';
+import { DiskServer } from '../../../src/node/storage/thread/disk-server.ts';
+import { n1, n2 } from '../../core/raft/node.ts';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { ask } from '../server/http-node.ts';
+import { TestClient } from '../server/test-client.ts';
+import { settings } from '../server/test-node.ts';
+import { dataOptions } from '../storage/fixtures.ts';
+import { ManualClock } from './manual-clock.ts';
 
 /** Opens a disk, and returns a function that connects a starting node to it. */
 export function openDisk(t: TestContext, options: Partial<DataOptions> = { voters: [n1] }) {

@@ -1,8 +1,8 @@
 /** Asks a node or a real Redis for its ACL categories, and for its replies to the rules of ACL SETUSER. */
 
-import { readTable } from '../../core/kv/call-tables.js';
-import type { Answer } from '../../core/kv/recordings.js';
-import type { TestClient, Value } from './test-client.js';
+import { readTable } from '../../core/kv/call-tables.ts';
+import type { Answer } from '../../core/kv/recordings.ts';
+import type { TestClient, Value } from './test-client.ts';
 
 export const aclRecorder = 'redis/acl';
 export const categoriesTable = 'kv/acl-categories';

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { categories } from '../../../src/core/kv/index.js';
-import { readRecording } from '../../core/kv/recordings.js';
-import { categoriesTable, categoryLines, ruleAnswers, rulesTable } from './acl-answers.js';
-import { startLeader } from './test-node.js';
+import { categories } from '../../../src/core/kv/index.ts';
+import { readRecording } from '../../core/kv/recordings.ts';
+import { categoriesTable, categoryLines, ruleAnswers, rulesTable } from './acl-answers.ts';
+import { startLeader } from './test-node.ts';
 
 const nameIn = (line: string) => line.split(' ', 1)[0] ?? '';
 const under = (name: string, words: string) => words.split(' ').map((word) => `${name}|${word}`);

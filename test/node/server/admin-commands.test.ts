@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import type { AdminOutcome } from '../../../src/core/raft/index.js';
-import type { NodeAdminRequest } from '../../../src/node/server/index.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import type { TestClient } from './test-client.js';
-import { startCluster, startElected, type TestCluster } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import type { AdminOutcome } from '../../../src/core/raft/index.ts';
+import type { NodeAdminRequest } from '../../../src/node/server/index.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import type { TestClient } from './test-client.ts';
+import { startCluster, startElected, type TestCluster } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 /** Advances the time of all nodes. */
 function runTime(t: TestContext, cluster: TestCluster): void {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startLeader } from './test-node.js';
+import { startLeader } from './test-node.ts';
 
 test('CLIENT LIST filters connections by TYPE and ID', async (t) => {
   const node = await startLeader(t);

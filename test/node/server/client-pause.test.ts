@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import type { Connection } from '../../../src/node/server/client/connection.js';
-import { stopTime, watchTimers } from '../runtime/stopped-time.js';
-import { HttpNode } from './http-node.js';
-import { startLeader } from './test-node.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import type { Connection } from '../../../src/node/server/client/connection.ts';
+import { stopTime, watchTimers } from '../runtime/stopped-time.ts';
+import { HttpNode } from './http-node.ts';
+import { startLeader } from './test-node.ts';
 
 async function start(t: TestContext) {
   const node = await startLeader(t);

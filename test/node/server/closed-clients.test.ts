@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { startLeader } from './test-node.js';
+import { startLeader } from './test-node.ts';
 
 /** Connects `ann` with the id 2. She never closes her half of the connection, so the node cannot wait for that. */
 async function connected(t: TestContext) {

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allCommands, categories } from '../../../src/core/kv/index.js';
-import type { Value } from './test-client.js';
-import { startLeader } from './test-node.js';
+import { allCommands, categories } from '../../../src/core/kv/index.ts';
+import type { Value } from './test-client.ts';
+import { startLeader } from './test-node.ts';
 
 const internalNames = [...allCommands()].filter((spec) => spec.internalTo).map(({ name }) => name);
 

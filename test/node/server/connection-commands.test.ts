@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import type { Value } from './test-client.js';
-import { startLeader } from './test-node.js';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import type { Value } from './test-client.ts';
+import { startLeader } from './test-node.ts';
 
 const hello = (proto: number, id: number, role: string): [Value, Value][] => [
   ['server', 'redis'],

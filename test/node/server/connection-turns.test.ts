@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { requestsPerSlice } from '../../../src/node/server/client/connection.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { requestsPerSlice } from '../../../src/node/server/client/connection.ts';
 import {
   ConnectionTurns,
   newClientsPerTurnMax,
   type TurnTaker,
   turnMsMax,
-} from '../../../src/node/server/sockets/connection-turns.js';
-import { startLeader } from './test-node.js';
+} from '../../../src/node/server/sockets/connection-turns.ts';
+import { startLeader } from './test-node.ts';
 
 /** Fake connections with long pipelines. Serving one slice of a pipeline takes one millisecond. */
 class Pipelines {

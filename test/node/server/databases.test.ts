@@ -4,8 +4,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startElected } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import { startElected } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 test('SELECT is per connection, shows in CLIENT INFO, and is undone by RESET', async (t) => {
   const node = await startLeader(t);

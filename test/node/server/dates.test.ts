@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import type { Value } from './test-client.js';
-import { startElected } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import type { Value } from './test-client.ts';
+import { startElected } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 /** A Unix time in the year 2096, in seconds. */
 const dueS = 4_000_000_000;

@@ -7,16 +7,16 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import { ConnectionMarks } from '../../../src/core/control/index.js';
-import { sha1 } from '../../../src/core/lua/index.js';
-import { electionGraceMs } from '../../../src/node/server/client/demoted-primary.js';
-import { leaderWaitMsMax } from '../../../src/node/server/forward/leader-proxy.js';
-import type { Publication } from '../../../src/node/transport/index.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { stopTime } from '../runtime/stopped-time.js';
-import type { TestClient } from './test-client.js';
-import { startCluster, startElected } from './test-cluster.js';
-import { settings, type TestNode } from './test-node.js';
+import { ConnectionMarks } from '../../../src/core/control/index.ts';
+import { sha1 } from '../../../src/core/lua/index.ts';
+import { electionGraceMs } from '../../../src/node/server/client/demoted-primary.ts';
+import { leaderWaitMsMax } from '../../../src/node/server/forward/leader-proxy.ts';
+import type { Publication } from '../../../src/node/transport/index.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { stopTime } from '../runtime/stopped-time.ts';
+import type { TestClient } from './test-client.ts';
+import { startCluster, startElected } from './test-cluster.ts';
+import { settings, type TestNode } from './test-node.ts';
 
 const readonly = "-READONLY You can't write against a read only replica.";
 

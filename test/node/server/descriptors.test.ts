@@ -6,15 +6,15 @@ import {
   askShellForLimit,
   parseDescriptorsMax,
   readDescriptorsMax,
-} from '../../../src/node/platform/descriptor-limit.js';
-import { isWindows } from '../../../src/node/platform/system.js';
+} from '../../../src/node/platform/descriptor-limit.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
 import {
   admit,
   clientsWithin,
   keepReserve,
   reservedDescriptors,
-} from '../../../src/node/server/sockets/descriptors.js';
-import { endWithTest } from '../../helpers/resources.js';
+} from '../../../src/node/server/sockets/descriptors.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 test('parseDescriptorsMax reads the soft limit on open files', () => {
   const head = 'Limit                     Soft Limit           Hard Limit           Units     \n';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import type { Connection } from '../../../src/node/server/client/connection.js';
-import type { TestClient } from './test-client.js';
-import { startLeader, type TestNode } from './test-node.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import type { Connection } from '../../../src/node/server/client/connection.ts';
+import type { TestClient } from './test-client.ts';
+import { startLeader, type TestNode } from './test-node.ts';
 
 const setA = encodeRequest(['set', 'a', 'b']);
 

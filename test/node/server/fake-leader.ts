@@ -1,8 +1,8 @@
 import { createServer, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
-import { listen } from '../../../src/node/platform/index.js';
-import { RequestDecoder, requestLimits } from '../../../src/node/resp/index.js';
-import { Changes } from '../transport/changes.js';
+import { listen } from '../../../src/node/platform/index.ts';
+import { RequestDecoder, requestLimits } from '../../../src/node/resp/index.ts';
+import { Changes } from '../transport/changes.ts';
 
 /** A fake server that acts as the leader for a proxy. The test supplies its replies. */
 export class FakeLeader {

@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { n1 } from '../../core/raft/node.js';
-import { startElected } from './test-cluster.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { n1 } from '../../core/raft/node.ts';
+import { startElected } from './test-cluster.ts';
 
 const reading = "return redis.call('get', 'k')";
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { FollowerMode } from '../../../src/core/control/index.js';
-import { keySlot } from '../../../src/node/server/forward/redirection.js';
-import { n1, n2 } from '../../core/raft/node.js';
-import { startCluster, startElected } from './test-cluster.js';
+import type { FollowerMode } from '../../../src/core/control/index.ts';
+import { keySlot } from '../../../src/node/server/forward/redirection.ts';
+import { n1, n2 } from '../../core/raft/node.ts';
+import { startCluster, startElected } from './test-cluster.ts';
 
 const writes = ['set a b', 'mset a b c d', 'incr a', 'append a b', 'del a', 'flushall'];
 

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { commandTable } from '../../../src/node/server/commands/server-commands.js';
-import { startLeader } from './test-node.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { commandTable } from '../../../src/node/server/commands/server-commands.ts';
+import { startLeader } from './test-node.ts';
 
 const library = "#!lua name=l\nredis.register_function('f', function() end)";
 

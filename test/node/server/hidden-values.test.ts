@@ -8,14 +8,14 @@ import {
   encodeCommand,
   findCommand,
   keysOf,
-} from '../../../src/core/kv/index.js';
-import { beforeLog, type Entry } from '../../../src/core/raft/index.js';
-import { ClientRequests } from '../../../src/core/telemetry/client-requests.js';
-import { describeEntry, describeRequest } from '../../../src/core/telemetry/log-lines.js';
-import { toCommandActivity } from '../../../src/node/server/node-activity.js';
-import { shownWords } from '../../../src/node/server/statistics/shown-words.js';
-import { inTransaction } from '../../core/fuzz/command-generator.js';
-import { fc } from '../../helpers/fast-check.js';
+} from '../../../src/core/kv/index.ts';
+import { beforeLog, type Entry } from '../../../src/core/raft/index.ts';
+import { ClientRequests } from '../../../src/core/telemetry/client-requests.ts';
+import { describeEntry, describeRequest } from '../../../src/core/telemetry/log-lines.ts';
+import { toCommandActivity } from '../../../src/node/server/node-activity.ts';
+import { shownWords } from '../../../src/node/server/statistics/shown-words.ts';
+import { inTransaction } from '../../core/fuzz/command-generator.ts';
+import { fc } from '../../helpers/fast-check.ts';
 
 function commandOf([name = '', ...args]: readonly string[]) {
   const spec = findCommand(name);

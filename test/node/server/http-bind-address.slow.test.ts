@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HttpNode } from './http-node.js';
-import { startLeader } from './test-node.js';
+import { HttpNode } from './http-node.ts';
+import { startLeader } from './test-node.ts';
 
 const addresses = { skip: process.platform !== 'linux' && 'loopback has one address here' };
 

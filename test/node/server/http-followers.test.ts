@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
-import { n1 } from '../../core/raft/node.js';
-import { stopTime } from '../runtime/stopped-time.js';
-import { HttpNode, replyTo } from './http-node.js';
-import { startCluster, startElected, type TestCluster } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import type { Message } from '../../../src/core/raft/index.ts';
+import { n1 } from '../../core/raft/node.ts';
+import { stopTime } from '../runtime/stopped-time.ts';
+import { HttpNode, replyTo } from './http-node.ts';
+import { startCluster, startElected, type TestCluster } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 const notLeader = 'raft.Server: Not current leader';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import type { IncomingMessage } from 'node:http';
 import { test } from 'node:test';
-import { refuseForeign } from '../../../src/node/server/http/http-guard.js';
-import { HttpNode } from './http-node.js';
-import { startLeader } from './test-node.js';
+import { refuseForeign } from '../../../src/node/server/http/http-guard.ts';
+import { HttpNode } from './http-node.ts';
+import { startLeader } from './test-node.ts';
 
 const ownHosts = [
   'localhost',

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
-import { valueBytesMax } from '../../../src/core/base/limits.js';
-import { HttpNode, replyTo } from './http-node.js';
-import { startLeader } from './test-node.js';
+import { valueBytesMax } from '../../../src/core/base/limits.ts';
+import { HttpNode, replyTo } from './http-node.ts';
+import { startLeader } from './test-node.ts';
 
 const head = 'Host: localhost\r\n';
 

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { type IncomingMessage, type RequestOptions, request } from 'node:http';
 import type { TestContext } from 'node:test';
-import { toNodeStatus } from '../../../src/core/control/index.js';
-import { HttpServer, httpLimits } from '../../../src/node/server/http/http-server.js';
-import { loadHttp } from '../../../src/node/server/http/load-http.js';
-import { Metrics } from '../../../src/node/server/http/metrics.js';
-import { nodeView } from '../../core/control/fixtures.js';
-import { TestClient } from './test-client.js';
-import type { TestNode } from './test-node.js';
+import { toNodeStatus } from '../../../src/core/control/index.ts';
+import { HttpServer, httpLimits } from '../../../src/node/server/http/http-server.ts';
+import { loadHttp } from '../../../src/node/server/http/load-http.ts';
+import { Metrics } from '../../../src/node/server/http/metrics.ts';
+import { nodeView } from '../../core/control/fixtures.ts';
+import { TestClient } from './test-client.ts';
+import type { TestNode } from './test-node.ts';
 
 interface HttpReply {
   readonly status: number;
@@ -20,13 +20,13 @@ export const status = toNodeStatus(nodeView('n1', { dataDir: '/dåta/n1' }), 100
 
 /** The HTTP server of a TestNode. */
 export class HttpNode {
+  readonly server: HttpServer;
+  readonly port: number;
   readonly #t: TestContext;
 
-  private constructor(
-    t: TestContext,
-    readonly server: HttpServer,
-    readonly port: number,
-  ) {
+  private constructor(t: TestContext, server: HttpServer, port: number) {
+    this.server = server;
+    this.port = port;
     this.#t = t;
   }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HttpNode, status } from './http-node.js';
-import { startLeader } from './test-node.js';
+import { HttpNode, status } from './http-node.ts';
+import { startLeader } from './test-node.ts';
 
 type Step = readonly [line: string, body: string, status: number, text: string];
 

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { describeWords, type Words } from '../../core/fuzz/fuzz-target.js';
-import { keyedNames, observedCalls, rulesWithout } from '../../core/kv/key-uses.js';
-import type { TestClient } from './test-client.js';
-import { startLeader } from './test-node.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { describeWords, type Words } from '../../core/fuzz/fuzz-target.ts';
+import { keyedNames, observedCalls, rulesWithout } from '../../core/kv/key-uses.ts';
+import type { TestClient } from './test-client.ts';
+import { startLeader } from './test-node.ts';
 
 function ask(client: TestClient, ...words: Words) {
   client.write(encodeRequest(words));

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { Socket } from 'node:net';
 import { mock, type TestContext, test } from 'node:test';
-import type { Reply } from '../../../src/core/base/index.js';
-import type { Address } from '../../../src/core/control/index.js';
-import type { SessionSerial } from '../../../src/core/kv/index.js';
-import { ForwardingSessions } from '../../../src/node/server/forward/forwarding-sessions.js';
-import { LeaderProxy, type ProxiedCommand } from '../../../src/node/server/forward/leader-proxy.js';
-import { ClientMemory } from '../../../src/node/server/sockets/client-memory.js';
-import { ConnectionTurns } from '../../../src/node/server/sockets/connection-turns.js';
-import { command } from '../runtime/requests.js';
-import { Changes } from '../transport/changes.js';
-import { FakeLeader } from './fake-leader.js';
+import type { Reply } from '../../../src/core/base/index.ts';
+import type { Address } from '../../../src/core/control/index.ts';
+import type { SessionSerial } from '../../../src/core/kv/index.ts';
+import { ForwardingSessions } from '../../../src/node/server/forward/forwarding-sessions.ts';
+import { LeaderProxy, type ProxiedCommand } from '../../../src/node/server/forward/leader-proxy.ts';
+import { ClientMemory } from '../../../src/node/server/sockets/client-memory.ts';
+import { ConnectionTurns } from '../../../src/node/server/sockets/connection-turns.ts';
+import { command } from '../runtime/requests.ts';
+import { Changes } from '../transport/changes.ts';
+import { FakeLeader } from './fake-leader.ts';
 
 const noLeader: Reply = { type: 'error', text: 'CLUSTERDOWN no leader' };
 const uncertain: Reply = {

@@ -4,9 +4,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { longCopyBytesMin } from '../../../src/core/kv/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { startLeader } from './test-node.js';
+import { longCopyBytesMin } from '../../../src/core/kv/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { startLeader } from './test-node.ts';
 
 test('before copying a very large request or reply, a node warns its peers that it will be busy', async (t) => {
   const node = await startLeader(t);

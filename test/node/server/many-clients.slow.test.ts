@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import type { Connection } from '../../../src/node/server/client/connection.js';
-import { clientsMax } from '../../../src/node/server/server-limits.js';
-import { startCluster } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import type { Connection } from '../../../src/node/server/client/connection.ts';
+import { clientsMax } from '../../../src/node/server/server-limits.ts';
+import { startCluster } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 const mebibyte = 1024 * 1024;
 

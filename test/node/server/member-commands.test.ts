@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startCluster, startElected } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import { startCluster, startElected } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 test('LEAVE sent to a follower removes the named member from the cluster', async (t) => {
   const { nodes } = await startElected(t);

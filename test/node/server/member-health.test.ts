@@ -5,13 +5,13 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import type { NodeId } from '../../../src/core/raft/index.js';
-import { SentinelEvents } from '../../../src/node/server/forward/sentinel-events.js';
-import { topologyOf } from '../../../src/node/server/forward/topology.js';
-import { healthCheckIntervalMs } from '../../../src/node/server/index.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import { startElected } from './test-cluster.js';
-import { settings, type TestNode } from './test-node.js';
+import type { NodeId } from '../../../src/core/raft/index.ts';
+import { SentinelEvents } from '../../../src/node/server/forward/sentinel-events.ts';
+import { topologyOf } from '../../../src/node/server/forward/topology.ts';
+import { healthCheckIntervalMs } from '../../../src/node/server/index.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import { startElected } from './test-cluster.ts';
+import { settings, type TestNode } from './test-node.ts';
 
 const moved = { settings: { follower: 'moved' } } as const;
 

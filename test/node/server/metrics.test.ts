@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { okReply } from '../../../src/core/base/index.js';
-import { loadHttp, Metrics, type NodeRequest } from '../../../src/node/server/index.js';
-import { stopTime } from '../runtime/stopped-time.js';
-import { HttpNode } from './http-node.js';
-import { assertFields } from './test-client.js';
-import { startFrozen, startLeader } from './test-node.js';
+import { okReply } from '../../../src/core/base/index.ts';
+import { loadHttp, Metrics, type NodeRequest } from '../../../src/node/server/index.ts';
+import { stopTime } from '../runtime/stopped-time.ts';
+import { HttpNode } from './http-node.ts';
+import { assertFields } from './test-client.ts';
+import { startFrozen, startLeader } from './test-node.ts';
 
 /** Returns the `leto_*` metrics in `text` as rows of a Markdown table, in the order in which they are served. */
 function rowsOf(text: string): string {

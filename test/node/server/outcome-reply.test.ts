@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { FollowerMode } from '../../../src/core/control/index.js';
-import type { Outcome } from '../../../src/core/replica/index.js';
-import { replyTo } from '../../../src/node/server/forward/outcome-reply.js';
-import { n1 } from '../../core/raft/node.js';
+import type { FollowerMode } from '../../../src/core/control/index.ts';
+import type { Outcome } from '../../../src/core/replica/index.ts';
+import { replyTo } from '../../../src/node/server/forward/outcome-reply.ts';
+import { n1 } from '../../core/raft/node.ts';
 
 const leader = { id: n1, address: { host: '127.0.0.1', port: 5379 } };
 

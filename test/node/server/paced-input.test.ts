@@ -3,8 +3,8 @@ import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { ConnectionTurns, turnMsMax } from '../../../src/node/server/sockets/connection-turns.js';
-import { PacedInput } from '../../../src/node/server/sockets/paced-input.js';
+import { ConnectionTurns, turnMsMax } from '../../../src/node/server/sockets/connection-turns.ts';
+import { PacedInput } from '../../../src/node/server/sockets/paced-input.ts';
 
 class FakeSocket extends EventEmitter {
   readonly destroyed = false;

@@ -5,9 +5,9 @@ import {
   triesMax,
   tryIntervalMs,
   waitingMax,
-} from '../../../src/node/server/access/password-guesses.js';
-import { HttpNode } from './http-node.js';
-import { startLeader } from './test-node.js';
+} from '../../../src/node/server/access/password-guesses.ts';
+import { HttpNode } from './http-node.ts';
+import { startLeader } from './test-node.ts';
 
 const other = '10.0.0.2';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { allCommands } from '../../../src/core/kv/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { connectionCommands } from '../../../src/node/server/commands/connection-commands.js';
-import { startLeader } from './test-node.js';
+import { allCommands } from '../../../src/core/kv/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { connectionCommands } from '../../../src/node/server/commands/connection-commands.ts';
+import { startLeader } from './test-node.ts';
 
 const password = 'sesame';
 const noAuth = '-NOAUTH Authentication required.';

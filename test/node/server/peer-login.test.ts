@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { isMember, nodeId } from '../../../src/core/raft/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { sha256 } from '../../../src/node/server/access/default-password.js';
-import { removedLoginMsMax } from '../../../src/node/server/access/peer-login.js';
-import { until } from '../../helpers/leto.js';
-import { startElected } from './test-cluster.js';
-import { settings, type TestNode } from './test-node.js';
+import { isMember, nodeId } from '../../../src/core/raft/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { sha256 } from '../../../src/node/server/access/default-password.ts';
+import { removedLoginMsMax } from '../../../src/node/server/access/peer-login.ts';
+import { until } from '../../helpers/leto.ts';
+import { startElected } from './test-cluster.ts';
+import { settings, type TestNode } from './test-node.ts';
 
 const otherPassword = /^-NOAUTH the leader asks for a password that this node does not have/;
 

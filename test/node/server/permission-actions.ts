@@ -1,7 +1,7 @@
 /** The commands that the permission model's clients send: what each needs, and how to tell whether it has run. */
 
-import type { Prng } from '../../../src/core/base/index.js';
-import type { Need } from './permission-model.js';
+import type { Prng } from '../../../src/core/base/index.ts';
+import type { Need } from './permission-model.ts';
 
 export interface Action {
   /** The command. Each `#` in an action stands for a number that no other run uses. */

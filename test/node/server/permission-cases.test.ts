@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
-import { replyTo } from './http-node.js';
-import { PermissionCluster, replyOf } from './permission-cluster.js';
-import { assertFields } from './test-client.js';
-import { settings, type TestNodeOptions } from './test-node.js';
+import { replyTo } from './http-node.ts';
+import { PermissionCluster, replyOf } from './permission-cluster.ts';
+import { assertFields } from './test-client.ts';
+import { settings, type TestNodeOptions } from './test-node.ts';
 
 const behind = 'follower that is behind';
 const loggedOut = /^closed$|^-NOAUTH/;

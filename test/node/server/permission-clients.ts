@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { request } from 'node:http';
-import { replyTo } from './http-node.js';
-import type { Action } from './permission-actions.js';
-import { type PermissionCluster, replyOf } from './permission-cluster.js';
-import type { Login, Need, Rules } from './permission-model.js';
-import type { TestClient, Value } from './test-client.js';
+import { replyTo } from './http-node.ts';
+import type { Action } from './permission-actions.ts';
+import { type PermissionCluster, replyOf } from './permission-cluster.ts';
+import type { Login, Need, Rules } from './permission-model.ts';
+import type { TestClient, Value } from './test-client.ts';
 
 type Outcome = 'ran' | 'denied' | 'call denied' | 'logged out' | 'redirected';
 

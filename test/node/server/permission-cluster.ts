@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { HttpNode } from './http-node.js';
-import { library, prefixes } from './permission-actions.js';
-import { Rules } from './permission-model.js';
-import type { TestClient, Value } from './test-client.js';
-import { startElected, type TestCluster } from './test-cluster.js';
-import { settings, type TestNode, type TestNodeOptions } from './test-node.js';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { HttpNode } from './http-node.ts';
+import { library, prefixes } from './permission-actions.ts';
+import { Rules } from './permission-model.ts';
+import type { TestClient, Value } from './test-client.ts';
+import { startElected, type TestCluster } from './test-cluster.ts';
+import { settings, type TestNode, type TestNodeOptions } from './test-node.ts';
 
 /** Where a client connects. A follower that is behind gets no entries, and one that is cut off has lost its leader. */
 export const places = [
@@ -54,6 +54,10 @@ export async function replyOf(client: TestClient): Promise<Value> {
 }
 
 export class PermissionCluster {
+  readonly t: TestContext;
+  readonly cluster: TestCluster;
+  readonly leader: Site;
+  readonly follower: Site;
   /** The rules that the leader has. */
   latest = new Rules().after('acl setuser default on nopass ~* &* +@all');
   /** The rules that the clients' node has. */
@@ -64,12 +68,12 @@ export class PermissionCluster {
   readonly steps: string[] = [];
   #readIndexCount = 0;
 
-  private constructor(
-    readonly t: TestContext,
-    readonly cluster: TestCluster,
-    readonly leader: Site,
-    readonly follower: Site,
-  ) {}
+  private constructor(t: TestContext, cluster: TestCluster, leader: Site, follower: Site) {
+    this.t = t;
+    this.cluster = cluster;
+    this.leader = leader;
+    this.follower = follower;
+  }
 
   static async start(
     t: TestContext,

@@ -6,11 +6,11 @@
 
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import * as actions from './permission-actions.js';
-import { type HttpAction, RespUser, runOverHttp } from './permission-clients.js';
-import { PermissionCluster, type Place, places } from './permission-cluster.js';
-import { drawRules, drawUser, Rules } from './permission-model.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import * as actions from './permission-actions.ts';
+import { type HttpAction, RespUser, runOverHttp } from './permission-clients.ts';
+import { PermissionCluster, type Place, places } from './permission-cluster.ts';
+import { drawRules, drawUser, Rules } from './permission-model.ts';
 
 type Action = actions.Action;
 type Draw = (prng: Prng) => Action;
@@ -135,13 +135,16 @@ function drawEpisodesByPlace(prng: Prng): (readonly [Place, Episode])[] {
 }
 
 class Run {
+  readonly cluster: PermissionCluster;
+  readonly prng: Prng;
+  readonly place: Place;
   #sentCount = 0;
 
-  constructor(
-    readonly cluster: PermissionCluster,
-    readonly prng: Prng,
-    readonly place: Place,
-  ) {}
+  constructor(cluster: PermissionCluster, prng: Prng, place: Place) {
+    this.cluster = cluster;
+    this.prng = prng;
+    this.place = place;
+  }
 
   async play(episode: Episode): Promise<void> {
     const { cluster, prng, place } = this;

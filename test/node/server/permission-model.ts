@@ -1,6 +1,6 @@
 /** A small model of ACL users that shares no code with the product, and random rules for it. */
 
-import type { Prng } from '../../../src/core/base/index.js';
+import type { Prng } from '../../../src/core/base/index.ts';
 
 /** The commands that the model knows, each with those of its categories that the random rules name. */
 const categoriesByCommand: Readonly<Record<string, readonly string[]>> = {

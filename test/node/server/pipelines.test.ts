@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeReply, encodeRequest } from '../../../src/node/resp/index.js';
-import { run } from '../../core/kv/transcript.js';
-import { fc } from '../../helpers/fast-check.js';
-import { newMachine } from '../../helpers/machines.js';
-import { startLeader } from './test-node.js';
+import { encodeReply, encodeRequest } from '../../../src/node/resp/index.ts';
+import { run } from '../../core/kv/transcript.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { startLeader } from './test-node.ts';
 
 test('GET, SET, GET in one pipeline return the old value, OK and the new value', async (t) => {
   const client = await (await startLeader(t)).connect(t);

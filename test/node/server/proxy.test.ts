@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import type { Message } from '../../../src/core/raft/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { LeaderSearch } from '../../../src/node/server/forward/leader-search.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import { stopTime } from '../runtime/stopped-time.js';
-import { startCluster, startElected, type TestCluster } from './test-cluster.js';
-import type { TestNodeOptions } from './test-node.js';
+import type { Message } from '../../../src/core/raft/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { LeaderSearch } from '../../../src/node/server/forward/leader-search.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import { stopTime } from '../runtime/stopped-time.ts';
+import { startCluster, startElected, type TestCluster } from './test-cluster.ts';
+import type { TestNodeOptions } from './test-node.ts';
 
 function proxying(t: TestContext, settings: TestNodeOptions['settings'] = {}) {
   return startElected(t, { settings: { follower: 'proxy', ...settings } });

@@ -5,12 +5,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pushedBytesMax } from '../../../src/node/server/client/connection.js';
-import { subscriptionsMax } from '../../../src/node/server/pubsub/subscriptions.js';
-import type { Publication } from '../../../src/node/transport/index.js';
-import { n1, n2 } from '../../core/raft/node.js';
-import { startElected } from './test-cluster.js';
-import { startLeader, TestNode } from './test-node.js';
+import { pushedBytesMax } from '../../../src/node/server/client/connection.ts';
+import { subscriptionsMax } from '../../../src/node/server/pubsub/subscriptions.ts';
+import type { Publication } from '../../../src/node/transport/index.ts';
+import { n1, n2 } from '../../core/raft/node.ts';
+import { startElected } from './test-cluster.ts';
+import { startLeader, TestNode } from './test-node.ts';
 
 test('PUBLISH delivers a message to subscribers of the channel and of matching patterns', async (t) => {
   const node = await startLeader(t);

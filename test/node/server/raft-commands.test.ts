@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { crc32cOfString } from '../../../src/core/base/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { n1 } from '../../core/raft/node.js';
-import type { Value } from './test-client.js';
-import { startCluster, startElected } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import { crc32cOfString } from '../../../src/core/base/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { n1 } from '../../core/raft/node.ts';
+import type { Value } from './test-client.ts';
+import { startCluster, startElected } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 test('RAFT LEADER returns the id and the client address of the leader', async (t) => {
   const { nodes } = await startElected(t);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keySlot } from '../../../src/node/server/forward/redirection.js';
+import { keySlot } from '../../../src/node/server/forward/redirection.ts';
 
 /** The answers of CLUSTER KEYSLOT in Redis 7.0.15. */
 const slots: readonly [key: string, slot: number][] = [

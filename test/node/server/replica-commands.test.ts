@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { n1, n2 } from '../../core/raft/node.js';
-import { stopTime, watchTimers } from '../runtime/stopped-time.js';
-import { startElected } from './test-cluster.js';
+import { n1, n2 } from '../../core/raft/node.ts';
+import { stopTime, watchTimers } from '../runtime/stopped-time.ts';
+import { startElected } from './test-cluster.ts';
 
 test('WAIT returns the number of followers that have stored the writes of the connection', async (t) => {
   const cluster = await startElected(t);

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { latestRuleSet } from '../../../src/core/kv/rule-sets.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import type { TestClient, Value } from './test-client.js';
-import { assertFields, fieldsOf } from './test-client.js';
-import { settings, startLeader, type TestNode } from './test-node.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import type { TestClient, Value } from './test-client.ts';
+import { assertFields, fieldsOf } from './test-client.ts';
+import { settings, startLeader, type TestNode } from './test-node.ts';
 
 const arity = (name: string) => `-ERR wrong number of arguments for '${name}' command`;
 

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { startElected } from './test-cluster.js';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { startElected } from './test-cluster.ts';
 
 /** A cluster that has the users blue and green, and switches its rule set with the next write. */
 async function setUp(t: TestContext, at: number) {

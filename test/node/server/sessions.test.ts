@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { startElected } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { startElected } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 test('a command runs only once if it is resent with the same session id and serial number (Raft dissertation, 6.3)', async (t) => {
   const client = await (await startLeader(t)).connect(t);

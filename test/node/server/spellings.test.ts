@@ -1,10 +1,10 @@
 /** Compares how server commands read numbers with the recorded replies of Redis. */
 
 import { test } from 'node:test';
-import { assertRecorded } from '../../core/kv/recordings.js';
-import { serverAnswers, serverTable, spellingsRecorder } from '../../core/kv/spellings.js';
-import { RedisPeer } from '../../product/redis/peers.js';
-import { TestNode } from './test-node.js';
+import { assertRecorded } from '../../core/kv/recordings.ts';
+import { serverAnswers, serverTable, spellingsRecorder } from '../../core/kv/spellings.ts';
+import { RedisPeer } from '../../product/redis/peers.ts';
+import { TestNode } from './test-node.ts';
 
 test('server commands read each spelling of a number as Redis does', async (t) => {
   const node = await TestNode.start(t);

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { ConfirmationWait } from '../../../src/node/server/access/confirmation-wait.js';
-import { unconfirmed } from '../../../src/node/server/access/gate.js';
-import { restoreDefaultUser } from '../../../src/node/server/index.js';
-import { until } from '../../helpers/leto.js';
-import { watchTimers } from '../runtime/stopped-time.js';
-import { HttpNode } from './http-node.js';
-import { startCluster, startElected } from './test-cluster.js';
-import { settings, startLeader, TestNode } from './test-node.js';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { ConfirmationWait } from '../../../src/node/server/access/confirmation-wait.ts';
+import { unconfirmed } from '../../../src/node/server/access/gate.ts';
+import { restoreDefaultUser } from '../../../src/node/server/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { watchTimers } from '../runtime/stopped-time.ts';
+import { HttpNode } from './http-node.ts';
+import { startCluster, startElected } from './test-cluster.ts';
+import { settings, startLeader, TestNode } from './test-node.ts';
 
 const scriptDenied = /The user executing the script can't run this command/;
 

@@ -3,15 +3,15 @@
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import { test } from 'node:test';
-import { errorReply } from '../../../src/core/base/index.js';
-import { CommandStatistics } from '../../../src/node/server/statistics/command-statistics.js';
-import { LatencyEvents } from '../../../src/node/server/statistics/latency-events.js';
-import { shownWords } from '../../../src/node/server/statistics/shown-words.js';
-import { SlowLog } from '../../../src/node/server/statistics/slow-log.js';
-import { startSecond, stopTime } from '../runtime/stopped-time.js';
-import type { Value } from './test-client.js';
-import { assertFields, fieldsOf } from './test-client.js';
-import { startFrozen, startLeader } from './test-node.js';
+import { errorReply } from '../../../src/core/base/index.ts';
+import { CommandStatistics } from '../../../src/node/server/statistics/command-statistics.ts';
+import { LatencyEvents } from '../../../src/node/server/statistics/latency-events.ts';
+import { shownWords } from '../../../src/node/server/statistics/shown-words.ts';
+import { SlowLog } from '../../../src/node/server/statistics/slow-log.ts';
+import { startSecond, stopTime } from '../runtime/stopped-time.ts';
+import type { Value } from './test-client.ts';
+import { assertFields, fieldsOf } from './test-client.ts';
+import { startFrozen, startLeader } from './test-node.ts';
 
 test('SLOWLOG records commands above the configured threshold and omits passwords', async (t) => {
   const client = await (await startLeader(t)).connect(t);

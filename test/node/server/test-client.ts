@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
-import type { ByteString } from '../../../src/core/base/bytes.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { Changes } from '../transport/changes.js';
+import type { ByteString } from '../../../src/core/base/bytes.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { Changes } from '../transport/changes.ts';
 
 /**
  * A decoded reply. A bulk string is its content; a simple string or an error keeps its leading + or

@@ -1,7 +1,7 @@
 import type { TestContext } from 'node:test';
-import type { Message, NodeId } from '../../../src/core/raft/index.js';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import { TestNode, type TestNodeOptions } from './test-node.js';
+import type { Message, NodeId } from '../../../src/core/raft/index.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import { TestNode, type TestNodeOptions } from './test-node.ts';
 
 /** Three nodes without a leader yet; each knows the client addresses of the others. */
 export class TestCluster {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
-import type { NodeSettings } from '../../../src/core/control/index.js';
+import type { NodeSettings } from '../../../src/core/control/index.ts';
 import {
   type AddressesById,
   defaultRaftOptions,
@@ -9,22 +9,22 @@ import {
   type Persist,
   type RaftEvent,
   type RaftOptions,
-} from '../../../src/core/raft/index.js';
-import { Replica } from '../../../src/core/replica/index.js';
-import { Driver, type EffectHandlers } from '../../../src/node/runtime/driver.js';
-import { HeldMessages } from '../../../src/node/runtime/held-messages.js';
-import { ClientService } from '../../../src/node/server/client-service.js';
-import type { NodeAdminRequest } from '../../../src/node/server/node-context.js';
-import { answerRequests } from '../../../src/node/server/node-request.js';
-import { RespServer } from '../../../src/node/server/resp-server.js';
-import type { Publication } from '../../../src/node/transport/index.js';
-import { chunkIn, n1, storeOf } from '../../core/raft/node.js';
-import { replicaDefaults } from '../../core/replica/replica-node.js';
-import { newMachine } from '../../helpers/machines.js';
-import { ManualClock } from '../runtime/manual-clock.js';
-import type { MemoryStore } from '../storage/memory-store.js';
-import { Changes } from '../transport/changes.js';
-import { TestClient } from './test-client.js';
+} from '../../../src/core/raft/index.ts';
+import { Replica } from '../../../src/core/replica/index.ts';
+import { Driver, type EffectHandlers } from '../../../src/node/runtime/driver.ts';
+import { HeldMessages } from '../../../src/node/runtime/held-messages.ts';
+import { ClientService } from '../../../src/node/server/client-service.ts';
+import type { NodeAdminRequest } from '../../../src/node/server/node-context.ts';
+import { answerRequests } from '../../../src/node/server/node-request.ts';
+import { RespServer } from '../../../src/node/server/resp-server.ts';
+import type { Publication } from '../../../src/node/transport/index.ts';
+import { chunkIn, n1, storeOf } from '../../core/raft/node.ts';
+import { replicaDefaults } from '../../core/replica/replica-node.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { ManualClock } from '../runtime/manual-clock.ts';
+import type { MemoryStore } from '../storage/memory-store.ts';
+import { Changes } from '../transport/changes.ts';
+import { TestClient } from './test-client.ts';
 
 export const settings: NodeSettings = {
   id: n1,

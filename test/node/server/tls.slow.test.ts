@@ -4,14 +4,14 @@ import { connect as connectPlain, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { type TestContext, test } from 'node:test';
 import { type ConnectionOptions, connect } from 'node:tls';
-import type { TlsSettings } from '../../../src/core/control/index.js';
-import { toTlsDialOptions } from '../../../src/node/runtime/index.js';
-import { Authority } from '../../helpers/certificates.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { HttpNode } from './http-node.js';
-import { startElected } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import type { TlsSettings } from '../../../src/core/control/index.ts';
+import { toTlsDialOptions } from '../../../src/node/runtime/index.ts';
+import { Authority } from '../../helpers/certificates.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { HttpNode } from './http-node.ts';
+import { startElected } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 const openssl = { skip: missing('openssl') };
 

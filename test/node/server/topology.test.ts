@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import { test } from 'node:test';
-import { n1, n2, n3 } from '../../core/raft/node.js';
-import { assertFields, fieldsOf, type Value } from './test-client.js';
-import { startCluster, startElected } from './test-cluster.js';
-import { settings, TestNode } from './test-node.js';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
+import { assertFields, fieldsOf, type Value } from './test-client.ts';
+import { startCluster, startElected } from './test-cluster.ts';
+import { settings, TestNode } from './test-node.ts';
 
 const moved = { settings: { follower: 'moved' } } as const;
 

@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startElected } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import { startElected } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 /** Sends each command in turn and compares its reply with the expected one. */
 async function checkReplies(

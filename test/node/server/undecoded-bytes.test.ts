@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import {
   UndecodedBytes,
   undecodedBytesMax,
-} from '../../../src/node/server/sockets/undecoded-bytes.js';
+} from '../../../src/node/server/sockets/undecoded-bytes.ts';
 
 for (const [chunkBytes, count] of [
   [64, undecodedBytesMax / 64 + 1],

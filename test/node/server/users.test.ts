@@ -6,13 +6,13 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { type TestContext, test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { restoreDefaultUser } from '../../../src/node/server/index.js';
-import { startSecond, stopTime } from '../runtime/stopped-time.js';
-import { HttpNode } from './http-node.js';
-import { assertFields, fieldsOf, type Value } from './test-client.js';
-import { startElected } from './test-cluster.js';
-import { startLeader } from './test-node.js';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { restoreDefaultUser } from '../../../src/node/server/index.ts';
+import { startSecond, stopTime } from '../runtime/stopped-time.ts';
+import { HttpNode } from './http-node.ts';
+import { assertFields, fieldsOf, type Value } from './test-client.ts';
+import { startElected } from './test-cluster.ts';
+import { startLeader } from './test-node.ts';
 
 const noKey = '-NOPERM this user has no permissions to access one of the keys used as arguments';
 const scriptNoKey =

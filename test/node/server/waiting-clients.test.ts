@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { stopTime, watchTimers } from '../runtime/stopped-time.js';
-import { startElected } from './test-cluster.js';
-import { settings, startLeader, type TestNode } from './test-node.js';
+import { stopTime, watchTimers } from '../runtime/stopped-time.ts';
+import { startElected } from './test-cluster.ts';
+import { settings, startLeader, type TestNode } from './test-node.ts';
 
 /** Resolves when exactly `count` clients of the node are blocked. */
 function waiting(node: TestNode, count: number): Promise<void> {

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Users } from '../../../src/core/kv/index.js';
-import { hasWideAccess } from '../../../src/node/server/access/wide-access.js';
-import { commandTable } from '../../../src/node/server/commands/server-commands.js';
+import { Users } from '../../../src/core/kv/index.ts';
+import { hasWideAccess } from '../../../src/node/server/access/wide-access.ts';
+import { commandTable } from '../../../src/node/server/commands/server-commands.ts';
 
 const words = (text: string) => text.trim().split(/\s+/);
 const allowing = (text: string) => words(text).map((name) => `+${name}`);

@@ -5,12 +5,12 @@
 
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import { defaultRaftOptions, type Message } from '../../../src/core/raft/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { CommandRouter } from '../../../src/node/server/command-router.js';
-import { n1, n2 } from '../../core/raft/node.js';
-import { startElected } from './test-cluster.js';
-import { settings, type TestNode } from './test-node.js';
+import { defaultRaftOptions, type Message } from '../../../src/core/raft/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { CommandRouter } from '../../../src/node/server/command-router.ts';
+import { n1, n2 } from '../../core/raft/node.ts';
+import { startElected } from './test-cluster.ts';
+import { settings, type TestNode } from './test-node.ts';
 
 /** Enough arguments that the node checks its time budget for the event loop turn right after handling the request. */
 const manyZeros = Array<string>(33).fill('0');

@@ -7,20 +7,20 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { type FileHandle, open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { LogIndex, SnapshotChunk, Term } from '../../../src/core/raft/index.js';
-import { isWindows } from '../../../src/node/platform/system.js';
+import type { LogIndex, SnapshotChunk, Term } from '../../../src/core/raft/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
 import {
   type BackupHeader,
   decodeChunkHead,
   encodeChunkHead,
   encodeHeader,
-} from '../../../src/node/storage/backup/backup-format.js';
-import { BackupReader } from '../../../src/node/storage/backup/backup-reader.js';
-import { BackupWriter } from '../../../src/node/storage/backup/backup-writer.js';
-import { restoreFolder } from '../../../src/node/storage/backup/restore-folder.js';
-import { failCalls } from '../../helpers/failing-files.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { chunksOf, dataOptions, withData } from './fixtures.js';
+} from '../../../src/node/storage/backup/backup-format.ts';
+import { BackupReader } from '../../../src/node/storage/backup/backup-reader.ts';
+import { BackupWriter } from '../../../src/node/storage/backup/backup-writer.ts';
+import { restoreFolder } from '../../../src/node/storage/backup/restore-folder.ts';
+import { failCalls } from '../../helpers/failing-files.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { chunksOf, dataOptions, withData } from './fixtures.ts';
 
 const header: BackupHeader = {
   index: 7 as LogIndex,

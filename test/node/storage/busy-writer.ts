@@ -13,7 +13,7 @@ import {
   point,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 const options = dataOptions(process.argv[2] ?? '');
 const pieces = ['s'.repeat(300_000), 'in a file'];

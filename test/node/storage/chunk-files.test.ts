@@ -7,18 +7,18 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { LogIndex } from '../../../src/core/raft/index.js';
-import type { DataFolder } from '../../../src/node/storage/data-folder.js';
+import type { LogIndex } from '../../../src/core/raft/index.ts';
+import type { DataFolder } from '../../../src/node/storage/data-folder.ts';
 import {
   chunkKey,
   databaseName,
   openDatabase,
-} from '../../../src/node/storage/leveldb/database.js';
-import { chunkFileNames } from '../../../src/node/storage/snapshots/chunk-files.js';
-import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
-import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
-import { visitState } from '../../../src/node/storage/verify/visit-state.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/node/storage/leveldb/database.ts';
+import { chunkFileNames } from '../../../src/node/storage/snapshots/chunk-files.ts';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.ts';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.ts';
+import { visitState } from '../../../src/node/storage/verify/visit-state.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   crashImage,
   dataOptions,
@@ -29,8 +29,8 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
-import { writtenOnce } from './written-once.js';
+} from './fixtures.ts';
+import { writtenOnce } from './written-once.ts';
 
 /**
  * Returns the chunks of a large snapshot. The first is as large as the part that LevelDB stores, so the `filed` chunks

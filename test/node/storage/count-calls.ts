@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { type Mock, mock, type TestContext } from 'node:test';
-import { atEnd } from '../../helpers/resources.js';
+import { atEnd } from '../../helpers/resources.ts';
 
 /** Counts the calls to a node:fs function from any module in this thread. */
 export function countCalls(

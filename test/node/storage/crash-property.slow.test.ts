@@ -9,13 +9,13 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { LetoError } from '../../../src/core/base/errors.js';
-import type { DurableState, Persist } from '../../../src/core/raft/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { fc } from '../../helpers/fast-check.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { crashImage, dataOptions, markIn } from './fixtures.js';
-import { MemoryStore } from './memory-store.js';
+import type { LetoError } from '../../../src/core/base/errors.ts';
+import type { DurableState, Persist } from '../../../src/core/raft/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { crashImage, dataOptions, markIn } from './fixtures.ts';
+import { MemoryStore } from './memory-store.ts';
 import {
   type Append,
   appendStep,
@@ -24,7 +24,7 @@ import {
   toVote,
   type Vote,
   voteStep,
-} from './steps.js';
+} from './steps.ts';
 
 /** Some writes, and what a crash during the last one loses: a range of its bytes, or one bit. */
 interface Crash {

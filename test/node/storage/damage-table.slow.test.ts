@@ -16,12 +16,12 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
-import type { LetoError } from '../../../src/core/base/index.js';
-import type { Persist } from '../../../src/core/raft/index.js';
-import { type DataFolder, readOwner } from '../../../src/node/storage/data-folder.js';
-import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
-import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import type { LetoError } from '../../../src/core/base/index.ts';
+import type { Persist } from '../../../src/core/raft/index.ts';
+import { type DataFolder, readOwner } from '../../../src/node/storage/data-folder.ts';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.ts';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   crashImage,
   dataOptions,
@@ -32,7 +32,7 @@ import {
   point,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 /**
  * Returns the writes of a snapshot that is too large for LevelDB and continues in a separate file. It compacts the log

@@ -8,10 +8,10 @@ import assert from 'node:assert/strict';
 import { cpSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { LetoError } from '../../../src/core/base/errors.js';
-import type { DurableState } from '../../../src/core/raft/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import type { LetoError } from '../../../src/core/base/errors.ts';
+import type { DurableState } from '../../../src/core/raft/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   beforeWrite,
   crashImage,
@@ -21,7 +21,7 @@ import {
   logWrite,
   point,
   snapshotWrites,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 /**
  * A data folder whose LevelDB has tables, a manifest and a non-empty write-ahead log, together with the state that it

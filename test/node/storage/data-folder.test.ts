@@ -19,20 +19,20 @@ import promises from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { LetoError } from '../../../src/core/base/errors.js';
-import { shortMessage } from '../../../src/core/base/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { isWindows } from '../../../src/node/platform/system.js';
+import type { LetoError } from '../../../src/core/base/errors.ts';
+import { shortMessage } from '../../../src/core/base/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
 import {
   DataFolder,
   type DataOptions,
   deleteUnusedData,
   readOwner,
-} from '../../../src/node/storage/data-folder.js';
-import { DiskStore } from '../../../src/node/storage/disk-store.js';
-import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { countCalls } from './count-calls.js';
+} from '../../../src/node/storage/data-folder.ts';
+import { DiskStore } from '../../../src/node/storage/disk-store.ts';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { countCalls } from './count-calls.ts';
 import {
   crashImage,
   dataOptions,
@@ -43,9 +43,9 @@ import {
   point,
   snapshotWrites,
   withData,
-} from './fixtures.js';
-import { startWriter } from './start-writer.js';
-import { writtenOnce } from './written-once.js';
+} from './fixtures.ts';
+import { startWriter } from './start-writer.ts';
+import { writtenOnce } from './written-once.ts';
 
 const oneWrite = logWrite(hardState(1, 'n1'), entries(1, 1, 1));
 

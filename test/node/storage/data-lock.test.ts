@@ -12,20 +12,20 @@ import { dirname, join, relative, sep } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
 import { Worker } from 'node:worker_threads';
 import { Level } from 'level';
-import { assertPresent } from '../../../src/core/base/index.js';
-import type { Persist } from '../../../src/core/raft/index.js';
-import { claimFolder } from '../../../src/node/platform/index.js';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { DiskStore } from '../../../src/node/storage/disk-store.js';
+import { assertPresent } from '../../../src/core/base/index.ts';
+import type { Persist } from '../../../src/core/raft/index.ts';
+import { claimFolder } from '../../../src/node/platform/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { DiskStore } from '../../../src/node/storage/disk-store.ts';
 import {
   deleteUnusedData,
   verifyFolder,
   visitState,
   whileUnused,
-} from '../../../src/node/storage/index.js';
-import { openDatabase } from '../../../src/node/storage/leveldb/database.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/node/storage/index.ts';
+import { openDatabase } from '../../../src/node/storage/leveldb/database.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 import {
   dataOptions,
   entries,
@@ -35,9 +35,9 @@ import {
   point,
   snapshotWrites,
   withData,
-} from './fixtures.js';
-import { isLevelLocked } from './level-lock.js';
-import { startWriter } from './start-writer.js';
+} from './fixtures.ts';
+import { isLevelLocked } from './level-lock.ts';
+import { startWriter } from './start-writer.ts';
 
 const locked = { code: 'LETO_DATA_LOCKED' };
 
@@ -83,7 +83,7 @@ test('claimFolder locks out other threads, and its lock is released when the own
     parentPort.on('message', () => import(url)
       .then(({ claimFolder }) => claimFolder(folder))
       .then((claim) => parentPort.postMessage(claim !== null)));`;
-  const workerData = [new URL('../../../src/node/platform/index.js', import.meta.url).href, folder];
+  const workerData = [new URL('../../../src/node/platform/index.ts', import.meta.url).href, folder];
   const worker = endWithTest(t, new Worker(code, { eval: true, workerData }));
   const claimInWorker = async () => {
     worker.postMessage(null);

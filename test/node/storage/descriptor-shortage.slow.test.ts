@@ -7,10 +7,10 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { toDataError } from '../../../src/node/storage/data-errors.js';
-import { writeSyncedBatch } from '../../../src/node/storage/files/faulty-disk.js';
-import type { Database } from '../../../src/node/storage/leveldb/database.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { toDataError } from '../../../src/node/storage/data-errors.ts';
+import { writeSyncedBatch } from '../../../src/node/storage/files/faulty-disk.ts';
+import type { Database } from '../../../src/node/storage/leveldb/database.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 /**
  * The timeout of a child process. It is shorter than the time for which a store waits for free file descriptors, so a
@@ -69,9 +69,9 @@ function run(t: TestContext, program: URL): void {
 }
 
 test('a store resumes writing once file descriptors are available again', (t) => {
-  run(t, new URL('./write-without-descriptors.js', import.meta.url));
+  run(t, new URL('./write-without-descriptors.ts', import.meta.url));
 });
 
 test('a new node with no free file descriptors fails immediately and suggests ulimit -n', (t) => {
-  run(t, new URL('./open-without-descriptors.js', import.meta.url));
+  run(t, new URL('./open-without-descriptors.ts', import.meta.url));
 });

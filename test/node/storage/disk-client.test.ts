@@ -7,11 +7,11 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import type { LogIndex } from '../../../src/core/raft/index.js';
-import { DiskClient } from '../../../src/node/storage/index.js';
-import type { DiskReply, DiskRequest } from '../../../src/node/storage/thread/disk-messages.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { hardState, logWrite, point, snapshotWrites } from './fixtures.js';
+import type { LogIndex } from '../../../src/core/raft/index.ts';
+import { DiskClient } from '../../../src/node/storage/index.ts';
+import type { DiskReply, DiskRequest } from '../../../src/node/storage/thread/disk-messages.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { hardState, logWrite, point, snapshotWrites } from './fixtures.ts';
 
 /** Returns a client, its port, and the disk's end of the port for the test. */
 function connect(t: TestContext, onFailed: (error: Error) => void = assert.fail) {

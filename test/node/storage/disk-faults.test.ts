@@ -7,25 +7,25 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { LetoError } from '../../../src/core/base/errors.js';
-import type { DiskFault } from '../../../src/core/control/index.js';
-import type { DurableState, LogIndex } from '../../../src/core/raft/index.js';
-import { DiskHandle } from '../../../src/engines/cluster/threads/disk-handle.js';
-import { BlockingFile } from '../../../src/node/storage/files/blocking-file.js';
-import { type DiskChange, FaultyDisk } from '../../../src/node/storage/files/faulty-disk.js';
+import { LetoError } from '../../../src/core/base/errors.ts';
+import type { DiskFault } from '../../../src/core/control/index.ts';
+import type { DurableState, LogIndex } from '../../../src/core/raft/index.ts';
+import { DiskHandle } from '../../../src/engines/cluster/threads/disk-handle.ts';
+import { BlockingFile } from '../../../src/node/storage/files/blocking-file.ts';
+import { type DiskChange, FaultyDisk } from '../../../src/node/storage/files/faulty-disk.ts';
 import {
   type DataOptions,
   DiskClient,
   type DiskCommand,
   type DiskReport,
-} from '../../../src/node/storage/index.js';
-import type { Database } from '../../../src/node/storage/leveldb/database.js';
-import { SegmentSupply } from '../../../src/node/storage/log/segment-supply.js';
-import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
-import { skipPauses } from '../../engines/cluster/fakes.js';
-import { failCalls } from '../../helpers/failing-files.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { persisted } from './disk.js';
+} from '../../../src/node/storage/index.ts';
+import type { Database } from '../../../src/node/storage/leveldb/database.ts';
+import { SegmentSupply } from '../../../src/node/storage/log/segment-supply.ts';
+import { DiskServer } from '../../../src/node/storage/thread/disk-server.ts';
+import { skipPauses } from '../../engines/cluster/fakes.ts';
+import { failCalls } from '../../helpers/failing-files.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { persisted } from './disk.ts';
 import {
   dataOptions,
   entries,
@@ -35,7 +35,7 @@ import {
   point,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 const hourMs = 3_600_000;
 
@@ -415,7 +415,7 @@ class Handle {
 
   constructor(t: TestContext, options: DataOptions) {
     this.#t = t;
-    const url = new URL('../../../app/storage/disk-worker.js', import.meta.url);
+    const url = new URL('../../../dist/app/storage/disk-worker.js', import.meta.url);
     this.#disk = new DiskHandle(url, options);
     atEnd(t, () => this.#disk.close());
   }

@@ -9,14 +9,14 @@ import { mkdirSync, readFileSync, renameSync, rmdirSync, rmSync, symlinkSync } f
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { MessagePort } from 'node:worker_threads';
-import type { LetoError } from '../../../src/core/base/errors.js';
-import type { LogIndex } from '../../../src/core/raft/index.js';
-import { ByteWriter } from '../../../src/node/codec/index.js';
-import { encodePersist } from '../../../src/node/storage/log/encoded-persist.js';
-import { readSynced } from '../../../src/node/storage/log/synced-mark.js';
-import type { DiskReply, DiskRequest } from '../../../src/node/storage/thread/disk-messages.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { Disk, persisted } from './disk.js';
+import type { LetoError } from '../../../src/core/base/errors.ts';
+import type { LogIndex } from '../../../src/core/raft/index.ts';
+import { ByteWriter } from '../../../src/node/codec/index.ts';
+import { encodePersist } from '../../../src/node/storage/log/encoded-persist.ts';
+import { readSynced } from '../../../src/node/storage/log/synced-mark.ts';
+import type { DiskReply, DiskRequest } from '../../../src/node/storage/thread/disk-messages.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { Disk, persisted } from './disk.ts';
 import {
   crashImage,
   dataOptions,
@@ -27,7 +27,7 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 /** Posts a write of `count` entries from `first` on, as DiskClient does. */
 function postWrite(port: MessagePort, first: number, count: number, pad = ''): void {

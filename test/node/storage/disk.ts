@@ -3,10 +3,10 @@
 import { once } from 'node:events';
 import type { TestContext } from 'node:test';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
-import type { LetoError } from '../../../src/core/base/errors.js';
-import { type DataOptions, DiskClient, type DiskReport } from '../../../src/node/storage/index.js';
-import type { DiskThreadCommand } from '../../../src/node/storage/thread/disk-messages.js';
-import { atEnd } from '../../helpers/resources.js';
+import type { LetoError } from '../../../src/core/base/errors.ts';
+import { type DataOptions, DiskClient, type DiskReport } from '../../../src/node/storage/index.ts';
+import type { DiskThreadCommand } from '../../../src/node/storage/thread/disk-messages.ts';
+import { atEnd } from '../../helpers/resources.ts';
 
 /** Runs a disk thread until the end of the test. */
 export class Disk {
@@ -16,7 +16,7 @@ export class Disk {
   readonly #clients: DiskClient[] = [];
 
   constructor(t: TestContext, options: DataOptions) {
-    const url = new URL('../../../app/storage/disk-worker.js', import.meta.url);
+    const url = new URL('../../../dist/app/storage/disk-worker.js', import.meta.url);
     const worker = new Worker(url);
     const exit = once(worker, 'exit');
     const { port1, port2 } = new MessageChannel();

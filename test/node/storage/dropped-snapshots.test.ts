@@ -7,17 +7,17 @@ import assert from 'node:assert/strict';
 import fs, { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { Entry, LogIndex } from '../../../src/core/raft/index.js';
-import { ByteWriter } from '../../../src/node/codec/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import type { DiskStore } from '../../../src/node/storage/disk-store.js';
-import { encodePersist } from '../../../src/node/storage/log/encoded-persist.js';
-import { hasRoomFor } from '../../../src/node/storage/snapshots/headroom.js';
-import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
-import { replaceBuiltIn } from '../../engines/cluster/fakes.js';
-import { failCalls } from '../../helpers/failing-files.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
-import { countCalls } from './count-calls.js';
+import type { Entry, LogIndex } from '../../../src/core/raft/index.ts';
+import { ByteWriter } from '../../../src/node/codec/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import type { DiskStore } from '../../../src/node/storage/disk-store.ts';
+import { encodePersist } from '../../../src/node/storage/log/encoded-persist.ts';
+import { hasRoomFor } from '../../../src/node/storage/snapshots/headroom.ts';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.ts';
+import { replaceBuiltIn } from '../../engines/cluster/fakes.ts';
+import { failCalls } from '../../helpers/failing-files.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
+import { countCalls } from './count-calls.ts';
 import {
   crashImage,
   dataOptions,
@@ -27,7 +27,7 @@ import {
   point,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 function snapshotAt(index: number) {
   const pieces = ['x'.repeat(databaseBytesMax), `of ${index}`, 'more', 'last'];

@@ -3,8 +3,8 @@
 import { createHash } from 'node:crypto';
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ByteString } from '../../../src/core/base/bytes.js';
-import { crc32c, crc32cOfString } from '../../../src/core/base/crc.js';
+import type { ByteString } from '../../../src/core/base/bytes.ts';
+import { crc32c, crc32cOfString } from '../../../src/core/base/crc.ts';
 import {
   type Entry,
   type HardState,
@@ -15,12 +15,12 @@ import {
   type SnapshotChunk,
   type SnapshotInstall,
   type Term,
-} from '../../../src/core/raft/index.js';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { DataFolder, type DataOptions } from '../../../src/node/storage/data-folder.js';
-import { databaseName } from '../../../src/node/storage/leveldb/database.js';
-import { segmentPath, segmentsName } from '../../../src/node/storage/log/segment-file.js';
-import { markName } from '../../../src/node/storage/log/synced-mark.js';
+} from '../../../src/core/raft/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { DataFolder, type DataOptions } from '../../../src/node/storage/data-folder.ts';
+import { databaseName } from '../../../src/node/storage/leveldb/database.ts';
+import { segmentPath, segmentsName } from '../../../src/node/storage/log/segment-file.ts';
+import { markName } from '../../../src/node/storage/log/synced-mark.ts';
 
 /** Returns `count` entries from `first` on, whose data is index and term followed by `pad`. */
 export function entries(first: number, count: number, term: number, pad: ByteString = ''): Entry[] {

@@ -5,10 +5,10 @@ import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Level } from 'level';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { deleteUnusedData } from '../../../src/node/storage/data-folder.js';
-import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { deleteUnusedData } from '../../../src/node/storage/data-folder.ts';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
 import {
   dataOptions,
   entries,
@@ -17,7 +17,7 @@ import {
   point,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 /** Tracks the files and folders that have changed since their last flush. */
 function watchFlushes(t: TestContext) {

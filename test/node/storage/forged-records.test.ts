@@ -7,10 +7,10 @@ import assert from 'node:assert/strict';
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { DiskStore } from '../../../src/node/storage/disk-store.js';
-import { logPathsIn } from '../../../src/node/storage/leveldb/database-files.js';
-import { RecordEncoder, storeMarkOf } from '../../../src/node/storage/log/log-record.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import type { DiskStore } from '../../../src/node/storage/disk-store.ts';
+import { logPathsIn } from '../../../src/node/storage/leveldb/database-files.ts';
+import { RecordEncoder, storeMarkOf } from '../../../src/node/storage/log/log-record.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   beforeWrite,
   crashImage,
@@ -23,7 +23,7 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 function load(folder: string) {
   return withData(dataOptions(folder), ({ store }) => store.load());

@@ -5,15 +5,15 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { LetoError } from '../../../src/core/base/errors.js';
-import type { Persist } from '../../../src/core/raft/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { LetoNodes } from '../../helpers/leto.js';
-import { Program } from '../../helpers/program.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
-import { cannotMount, mount } from '../../helpers/small-disk.js';
-import { steadyFlags, steadyTiming } from '../../helpers/timing.js';
-import { startCluster, withClient, write } from '../../product/releases/library-helpers.js';
+import type { LetoError } from '../../../src/core/base/errors.ts';
+import type { Persist } from '../../../src/core/raft/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { LetoNodes } from '../../helpers/leto.ts';
+import { Program } from '../../helpers/program.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
+import { cannotMount, mount } from '../../helpers/small-disk.ts';
+import { steadyFlags, steadyTiming } from '../../helpers/timing.ts';
+import { startCluster, withClient, write } from '../../product/releases/library-helpers.ts';
 import {
   dataOptions,
   entries,
@@ -23,7 +23,7 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 const pad = 'x'.repeat(20_000);
 

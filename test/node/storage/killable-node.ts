@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
-import { DiskClient } from '../../../src/node/storage/index.js';
-import { entries, hardState, logWrite } from './fixtures.js';
+import { DiskClient } from '../../../src/node/storage/index.ts';
+import { entries, hardState, logWrite } from './fixtures.ts';
 
 /** The workerData of the thread. */
 export interface KillableNodeData {

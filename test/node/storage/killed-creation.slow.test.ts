@@ -5,9 +5,9 @@ import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, withData } from './fixtures.js';
-import { startWriter } from './start-writer.js';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { dataOptions, withData } from './fixtures.ts';
+import { startWriter } from './start-writer.ts';
 
 test('a node can open its data folder even if an earlier process was killed while creating the folder', async (t) => {
   let interrupted = 0;

@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { DiskStore } from '../../../src/node/storage/disk-store.js';
-import { openDatabase } from '../../../src/node/storage/leveldb/database.js';
-import { readDatabase } from '../../../src/node/storage/leveldb/database-files.js';
-import { maskedChecksum } from '../../../src/node/storage/leveldb/masked-checksum.js';
-import { readTable } from '../../../src/node/storage/leveldb/table-file.js';
-import { WriteAheadLogScan } from '../../../src/node/storage/leveldb/write-ahead-log.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { DiskStore } from '../../../src/node/storage/disk-store.ts';
+import { openDatabase } from '../../../src/node/storage/leveldb/database.ts';
+import { readDatabase } from '../../../src/node/storage/leveldb/database-files.ts';
+import { maskedChecksum } from '../../../src/node/storage/leveldb/masked-checksum.ts';
+import { readTable } from '../../../src/node/storage/leveldb/table-file.ts';
+import { WriteAheadLogScan } from '../../../src/node/storage/leveldb/write-ahead-log.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 const damaged = { code: 'LETO_DATA_DAMAGED' };
 

@@ -11,10 +11,10 @@ import {
   type Persist,
   type SnapshotChunk,
   type SnapshotInstall,
-} from '../../../src/core/raft/index.js';
-import { encodeSnapshotPersist } from '../../../src/node/storage/log/encoded-persist.js';
-import type { LogStore } from '../../../src/node/storage/log-store.js';
-import { checkChunks, checkWrite } from '../../../src/node/storage/verify/check-write.js';
+} from '../../../src/core/raft/index.ts';
+import { encodeSnapshotPersist } from '../../../src/node/storage/log/encoded-persist.ts';
+import type { LogStore } from '../../../src/node/storage/log-store.ts';
+import { checkChunks, checkWrite } from '../../../src/node/storage/verify/check-write.ts';
 
 /** Keeps the durable state in memory, and also gives synchronous access to it. */
 export class MemoryStore implements LogStore {

@@ -7,15 +7,15 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { assertPresent, crc32c } from '../../../src/core/base/index.js';
-import { encodeCommand, findCommand } from '../../../src/core/kv/index.js';
-import type { Entry } from '../../../src/core/raft/index.js';
-import { backupFolder, describeData, restoreBackup } from '../../../src/node/runtime/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { BackupWriter } from '../../../src/node/storage/index.js';
-import { metaKey, openDatabase } from '../../../src/node/storage/leveldb/database.js';
-import { newMachine } from '../../helpers/machines.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { assertPresent, crc32c } from '../../../src/core/base/index.ts';
+import { encodeCommand, findCommand } from '../../../src/core/kv/index.ts';
+import type { Entry } from '../../../src/core/raft/index.ts';
+import { backupFolder, describeData, restoreBackup } from '../../../src/node/runtime/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { BackupWriter } from '../../../src/node/storage/index.ts';
+import { metaKey, openDatabase } from '../../../src/node/storage/leveldb/database.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   chunksOf,
   dataOptions,
@@ -29,8 +29,8 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
-import { writtenOnce } from './written-once.js';
+} from './fixtures.ts';
+import { writtenOnce } from './written-once.ts';
 
 const source = { takenAt: '2026-01-02T03:04:05.000Z', writtenBy: '9.0.0' };
 const emptySnapshot = newMachine().beginSnapshot().take(1024).data;

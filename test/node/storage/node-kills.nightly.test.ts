@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
 import { Worker } from 'node:worker_threads';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { Disk } from './disk.js';
-import { dataOptions, entries, withData } from './fixtures.js';
-import type { KillableNodeData } from './killable-node.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { Disk } from './disk.ts';
+import { dataOptions, entries, withData } from './fixtures.ts';
+import type { KillableNodeData } from './killable-node.ts';
 
 const killCount = 200;
 
@@ -50,7 +50,7 @@ async function runUntilKilled(
     life,
     hangAfter: hangs ? writesMax : Number.POSITIVE_INFINITY,
   };
-  const url = new URL('./killable-node.js', import.meta.url);
+  const url = new URL('./killable-node.ts', import.meta.url);
   const node = endWithTest(t, new Worker(url, { workerData, transferList: [port] }));
   const exit = once(node, 'exit');
   const [loaded] = (await once(node, 'message')) as [number];

@@ -6,8 +6,8 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { MessageChannel } from 'node:worker_threads';
-import { DiskServer } from '../../../src/node/storage/thread/disk-server.js';
-import { takeAllDescriptors } from './take-descriptors.js';
+import { DiskServer } from '../../../src/node/storage/thread/disk-server.ts';
+import { takeAllDescriptors } from './take-descriptors.ts';
 
 const { port1: supervisor, port2 } = new MessageChannel();
 const place = { folder: process.argv[2] ?? '', clusterId: 'a'.repeat(32), nodeId: 'n1' };

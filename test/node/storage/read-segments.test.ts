@@ -3,22 +3,22 @@ import assert from 'node:assert/strict';
 import { rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { ByteWriter } from '../../../src/node/codec/index.js';
-import { encodeRuns } from '../../../src/node/storage/log/encoded-run.js';
-import { fitsSegment, RecordEncoder } from '../../../src/node/storage/log/log-record.js';
-import { firstStart } from '../../../src/node/storage/log/log-start.js';
-import { readSegments } from '../../../src/node/storage/log/read-segments.js';
-import { listSegments, segmentPath } from '../../../src/node/storage/log/segment-file.js';
-import { SegmentSupply } from '../../../src/node/storage/log/segment-supply.js';
+import { ByteWriter } from '../../../src/node/codec/index.ts';
+import { encodeRuns } from '../../../src/node/storage/log/encoded-run.ts';
+import { fitsSegment, RecordEncoder } from '../../../src/node/storage/log/log-record.ts';
+import { firstStart } from '../../../src/node/storage/log/log-start.ts';
+import { readSegments } from '../../../src/node/storage/log/read-segments.ts';
+import { listSegments, segmentPath } from '../../../src/node/storage/log/segment-file.ts';
+import { SegmentSupply } from '../../../src/node/storage/log/segment-supply.ts';
 import {
   markName,
   nothingSynced,
   readSynced,
   type Synced,
   SyncedMark,
-} from '../../../src/node/storage/log/synced-mark.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { entries, hardState } from './fixtures.js';
+} from '../../../src/node/storage/log/synced-mark.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { entries, hardState } from './fixtures.ts';
 
 const mark = 0x1234_5678;
 const mebibyte = 1024 ** 2;

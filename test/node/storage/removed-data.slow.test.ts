@@ -4,17 +4,17 @@ import assert from 'node:assert/strict';
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { logPathsIn } from '../../../src/node/storage/leveldb/database-files.js';
-import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
-import { failCalls } from '../../helpers/failing-files.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { logPathsIn } from '../../../src/node/storage/leveldb/database-files.ts';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.ts';
+import { failCalls } from '../../helpers/failing-files.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
 import {
   startCluster,
   waitTimeoutMs,
   withClient,
   write,
-} from '../../product/releases/library-helpers.js';
+} from '../../product/releases/library-helpers.ts';
 import {
   dataOptions,
   hardState,
@@ -23,7 +23,7 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 const removed = { code: 'LETO_DISK_FAILED', message: /was deleted, moved or replaced/ };
 

@@ -7,12 +7,12 @@ import assert from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import type { DiskStore } from '../../../src/node/storage/disk-store.js';
-import { verifyFolder } from '../../../src/node/storage/index.js';
-import { segmentBytesMin } from '../../../src/node/storage/log/segment-file.js';
-import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import type { DiskStore } from '../../../src/node/storage/disk-store.ts';
+import { verifyFolder } from '../../../src/node/storage/index.ts';
+import { segmentBytesMin } from '../../../src/node/storage/log/segment-file.ts';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
 import {
   dataOptions,
   entries,
@@ -23,8 +23,8 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
-import { replacements } from './replacements.js';
+} from './fixtures.ts';
+import { replacements } from './replacements.ts';
 
 const replaced = { code: 'LETO_DISK_FAILED', message: /^\S+ was deleted, moved or replaced/ };
 

@@ -7,10 +7,10 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { LetoError } from '../../../src/core/base/errors.js';
-import type { DurableState } from '../../../src/core/raft/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import type { LetoError } from '../../../src/core/base/errors.ts';
+import type { DurableState } from '../../../src/core/raft/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   beforeWrite,
   crashImage,
@@ -20,7 +20,7 @@ import {
   logWrite,
   markIn,
   segmentIn,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 /** Two versions of one data folder: killed before its last write was synced, and closed cleanly. */
 interface Written {

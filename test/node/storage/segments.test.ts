@@ -8,11 +8,11 @@ import { existsSync, fstatSync, readdirSync, readFileSync, statSync, truncateSyn
 import { join } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
 import { Level } from 'level';
-import { beforeLog, type LogIndex } from '../../../src/core/raft/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import type { DiskStore } from '../../../src/node/storage/disk-store.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { countCalls } from './count-calls.js';
+import { beforeLog, type LogIndex } from '../../../src/core/raft/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import type { DiskStore } from '../../../src/node/storage/disk-store.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { countCalls } from './count-calls.ts';
 import {
   crashImage,
   dataOptions,
@@ -24,7 +24,7 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;

@@ -13,17 +13,17 @@ import type {
   LogIndex,
   Persist,
   SnapshotChunk,
-} from '../../../src/core/raft/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { DiskStore } from '../../../src/node/storage/disk-store.js';
+} from '../../../src/core/raft/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { DiskStore } from '../../../src/node/storage/disk-store.ts';
 import {
   chunkKey,
   type Database,
   metaKey,
   openDatabase,
   type Slot,
-} from '../../../src/node/storage/leveldb/database.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/node/storage/leveldb/database.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 import {
   beforeWrite,
   crashImage,
@@ -33,8 +33,8 @@ import {
   logWrite,
   point,
   snapshotWrites,
-} from './fixtures.js';
-import { MemoryStore } from './memory-store.js';
+} from './fixtures.ts';
+import { MemoryStore } from './memory-store.ts';
 
 interface Content {
   readonly state: DurableState;

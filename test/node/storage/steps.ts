@@ -8,9 +8,9 @@ import {
   nodeId,
   type Persist,
   type Term,
-} from '../../../src/core/raft/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { logWrite, snapshotWrites } from './fixtures.js';
+} from '../../../src/core/raft/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { logWrite, snapshotWrites } from './fixtures.ts';
 
 /** One random operation on the store. Its numbers are relative, and are scaled to the store's current log when it runs. */
 export type Step =

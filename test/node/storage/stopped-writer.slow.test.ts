@@ -11,11 +11,11 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { databaseName, openDatabase } from '../../../src/node/storage/leveldb/database.js';
-import { readDatabase } from '../../../src/node/storage/leveldb/database-files.js';
-import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, withData } from './fixtures.js';
+import { databaseName, openDatabase } from '../../../src/node/storage/leveldb/database.ts';
+import { readDatabase } from '../../../src/node/storage/leveldb/database-files.ts';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { dataOptions, withData } from './fixtures.ts';
 
 const imageCount = 25;
 
@@ -52,7 +52,7 @@ test('copying a data folder while its writer is suspended with SIGSTOP gives a v
     join(parent, 'output'),
   ];
   const stdout = openSync(output, 'w');
-  const file = fileURLToPath(new URL('./busy-writer.js', import.meta.url));
+  const file = fileURLToPath(new URL('./busy-writer.ts', import.meta.url));
   const writer = endWithTest(
     t,
     fork(file, [folder], { stdio: ['ignore', stdout, 'inherit', 'ipc'] }),

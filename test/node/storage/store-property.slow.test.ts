@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { DurableState, LogIndex, Persist } from '../../../src/core/raft/index.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
-import { fc } from '../../helpers/fast-check.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { crashImage, dataOptions } from './fixtures.js';
-import { MemoryStore } from './memory-store.js';
-import { type Step, step, toAppend, toSnapshot, toVote } from './steps.js';
+import type { DurableState, LogIndex, Persist } from '../../../src/core/raft/index.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { crashImage, dataOptions } from './fixtures.ts';
+import { MemoryStore } from './memory-store.ts';
+import { type Step, step, toAppend, toSnapshot, toVote } from './steps.ts';
 
 /** A DiskStore and a MemoryStore that get the same writes. */
 class Pair {

@@ -18,21 +18,21 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import timers from 'node:timers/promises';
 import { Level } from 'level';
-import type { LetoError } from '../../../src/core/base/index.js';
+import type { LetoError } from '../../../src/core/base/index.ts';
 import {
   levelDbMissing,
   lockUnknown,
   toDataError,
   toReadError,
-} from '../../../src/node/storage/data-errors.js';
-import { BlockingFile } from '../../../src/node/storage/files/blocking-file.js';
-import { waitOutShortage } from '../../../src/node/storage/files/descriptor-shortage.js';
-import { deleteUnusedData, verifyFolder, whileUnused } from '../../../src/node/storage/index.js';
-import { preallocateSegment } from '../../../src/node/storage/log/segment-file.js';
-import { replaceBuiltIn } from '../../engines/cluster/fakes.js';
-import { failCalls } from '../../helpers/failing-files.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { countCalls } from './count-calls.js';
+} from '../../../src/node/storage/data-errors.ts';
+import { BlockingFile } from '../../../src/node/storage/files/blocking-file.ts';
+import { waitOutShortage } from '../../../src/node/storage/files/descriptor-shortage.ts';
+import { deleteUnusedData, verifyFolder, whileUnused } from '../../../src/node/storage/index.ts';
+import { preallocateSegment } from '../../../src/node/storage/log/segment-file.ts';
+import { replaceBuiltIn } from '../../engines/cluster/fakes.ts';
+import { failCalls } from '../../helpers/failing-files.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { countCalls } from './count-calls.ts';
 import {
   dataOptions,
   entries,
@@ -44,7 +44,7 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
+} from './fixtures.ts';
 
 const written = entries(1, 2, 1);
 

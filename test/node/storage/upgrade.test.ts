@@ -14,21 +14,21 @@ import {
 import { join } from 'node:path';
 import { mock, type TestContext, test } from 'node:test';
 import { Level } from 'level';
-import type { DurableState, Entry, LogIndex } from '../../../src/core/raft/index.js';
-import { readOwner } from '../../../src/node/storage/data-folder.js';
-import { DiskStore } from '../../../src/node/storage/disk-store.js';
-import { metaKey, openDatabase } from '../../../src/node/storage/leveldb/database.js';
-import { readDatabase } from '../../../src/node/storage/leveldb/database-files.js';
-import { Version1Log, verifyVersion1 } from '../../../src/node/storage/leveldb/version-1.js';
-import { nothingExpected } from '../../../src/node/storage/verify/verify-content.js';
-import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { dataOptions, entries, hardState, logWrite, point, withData } from './fixtures.js';
+import type { DurableState, Entry, LogIndex } from '../../../src/core/raft/index.ts';
+import { readOwner } from '../../../src/node/storage/data-folder.ts';
+import { DiskStore } from '../../../src/node/storage/disk-store.ts';
+import { metaKey, openDatabase } from '../../../src/node/storage/leveldb/database.ts';
+import { readDatabase } from '../../../src/node/storage/leveldb/database-files.ts';
+import { Version1Log, verifyVersion1 } from '../../../src/node/storage/leveldb/version-1.ts';
+import { nothingExpected } from '../../../src/node/storage/verify/verify-content.ts';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { dataOptions, entries, hardState, logWrite, point, withData } from './fixtures.ts';
 import {
   copyVersion1Folder,
   type Version1Claims,
   writeVersion1Database,
-} from './version-1-data.js';
+} from './version-1-data.ts';
 
 /** The state in the folder that version 0.1.0 has written. */
 const written: DurableState = {

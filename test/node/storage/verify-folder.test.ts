@@ -5,27 +5,27 @@ import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { encodeConfiguration } from '../../../src/core/raft/configuration.js';
-import { ByteWriter } from '../../../src/node/codec/index.js';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import { encodeConfiguration } from '../../../src/core/raft/configuration.ts';
+import { ByteWriter } from '../../../src/node/codec/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { DataFolder } from '../../../src/node/storage/data-folder.ts';
 import {
   chunkKey,
   type DatabaseRecord,
   metaKey,
   openDatabase,
-} from '../../../src/node/storage/leveldb/database.js';
-import { readDatabase } from '../../../src/node/storage/leveldb/database-files.js';
+} from '../../../src/node/storage/leveldb/database.ts';
+import { readDatabase } from '../../../src/node/storage/leveldb/database-files.ts';
 import {
   encodeMeta,
   type MetaRecord,
   type SnapshotMeta,
-} from '../../../src/node/storage/leveldb/meta-record.js';
-import { inspectStore } from '../../../src/node/storage/verify/inspect-store.js';
-import { nothingExpected, verifyContent } from '../../../src/node/storage/verify/verify-content.js';
-import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
-import { visitState } from '../../../src/node/storage/verify/visit-state.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/node/storage/leveldb/meta-record.ts';
+import { inspectStore } from '../../../src/node/storage/verify/inspect-store.ts';
+import { nothingExpected, verifyContent } from '../../../src/node/storage/verify/verify-content.ts';
+import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.ts';
+import { visitState } from '../../../src/node/storage/verify/visit-state.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 import {
   dataOptions,
   entries,
@@ -37,8 +37,8 @@ import {
   segmentIn,
   snapshotWrites,
   withData,
-} from './fixtures.js';
-import { writtenOnce } from './written-once.js';
+} from './fixtures.ts';
+import { writtenOnce } from './written-once.ts';
 
 /**
  * Writes a snapshot at index 4 and log entries 3 to 12. The store is reopened midway, so LevelDB has both table files

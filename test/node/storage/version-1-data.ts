@@ -2,18 +2,18 @@
 
 import { cpSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { crc32c } from '../../../src/core/base/crc.js';
-import type { Entry } from '../../../src/core/raft/index.js';
-import { writeConfiguration } from '../../../src/node/codec/configuration.js';
-import { ByteWriter, writeText } from '../../../src/node/codec/index.js';
+import { crc32c } from '../../../src/core/base/crc.ts';
+import type { Entry } from '../../../src/core/raft/index.ts';
+import { writeConfiguration } from '../../../src/node/codec/configuration.ts';
+import { ByteWriter, writeText } from '../../../src/node/codec/index.ts';
 import {
   type BatchOperation,
   metaKey,
   openDatabase,
-} from '../../../src/node/storage/leveldb/database.js';
-import { encodeRuns } from '../../../src/node/storage/log/encoded-run.js';
+} from '../../../src/node/storage/leveldb/database.ts';
+import { encodeRuns } from '../../../src/node/storage/log/encoded-run.ts';
 
-const folder = new URL('../../../../test/node/storage/version-0.1.0', import.meta.url);
+const folder = new URL('version-0.1.0', import.meta.url);
 
 /** Copies a data folder that version 0.1.0 itself has written. */
 export function copyVersion1Folder(target: string): void {

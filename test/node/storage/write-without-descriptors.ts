@@ -5,10 +5,10 @@
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { beforeLog, noTerm } from '../../../src/core/raft/index.js';
-import { DiskStore } from '../../../src/node/storage/disk-store.js';
-import { entries, hardState, logWrite } from './fixtures.js';
-import { takeAllDescriptors } from './take-descriptors.js';
+import { beforeLog, noTerm } from '../../../src/core/raft/index.ts';
+import { DiskStore } from '../../../src/node/storage/disk-store.ts';
+import { entries, hardState, logWrite } from './fixtures.ts';
+import { takeAllDescriptors } from './take-descriptors.ts';
 
 /** Enough entries to exceed one file, so the store must open new files while it writes. */
 const entryCount = 24;

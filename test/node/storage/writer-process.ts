@@ -4,8 +4,8 @@
  */
 
 import { setImmediate } from 'node:timers/promises';
-import { DataFolder, type DataOptions } from '../../../src/node/storage/data-folder.js';
-import { entries, hardState, logWrite } from './fixtures.js';
+import { DataFolder, type DataOptions } from '../../../src/node/storage/data-folder.ts';
+import { entries, hardState, logWrite } from './fixtures.ts';
 
 const options = JSON.parse(process.argv[2] ?? '') as DataOptions;
 const { store } = await DataFolder.open(options);

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 /** Returns a function that gives each test its own copy of a data folder. Only the first call runs `write`. */
 export function writtenOnce(

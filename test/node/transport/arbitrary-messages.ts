@@ -7,10 +7,10 @@ import type {
   LogIndex,
   Rejection,
   Term,
-} from '../../../src/core/raft/index.js';
-import type { PeerMessage } from '../../../src/node/transport/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { receiver, sender } from './messages.js';
+} from '../../../src/core/raft/index.ts';
+import type { PeerMessage } from '../../../src/node/transport/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { receiver, sender } from './messages.ts';
 
 /**
  * Generate only objects with a normal prototype. One with a null prototype would not be deeply equal to its decoded

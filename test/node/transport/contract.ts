@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { describe, type TestContext, test } from 'node:test';
-import { type NodeId, nodeId } from '../../../src/core/raft/index.js';
-import type { Transport } from '../../../src/node/transport/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { anyMessage } from './arbitrary-messages.js';
-import { Endpoint } from './endpoint.js';
-import { append, mebibyte, receiver, sender, vote } from './messages.js';
+import { type NodeId, nodeId } from '../../../src/core/raft/index.ts';
+import type { Transport } from '../../../src/node/transport/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { anyMessage } from './arbitrary-messages.ts';
+import { Endpoint } from './endpoint.ts';
+import { append, mebibyte, receiver, sender, vote } from './messages.ts';
 
 /** Starts and links the nodes of one kind of transport, and closes them after the test. */
 export interface Network {

@@ -3,17 +3,20 @@
  * on.
  */
 
-import type { Message, NodeId } from '../../../src/core/raft/index.js';
-import type { TransportHandlers } from '../../../src/node/transport/index.js';
-import { Changes } from './changes.js';
+import type { Message, NodeId } from '../../../src/core/raft/index.ts';
+import type { TransportHandlers } from '../../../src/node/transport/index.ts';
+import { Changes } from './changes.ts';
 
 /** A test node on the network, from one start until it stops. A restarted node gets a new Endpoint. */
 export class Endpoint implements TransportHandlers {
+  readonly id: NodeId;
   readonly messages: Message[] = [];
   readonly lost: NodeId[] = [];
   readonly #changes = new Changes();
 
-  constructor(readonly id: NodeId) {}
+  constructor(id: NodeId) {
+    this.id = id;
+  }
 
   onMessage(message: Message): void {
     this.messages.push(message);

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import { type Message, type NodeId, nodeId } from '../../../src/core/raft/index.js';
-import { delayedBytesMax, delayedMessagesMax } from '../../../src/node/transport/faults.js';
-import { FaultyTransport, type Transport } from '../../../src/node/transport/index.js';
-import { testTransport } from './contract.js';
-import { append, mebibyte, receiver, sender, vote } from './messages.js';
-import { PortNetwork } from './port-network.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { type Message, type NodeId, nodeId } from '../../../src/core/raft/index.ts';
+import { delayedBytesMax, delayedMessagesMax } from '../../../src/node/transport/faults.ts';
+import { FaultyTransport, type Transport } from '../../../src/node/transport/index.ts';
+import { testTransport } from './contract.ts';
+import { append, mebibyte, receiver, sender, vote } from './messages.ts';
+import { PortNetwork } from './port-network.ts';
 
 const other = nodeId('n3');
 const sound = { cut: false, drop: 0, delayMs: 0, jitterMs: 0 };

@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { commandBytesMax } from '../../../src/core/base/limits.js';
-import { encodeCommand, findCommand, sessionIdBytesMax } from '../../../src/core/kv/index.js';
+import { commandBytesMax } from '../../../src/core/base/limits.ts';
+import { encodeCommand, findCommand, sessionIdBytesMax } from '../../../src/core/kv/index.ts';
 import {
   encodeFrame,
   FrameDecoder,
   frameBytesMax,
-} from '../../../src/node/transport/tcp-frames.js';
-import { fc } from '../../helpers/fast-check.js';
-import { append } from './messages.js';
-import { framed, frameOf } from './raw-peer.js';
+} from '../../../src/node/transport/tcp-frames.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { append } from './messages.ts';
+import { framed, frameOf } from './raw-peer.ts';
 
 const payloads = fc.array(fc.uint8Array({ maxLength: 200 }), { minLength: 1, maxLength: 8 });
 const damaged = { name: 'LetoError', code: 'LETO_DATA_DAMAGED' };

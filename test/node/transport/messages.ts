@@ -1,7 +1,7 @@
 /** Messages from `sender` to `receiver` for the transport tests. */
 
-import { type LogIndex, type Message, nodeId, type Term } from '../../../src/core/raft/index.js';
-import * as raft from '../../core/raft/messages.js';
+import { type LogIndex, type Message, nodeId, type Term } from '../../../src/core/raft/index.ts';
+import * as raft from '../../core/raft/messages.ts';
 
 export const sender = nodeId('n1');
 export const receiver = nodeId('n2');

@@ -9,11 +9,11 @@ import { createServer } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 import { createServer as createTlsServer } from 'node:tls';
-import { listen } from '../../../src/node/platform/index.js';
-import { paceHandshakes } from '../../../src/node/transport/index.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { RawClient } from './raw-peer.js';
-import { host } from './tcp-network.js';
+import { listen } from '../../../src/node/platform/index.ts';
+import { paceHandshakes } from '../../../src/node/transport/index.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { RawClient } from './raw-peer.ts';
+import { host } from './tcp-network.ts';
 
 const record = Buffer.from([0x16, 3, 1, 0, 2, 7, 8]);
 

@@ -1,11 +1,11 @@
 /** Two TCP nodes, of which the first dials the second, for tests of secrets and TLS. */
 
 import type { TestContext } from 'node:test';
-import { type Protection, TcpTransport } from '../../../src/node/transport/index.js';
-import { Changes } from './changes.js';
-import { Endpoint } from './endpoint.js';
-import { receiver, sender } from './messages.js';
-import { clusterId, firstRuleSet, hasHistory, host } from './tcp-network.js';
+import { type Protection, TcpTransport } from '../../../src/node/transport/index.ts';
+import { Changes } from './changes.ts';
+import { Endpoint } from './endpoint.ts';
+import { receiver, sender } from './messages.ts';
+import { clusterId, firstRuleSet, hasHistory, host } from './tcp-network.ts';
 
 /** An endpoint that also records why its peer cannot be reached. */
 export class DialingEndpoint extends Endpoint {

@@ -2,10 +2,10 @@
 
 import type { TestContext } from 'node:test';
 import { MessageChannel } from 'node:worker_threads';
-import type { NodeId } from '../../../src/core/raft/index.js';
-import { PortTransport } from '../../../src/node/transport/index.js';
-import type { Network } from './contract.js';
-import type { Endpoint } from './endpoint.js';
+import type { NodeId } from '../../../src/core/raft/index.ts';
+import { PortTransport } from '../../../src/node/transport/index.ts';
+import type { Network } from './contract.ts';
+import type { Endpoint } from './endpoint.ts';
 
 /** Connects nodes through MessagePorts, as a cluster in one process does. */
 export class PortNetwork implements Network {

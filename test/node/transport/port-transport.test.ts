@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
-import { nodeId, type Term } from '../../../src/core/raft/index.js';
-import { PortTransport } from '../../../src/node/transport/index.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { Endpoint } from './endpoint.js';
-import { append, mebibyte, receiver, sender, vote } from './messages.js';
+import { nodeId, type Term } from '../../../src/core/raft/index.ts';
+import { PortTransport } from '../../../src/node/transport/index.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { Endpoint } from './endpoint.ts';
+import { append, mebibyte, receiver, sender, vote } from './messages.ts';
 
 /** Returns a transport with one link, and the bare port at the other end of it. */
 function linked(t: TestContext) {

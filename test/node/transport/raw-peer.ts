@@ -6,13 +6,13 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
-import type { AppendEntries, Entry, Message } from '../../../src/core/raft/index.js';
-import { ByteWriter } from '../../../src/node/codec/index.js';
-import { encodeFrame } from '../../../src/node/transport/tcp-frames.js';
-import { encodeHello, type Hello } from '../../../src/node/transport/tcp-hello.js';
-import { writeMessage } from '../../../src/node/transport/wire.js';
-import { receiver, sender } from './messages.js';
-import { clusterId, hasHistory, host } from './tcp-network.js';
+import type { AppendEntries, Entry, Message } from '../../../src/core/raft/index.ts';
+import { ByteWriter } from '../../../src/node/codec/index.ts';
+import { encodeFrame } from '../../../src/node/transport/tcp-frames.ts';
+import { encodeHello, type Hello } from '../../../src/node/transport/tcp-hello.ts';
+import { writeMessage } from '../../../src/node/transport/wire.ts';
+import { receiver, sender } from './messages.ts';
+import { clusterId, hasHistory, host } from './tcp-network.ts';
 
 /** Returns the frame of a payload. */
 export function framed(payload: Uint8Array): Buffer {

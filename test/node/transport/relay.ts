@@ -4,10 +4,10 @@
 
 import { connect, createServer, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
-import { listen } from '../../../src/node/platform/index.js';
-import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.js';
-import { framed } from './raw-peer.js';
-import { host } from './tcp-network.js';
+import { listen } from '../../../src/node/platform/index.ts';
+import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.ts';
+import { framed } from './raw-peer.ts';
+import { host } from './tcp-network.ts';
 
 /** Returns the payloads to pass on instead of frame `number` (from 0) of the dialling node. */
 export type Tampering = (payload: Uint8Array, number: number) => readonly Uint8Array[];

@@ -1,6 +1,6 @@
 /** Makes TLS certificates with Node alone, for the quick tests. The slow tests use `openssl`, as the manual does. */
 import { generateKeyPairSync, sign, X509Certificate } from 'node:crypto';
-import type { TlsSettings } from '../../../src/core/control/index.js';
+import type { TlsSettings } from '../../../src/core/control/index.ts';
 
 const tags = { integer: 2, bits: 3, objectId: 6, text: 12, time: 23, sequence: 48, set: 49 };
 

@@ -6,21 +6,21 @@
 import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import { type NodeId, nodeId } from '../../../src/core/raft/index.js';
-import { ByteWriter } from '../../../src/node/codec/index.js';
-import { listen } from '../../../src/node/platform/index.js';
+import { type NodeId, nodeId } from '../../../src/core/raft/index.ts';
+import { ByteWriter } from '../../../src/node/codec/index.ts';
+import { listen } from '../../../src/node/platform/index.ts';
 import {
   type AdvertisedAddresses,
   type HistoryClaim,
   TcpTransport,
   type TcpTransportOptions,
-} from '../../../src/node/transport/index.js';
-import { atEnd, endWithTest } from '../../helpers/resources.js';
-import { Changes } from './changes.js';
-import { Endpoint } from './endpoint.js';
-import { receiver, sender, vote } from './messages.js';
-import { framed, helloFrame, RawClient } from './raw-peer.js';
-import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.js';
+} from '../../../src/node/transport/index.ts';
+import { atEnd, endWithTest } from '../../helpers/resources.ts';
+import { Changes } from './changes.ts';
+import { Endpoint } from './endpoint.ts';
+import { receiver, sender, vote } from './messages.ts';
+import { framed, helloFrame, RawClient } from './raw-peer.ts';
+import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.ts';
 
 const addresses: AdvertisedAddresses = {
   raft: { host: 'raft.example', port: 15_379 },

@@ -1,10 +1,10 @@
 /** A network of nodes connected by TCP on loopback, for the shared transport tests in contract.ts and for other tests. */
 
 import type { TestContext } from 'node:test';
-import type { NodeId } from '../../../src/core/raft/index.js';
-import { type Protection, TcpTransport } from '../../../src/node/transport/index.js';
-import type { Network } from './contract.js';
-import type { Endpoint } from './endpoint.js';
+import type { NodeId } from '../../../src/core/raft/index.ts';
+import { type Protection, TcpTransport } from '../../../src/node/transport/index.ts';
+import type { Network } from './contract.ts';
+import type { Endpoint } from './endpoint.ts';
 
 export const clusterId = 'the cluster of this test';
 export const host = '127.0.0.1';

@@ -7,14 +7,14 @@ import assert from 'node:assert/strict';
 import type { Socket } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { mock, type TestContext, test } from 'node:test';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { ByteWriter } from '../../../src/node/codec/index.js';
-import { encodeFrame } from '../../../src/node/transport/tcp-frames.js';
-import { PendingHandshakes } from '../../../src/node/transport/tcp-pending-handshakes.js';
-import { Endpoint } from './endpoint.js';
-import { receiver, sender, vote } from './messages.js';
-import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
-import { TcpNetwork } from './tcp-network.js';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { ByteWriter } from '../../../src/node/codec/index.ts';
+import { encodeFrame } from '../../../src/node/transport/tcp-frames.ts';
+import { PendingHandshakes } from '../../../src/node/transport/tcp-pending-handshakes.ts';
+import { Endpoint } from './endpoint.ts';
+import { receiver, sender, vote } from './messages.ts';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.ts';
+import { TcpNetwork } from './tcp-network.ts';
 
 function voteFrame(term: number): Buffer {
   return framed(frameOf(vote(term)));

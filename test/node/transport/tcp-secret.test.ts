@@ -3,22 +3,22 @@
 import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
 import { mock, type TestContext, test } from 'node:test';
-import { listen } from '../../../src/node/platform/index.js';
-import type { Protection } from '../../../src/node/transport/index.js';
-import { probePort } from '../../../src/node/transport/index.js';
-import { encodeHelloAnswer, readHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
-import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.js';
-import { makeNonce } from '../../../src/node/transport/tcp-proof.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { watchTimers } from '../runtime/stopped-time.js';
-import { Changes } from './changes.js';
-import { receiver, vote } from './messages.js';
-import { callingPair, DialingEndpoint, start } from './pair.js';
-import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
-import { relay, type Tampering } from './relay.js';
-import { selfSigned } from './self-signed.js';
-import { host, open } from './tcp-network.js';
+import { listen } from '../../../src/node/platform/index.ts';
+import type { Protection } from '../../../src/node/transport/index.ts';
+import { probePort } from '../../../src/node/transport/index.ts';
+import { encodeHelloAnswer, readHelloAnswer } from '../../../src/node/transport/tcp-answers.ts';
+import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.ts';
+import { makeNonce } from '../../../src/node/transport/tcp-proof.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { watchTimers } from '../runtime/stopped-time.ts';
+import { Changes } from './changes.ts';
+import { receiver, vote } from './messages.ts';
+import { callingPair, DialingEndpoint, start } from './pair.ts';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.ts';
+import { relay, type Tampering } from './relay.ts';
+import { selfSigned } from './self-signed.ts';
+import { host, open } from './tcp-network.ts';
 
 function withSecret(secret: string): Protection {
   return { secret, tls: null };

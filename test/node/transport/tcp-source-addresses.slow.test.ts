@@ -1,11 +1,11 @@
 /** Tests handshakes that reach a Raft port from several IP addresses of this host. */
 
 import { test } from 'node:test';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { Endpoint } from './endpoint.js';
-import { receiver, vote } from './messages.js';
-import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
-import { TcpNetwork } from './tcp-network.js';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { Endpoint } from './endpoint.ts';
+import { receiver, vote } from './messages.ts';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.ts';
+import { TcpNetwork } from './tcp-network.ts';
 
 /** Systems other than Linux have only 127.0.0.1 on the loopback interface. */
 const addresses = { skip: process.platform === 'linux' ? false : 'loopback has one address here' };

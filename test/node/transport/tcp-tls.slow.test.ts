@@ -3,16 +3,16 @@
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
 import { connect } from 'node:tls';
-import type { Protection } from '../../../src/node/transport/index.js';
-import { helloTimeoutMs } from '../../../src/node/transport/tcp-pending-handshakes.js';
-import { Authority } from '../../helpers/certificates.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { watchTimers } from '../runtime/stopped-time.js';
-import { append, mebibyte, vote } from './messages.js';
-import { callingPair } from './pair.js';
-import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
-import { host, open } from './tcp-network.js';
+import type { Protection } from '../../../src/node/transport/index.ts';
+import { helloTimeoutMs } from '../../../src/node/transport/tcp-pending-handshakes.ts';
+import { Authority } from '../../helpers/certificates.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { watchTimers } from '../runtime/stopped-time.ts';
+import { append, mebibyte, vote } from './messages.ts';
+import { callingPair } from './pair.ts';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.ts';
+import { host, open } from './tcp-network.ts';
 
 const openssl = { skip: missing('openssl') };
 

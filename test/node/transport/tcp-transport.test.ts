@@ -6,16 +6,16 @@
 import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
 import { mock, type TestContext, test } from 'node:test';
-import { listen } from '../../../src/node/platform/index.js';
-import { TcpTransport } from '../../../src/node/transport/index.js';
-import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { stopTime } from '../runtime/stopped-time.js';
-import { Changes } from './changes.js';
-import { Endpoint } from './endpoint.js';
-import { append, mebibyte, receiver, sender, vote } from './messages.js';
-import { DialingEndpoint } from './pair.js';
-import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.js';
+import { listen } from '../../../src/node/platform/index.ts';
+import { TcpTransport } from '../../../src/node/transport/index.ts';
+import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { stopTime } from '../runtime/stopped-time.ts';
+import { Changes } from './changes.ts';
+import { Endpoint } from './endpoint.ts';
+import { append, mebibyte, receiver, sender, vote } from './messages.ts';
+import { DialingEndpoint } from './pair.ts';
+import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.ts';
 
 /** Starts a server that poses as a peer. Returns its port. */
 async function fakePeer(t: TestContext, welcome: (socket: Socket) => void) {

@@ -6,14 +6,14 @@
 import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import { listen } from '../../../src/node/platform/index.js';
-import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { Changes } from './changes.js';
-import { Endpoint } from './endpoint.js';
-import { receiver, sender, vote } from './messages.js';
-import { framed, helloFrame, RawClient } from './raw-peer.js';
-import { host, TcpNetwork } from './tcp-network.js';
+import { listen } from '../../../src/node/platform/index.ts';
+import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { Changes } from './changes.ts';
+import { Endpoint } from './endpoint.ts';
+import { receiver, sender, vote } from './messages.ts';
+import { framed, helloFrame, RawClient } from './raw-peer.ts';
+import { host, TcpNetwork } from './tcp-network.ts';
 
 function turn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));

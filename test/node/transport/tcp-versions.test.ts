@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ByteWriter } from '../../../src/node/codec/index.js';
-import { TcpTransport } from '../../../src/node/transport/index.js';
-import { decodeHello, encodeHello } from '../../../src/node/transport/tcp-hello.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { Endpoint } from './endpoint.js';
-import { receiver, sender, vote } from './messages.js';
-import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
-import { clusterId, firstRuleSet, hasHistory, host, open } from './tcp-network.js';
+import { ByteWriter } from '../../../src/node/codec/index.ts';
+import { TcpTransport } from '../../../src/node/transport/index.ts';
+import { decodeHello, encodeHello } from '../../../src/node/transport/tcp-hello.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { Endpoint } from './endpoint.ts';
+import { receiver, sender, vote } from './messages.ts';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.ts';
+import { clusterId, firstRuleSet, hasHistory, host, open } from './tcp-network.ts';
 
 const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
 const claims = { advertisedAddresses: null, protection: open, historyClaim: () => hasHistory };

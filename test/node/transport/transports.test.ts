@@ -1,6 +1,6 @@
-import { testTransport } from './contract.js';
-import { PortNetwork } from './port-network.js';
-import { TcpNetwork } from './tcp-network.js';
+import { testTransport } from './contract.ts';
+import { PortNetwork } from './port-network.ts';
+import { TcpNetwork } from './tcp-network.ts';
 
 testTransport('PortTransport satisfies the Transport contract', (t) => new PortNetwork(t));
 testTransport('TcpTransport satisfies the Transport contract', (t) => new TcpNetwork(t));

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
-import { ByteReader, ByteWriter } from '../../../src/node/codec/index.js';
-import type { PeerMessage } from '../../../src/node/transport/index.js';
-import { readMessages, writeMessage } from '../../../src/node/transport/wire.js';
-import * as raft from '../../core/raft/messages.js';
-import { chunkOf } from '../../core/raft/node.js';
-import { fc } from '../../helpers/fast-check.js';
-import { anyMessage, messageArbitraries } from './arbitrary-messages.js';
-import { receiver, sender } from './messages.js';
+import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.ts';
+import { ByteReader, ByteWriter } from '../../../src/node/codec/index.ts';
+import type { PeerMessage } from '../../../src/node/transport/index.ts';
+import { readMessages, writeMessage } from '../../../src/node/transport/wire.ts';
+import * as raft from '../../core/raft/messages.ts';
+import { chunkOf } from '../../core/raft/node.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { anyMessage, messageArbitraries } from './arbitrary-messages.ts';
+import { receiver, sender } from './messages.ts';
 
 function frameOf(...messages: readonly PeerMessage[]): Uint8Array {
   const writer = new ByteWriter();

@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Api } from '../../../tools/site/api-pages.js';
-import { compile } from './compile-blocks.js';
+import { Api } from '../../../tools/site/api-pages.ts';
+import { compile } from './compile-blocks.ts';
 
 const members = (await Api.read()).members();
 

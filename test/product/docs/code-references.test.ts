@@ -7,9 +7,9 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { root, sourceFiles } from '../style/source-files.js';
-import { documents, readDocument } from './documents.js';
-import { anchorsIn } from './links.js';
+import { root, sourceFiles } from '../style/source-files.ts';
+import { documents, readDocument } from './documents.ts';
+import { anchorsIn } from './links.ts';
 
 const guides = documents().filter((name) => /^(src|test|docs\/internals)\/|^CONTRIB/.test(name));
 

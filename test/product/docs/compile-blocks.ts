@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import ts from 'typescript';
-import { root } from '../style/source-files.js';
-import type { Block } from './markdown.js';
+import { root } from '../style/source-files.ts';
+import type { Block } from './markdown.ts';
 
 /** The settings of a typical reader: a strict ES module project on the oldest supported Node. */
 const options: ts.CompilerOptions = {

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { root } from '../style/source-files.js';
-import { blocksOfDocument, documents, readDocument, recipes } from './documents.js';
-import { anchorsIn, linksIn, withoutCode } from './links.js';
+import { root } from '../style/source-files.ts';
+import { blocksOfDocument, documents, readDocument, recipes } from './documents.ts';
+import { anchorsIn, linksIn, withoutCode } from './links.ts';
 
 test('every JavaScript block in the docs is an exact copy of a tested file in examples/', () => {
   const tested = recipes();

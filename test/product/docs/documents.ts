@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesIn, root } from '../style/source-files.js';
-import { type Block, blocksOf, commandsOf } from './markdown.js';
+import { filesIn, root } from '../style/source-files.ts';
+import { type Block, blocksOf, commandsOf } from './markdown.ts';
 
 /** Returns the path of every Markdown document, relative to the repository root. */
 export function documents(): string[] {

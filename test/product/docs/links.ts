@@ -1,7 +1,7 @@
 /** The links and headings of a Markdown text, for the documents and for the pages of the site. */
 
 import { posix } from 'node:path';
-import { anchorOf } from '../../../tools/site/site-page.js';
+import { anchorOf } from '../../../tools/site/site-page.ts';
 
 interface Link {
   /** The path of the linked file, relative to the same root folder as the path of the file that contains the link. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { blocksOf, commandsOf } from './markdown.js';
+import { blocksOf, commandsOf } from './markdown.ts';
 
 const document = `# Title
 

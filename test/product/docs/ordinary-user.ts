@@ -9,8 +9,8 @@ import { existsSync, realpathSync } from 'node:fs';
 import { chmod, cp, mkdir, readdir, symlink } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { execute, executeLine } from '../package/packed.js';
+import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { execute, executeLine } from '../package/packed.ts';
 
 /** This is not the id of nobody, as whom the tests of the autograder run programs at the same time. */
 const unusedId = 54321;

@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { publishedFiles, siteOf } from '../../../tools/release/publication.js';
-import { rewritesFor } from '../../../tools/release/rewrites.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { filesIn, root } from '../style/source-files.js';
-import { documents, firstSteps } from './documents.js';
-import { anchorsIn, linksIn } from './links.js';
-import { isPublished, published, readPublished } from './published.js';
+import { publishedFiles, siteOf } from '../../../tools/release/publication.ts';
+import { rewritesFor } from '../../../tools/release/rewrites.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { filesIn, root } from '../style/source-files.ts';
+import { documents, firstSteps } from './documents.ts';
+import { anchorsIn, linksIn } from './links.ts';
+import { isPublished, published, readPublished } from './published.ts';
 
 test('every file that publication rewrites exists', () => {
   const files = isPublished ? [] : Object.keys(rewritesFor('', ''));

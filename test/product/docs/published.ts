@@ -2,9 +2,9 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { publishedFiles } from '../../../tools/release/publication.js';
-import { root } from '../style/source-files.js';
-import { readDocument } from './documents.js';
+import { publishedFiles } from '../../../tools/release/publication.ts';
+import { root } from '../style/source-files.ts';
+import { readDocument } from './documents.ts';
 
 export const isPublished = 'repository' in JSON.parse(readDocument('package.json'));
 

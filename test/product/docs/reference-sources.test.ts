@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { documentedVariables } from '../../../tools/reference/environment.js';
-import { errorExplanations } from '../../../tools/reference/errors.js';
-import { statusFieldsTable } from '../../../tools/reference/status-fields.js';
-import { sourceFiles } from '../style/source-files.js';
-import { readDocument } from './documents.js';
+import { documentedVariables } from '../../../tools/reference/environment.ts';
+import { errorExplanations } from '../../../tools/reference/errors.ts';
+import { statusFieldsTable } from '../../../tools/reference/status-fields.ts';
+import { sourceFiles } from '../style/source-files.ts';
+import { readDocument } from './documents.ts';
 
 test('the comment on every error code says what happened and what to do', () => {
   const silent = errorExplanations().filter(({ text }) => !/\. .+\.$/.test(text));

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
-import { referencePages } from '../../../tools/reference/pages.js';
-import { acceptWith, assertGolden } from '../../helpers/golden.js';
-import { readDocument } from './documents.js';
+import { referencePages } from '../../../tools/reference/pages.ts';
+import { acceptWith, assertGolden } from '../../helpers/golden.ts';
+import { readDocument } from './documents.ts';
 
 test('the generated reference pages are up to date with the code', async () => {
   for (const [file, text] of await referencePages()) {

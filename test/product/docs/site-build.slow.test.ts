@@ -5,12 +5,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { newPage, openBrowser, type Page } from '../../screens/web/browser.js';
-import { copyWorkingTree, executeLine } from '../package/packed.js';
-import { filesIn, root } from '../style/source-files.js';
-import { publishIn } from './published.js';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { newPage, openBrowser, type Page } from '../../screens/web/browser.ts';
+import { copyWorkingTree, executeLine } from '../package/packed.ts';
+import { filesIn, root } from '../style/source-files.ts';
+import { publishIn } from './published.ts';
 
 const base = 'https://course.example/leto-cluster/';
 

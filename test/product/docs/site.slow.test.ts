@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { homePage } from '../../../tools/site/home-page.js';
-import { buildSite } from '../../../tools/site/site.js';
-import { checkTypes } from '../style/run-check.js';
-import { readDocument } from './documents.js';
-import { anchorsIn, linksIn, withoutCode } from './links.js';
+import { homePage } from '../../../tools/site/home-page.ts';
+import { buildSite } from '../../../tools/site/site.ts';
+import { checkTypes } from '../style/run-check.ts';
+import { readDocument } from './documents.ts';
+import { anchorsIn, linksIn, withoutCode } from './links.ts';
 
 const { pages, sidebar } = await buildSite();
 const anchors = new Map(pages.map(({ path, text }) => [`${path}.md`, anchorsIn(text)]));

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compile, programsIn } from './compile-blocks.js';
-import { blocksOfDocument, documents } from './documents.js';
-import { blocksOf } from './markdown.js';
+import { compile, programsIn } from './compile-blocks.ts';
+import { blocksOfDocument, documents } from './documents.ts';
+import { blocksOf } from './markdown.ts';
 
 test('every TypeScript block in the docs compiles in strict mode', () => {
   const programs = documents().flatMap((name) => programsIn(blocksOfDocument(name)));

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { raftdPorts } from '../../../src/programs/cli/leto/flags.js';
-import { reservePorts, reserveRaftdPorts } from '../../helpers/ports.js';
-import { countRetry } from '../../helpers/retries.js';
-import { type Block, commandsOf } from './markdown.js';
-import type { OrdinaryUser } from './ordinary-user.js';
+import { raftdPorts } from '../../../src/programs/cli/leto/flags.ts';
+import { reservePorts, reserveRaftdPorts } from '../../helpers/ports.ts';
+import { countRetry } from '../../helpers/retries.ts';
+import { type Block, commandsOf } from './markdown.ts';
+import type { OrdinaryUser } from './ordinary-user.ts';
 
 /** The test fails if a node is not ready within this time. */
 const readyMsMax = 60_000;

@@ -7,10 +7,10 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import type { Step } from '../../../src/screens/lesson/lesson.js';
-import { acceptWith, assertGolden } from '../../helpers/golden.js';
-import { root } from '../style/source-files.js';
+import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import type { Step } from '../../../src/screens/lesson/lesson.ts';
+import { acceptWith, assertGolden } from '../../helpers/golden.ts';
+import { root } from '../style/source-files.ts';
 
 const columns = 116;
 const printedPart = /(<!-- printed from the lesson (\S+) -->\n)[\s\S]*?(<!-- end -->)/g;

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { allServing, card, selected } from './screen-patterns.js';
-import { Terminal } from './terminal.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { allServing, card, selected } from './screen-patterns.ts';
+import { Terminal } from './terminal.ts';
 
 const options = { skip: missing('tmux'), timeout: 120_000 };
 

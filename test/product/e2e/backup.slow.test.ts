@@ -7,12 +7,12 @@ import { rm } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
-import { connectTo, missingOn, WriteLoad } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import { LetoNodes, LetoProcess, until } from '../../helpers/leto.ts';
+import { connectTo, missingOn, WriteLoad } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 test('a backup taken under load restores all earlier acknowledged writes after every node is lost', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);

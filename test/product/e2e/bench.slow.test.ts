@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { benchText } from '../../../src/programs/cli/cluster/measure/bench-report.js';
-import { Program } from '../../helpers/program.js';
-import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { benchText } from '../../../src/programs/cli/cluster/measure/bench-report.ts';
+import { Program } from '../../helpers/program.ts';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
 
 const program = Program.create(fileScope());
 

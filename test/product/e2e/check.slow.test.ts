@@ -7,13 +7,13 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { judge } from '../../../src/core/linearizability/index.js';
-import { runLongEnough } from '../../helpers/long-enough.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { readHistory } from '../../programs/check/read-history.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { judge } from '../../../src/core/linearizability/index.ts';
+import { runLongEnough } from '../../helpers/long-enough.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { readHistory } from '../../programs/check/read-history.ts';
 
 const program = Program.create(fileScope());
 

@@ -6,11 +6,11 @@ import { before, test } from 'node:test';
 import { promisify } from 'node:util';
 import { Redis } from 'ioredis';
 import { createClient } from 'redis';
-import { leaderOf } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { missing, redisCli } from '../../helpers/tools.js';
+import { leaderOf } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { missing, redisCli } from '../../helpers/tools.ts';
 
 const run = promisify(execFile);
 

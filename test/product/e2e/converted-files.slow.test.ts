@@ -7,18 +7,18 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { readFields, repairAdvice } from '../../../src/engines/cluster/data/cluster-record.js';
-import { SavedFailures } from '../../../src/lab/grader/saved-failures.js';
-import { BackupReader, verifyFolder } from '../../../src/node/storage/index.js';
-import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.js';
-import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
-import { readPassword, readSecret } from '../../../src/programs/cli/shell/secret-files.js';
-import { readPem } from '../../../src/programs/cli/shell/tls-files.js';
-import { ExportReader } from '../../../src/programs/export/index.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { fixtureBytes } from '../releases/format-fixtures.js';
+import { readFields, repairAdvice } from '../../../src/engines/cluster/data/cluster-record.ts';
+import { SavedFailures } from '../../../src/lab/grader/saved-failures.ts';
+import { BackupReader, verifyFolder } from '../../../src/node/storage/index.ts';
+import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.ts';
+import { withConfigFile } from '../../../src/programs/cli/leto/config-file.ts';
+import { readPassword, readSecret } from '../../../src/programs/cli/shell/secret-files.ts';
+import { readPem } from '../../../src/programs/cli/shell/tls-files.ts';
+import { ExportReader } from '../../../src/programs/export/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { fixtureBytes } from '../releases/format-fixtures.ts';
 
 /** Each conversion (on bytes held as a Latin-1 string), and the text expected in its error. */
 const conversions: [(bytes: string) => string, RegExp][] = [

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { ownCommand } from '../../../src/programs/cli/cluster/own-command.js';
-import { until } from '../../helpers/leto.js';
-import { Program } from '../../helpers/program.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import { ownCommand } from '../../../src/programs/cli/cluster/own-command.ts';
+import { until } from '../../helpers/leto.ts';
+import { Program } from '../../helpers/program.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 interface StatusDocument {
   readonly leader: string | null;

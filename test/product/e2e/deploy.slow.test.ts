@@ -9,11 +9,11 @@ import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { LetoProcess, until } from '../../helpers/leto.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { root } from '../style/source-files.js';
-import { Hosts, withoutHosts } from './hosts.js';
+import { LetoProcess, until } from '../../helpers/leto.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { root } from '../style/source-files.ts';
+import { Hosts, withoutHosts } from './hosts.ts';
 
 const run = promisify(execFile);
 

@@ -7,12 +7,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 const openFilesMax = 256;
 const clientCount = 600;

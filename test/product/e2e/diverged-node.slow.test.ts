@@ -7,11 +7,11 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import { until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 /**
  * A bug to inject: the first call of Math.floor(4711.5) in any thread returns a wrong result, so exactly one node

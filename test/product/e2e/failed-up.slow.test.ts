@@ -5,9 +5,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 interface Line {
   readonly name: string;

@@ -7,12 +7,12 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { setVariable } from '../../engines/cluster/fakes.js';
-import { LetoProcess, until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { fileAppears, Program } from '../../helpers/program.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import { setVariable } from '../../engines/cluster/fakes.ts';
+import { LetoProcess, until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { fileAppears, Program } from '../../helpers/program.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 /**
  * A bug to inject: a node throws when a Lua script calls the command `secret-word`. The error message quotes that

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isReady } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { testKilledLeaders, testKillOfAll } from './kills.js';
+import { isReady } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { testKilledLeaders, testKillOfAll } from './kills.ts';
 
 const waitTimeoutMs = 60_000;
 

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { fileAppears, Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { fileAppears, Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 const program = Program.create(fileScope());
 

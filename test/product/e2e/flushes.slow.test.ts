@@ -7,12 +7,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { atEnd, endWithTest } from '../../helpers/resources.js';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { atEnd, endWithTest } from '../../helpers/resources.ts';
 
-const fileOf = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
+const fileOf = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const allKinds = ['batch', 'file', 'folder'];
 
 /** Runs Node with `args`. `kinds` returns the kinds of flush that its threads have made so far. */
@@ -20,7 +20,7 @@ function run(t: TestContext, ...args: string[]) {
   const { home: cwd, env } = Program.create(t);
   const FLUSH_NOTES = join(cwd, 'flushes');
   writeFileSync(FLUSH_NOTES, '');
-  const LETO_THREAD_OPTIONS = `--import=${new URL('./note-flushes.js', import.meta.url)}`;
+  const LETO_THREAD_OPTIONS = `--import=${new URL('./note-flushes.ts', import.meta.url)}`;
   const child = endWithTest(
     t,
     spawn(process.execPath, args, {

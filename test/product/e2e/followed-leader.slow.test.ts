@@ -8,11 +8,11 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { Cluster as ClusterClient, Redis } from 'ioredis';
 import { createCluster } from 'redis';
-import { type ClusterView, type FollowerMode, leaderOf } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import { type ClusterView, type FollowerMode, leaderOf } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 
 interface Counter {
   incr(key: string): Promise<number>;

@@ -6,12 +6,12 @@ import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { LetoNodes, until } from '../../helpers/leto.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+import { LetoNodes, until } from '../../helpers/leto.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
 
-const letoFile = fileURLToPath(new URL('../../../../bin/leto.js', import.meta.url));
+const letoFile = fileURLToPath(new URL('../../../bin/leto.js', import.meta.url));
 const needs = { skip: missing('mkfifo') };
 
 /**
@@ -21,7 +21,7 @@ function run(t: TestContext, ...args: string[]) {
   const { home: cwd, env } = Program.create(t);
   const [HANGING_PIPE, TMPDIR] = [join(cwd, 'pipe'), join(cwd, 'tmp')];
   mkdirSync(TMPDIR);
-  const preload = `--import=${new URL('./hang-flushes.js', import.meta.url)}`;
+  const preload = `--import=${new URL('./hang-flushes.ts', import.meta.url)}`;
   const hang = async (flush: () => unknown) => {
     execFileSync('mkfifo', [HANGING_PIPE]);
     flush();

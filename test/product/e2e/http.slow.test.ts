@@ -4,14 +4,14 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { curl, type HttpReply } from '../../helpers/http.js';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { fileAppears, Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { curl, type HttpReply } from '../../helpers/http.ts';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { fileAppears, Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
 
 const program = Program.create(fileScope());
 

@@ -5,13 +5,13 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { Redis } from 'ioredis';
-import { type StartOptions, startCluster } from '../../../src/programs/library/index.js';
-import { LetoNodes, until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { Program } from '../../helpers/program.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyFlags, steadyTimeouts } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
+import { type StartOptions, startCluster } from '../../../src/programs/library/index.ts';
+import { LetoNodes, until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { Program } from '../../helpers/program.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyFlags, steadyTimeouts } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
 
 function start(t: TestContext, options: StartOptions) {
   return endWithTest(t, startCluster({ ...steadyTimeouts, ...options }));

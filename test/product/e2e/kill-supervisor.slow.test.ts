@@ -5,12 +5,12 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { connectTo, shortPause } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { fileAppears, Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { connectTo, shortPause } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { fileAppears, Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 const program = Program.create(fileScope());
 

@@ -6,12 +6,12 @@ import {
   type ClusterOptions,
   isReady,
   type TransportKind,
-} from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { steadyTiming } from '../../helpers/timing.js';
+} from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 
 const waitTimeoutMs = 60_000;
 

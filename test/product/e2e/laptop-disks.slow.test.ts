@@ -10,17 +10,17 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import type { Status } from '../../../src/core/control/index.js';
-import { checkHomeVersion } from '../../../src/engines/cluster/socket/home.js';
-import { renamePath } from '../../../src/node/platform/index.js';
-import { ReadyFile } from '../../../src/programs/cli/cluster/up/ready-file.js';
-import { failCalls } from '../../helpers/failing-files.js';
-import { openClient } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { checkHomeVersion } from '../../../src/engines/cluster/socket/home.ts';
+import { renamePath } from '../../../src/node/platform/index.ts';
+import { ReadyFile } from '../../../src/programs/cli/cluster/up/ready-file.ts';
+import { failCalls } from '../../helpers/failing-files.ts';
+import { openClient } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
-const fileOf = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
+const fileOf = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const letoFile = fileOf('bin/leto.js');
 /**
  * The time limit for one command. It is shorter than the programs' own timeouts, so a command that fails only by timing
@@ -162,7 +162,7 @@ test('the cluster can announce readiness through a named pipe (--ready-file) wit
 
 test('an output file can be /dev/stdout, but backup refuses to write to a named pipe', async (t) => {
   const program = Program.create(t);
-  const url = new URL('../../../src/programs/cli/shell/output-file.js', import.meta.url);
+  const url = new URL('../../../src/programs/cli/shell/output-file.ts', import.meta.url);
   const write = `import('${url}').then(async ({ OutputFile }) => {
     console.log('before');
     await (await OutputFile.open('/dev/stdout', '--report')).write('report'); })`;

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { Redis } from 'ioredis';
-import type { TransportKind } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { assertNoElection } from '../../helpers/lasting-leader.js';
-import { leaderIn, openClient, WriteLoad } from '../../helpers/load.js';
-import { endWithTest } from '../../helpers/resources.js';
+import type { TransportKind } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { assertNoElection } from '../../helpers/lasting-leader.ts';
+import { leaderIn, openClient, WriteLoad } from '../../helpers/load.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 const valueBytes = 64 * 1024 * 1024;
 

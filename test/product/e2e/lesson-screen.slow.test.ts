@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { Program, programFile } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { Terminal } from './terminal.js';
+import { Program, programFile } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { Terminal } from './terminal.ts';
 
 const options = { skip: missing('tmux'), timeout: 240_000 };
 const file = fileScope();

@@ -6,11 +6,11 @@ import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { crc32c } from '../../../src/core/base/crc.js';
-import { listen } from '../../../src/node/platform/index.js';
-import { LetoNodes, LetoProcess } from '../../helpers/leto.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { cannotMount, mount } from '../../helpers/small-disk.js';
+import { crc32c } from '../../../src/core/base/crc.ts';
+import { listen } from '../../../src/node/platform/index.ts';
+import { LetoNodes, LetoProcess } from '../../helpers/leto.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { cannotMount, mount } from '../../helpers/small-disk.ts';
 
 test("a node with another cluster's data cannot join, and its data stays usable", async (t) => {
   const nodes = await LetoNodes.create(t);

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { curl } from '../../helpers/http.js';
-import { LetoNodes } from '../../helpers/leto.js';
-import { missing } from '../../helpers/tools.js';
-import { ask } from '../../node/server/http-node.js';
+import { curl } from '../../helpers/http.ts';
+import { LetoNodes } from '../../helpers/leto.ts';
+import { missing } from '../../helpers/tools.ts';
+import { ask } from '../../node/server/http-node.ts';
 
 function http(nodes: LetoNodes, number: number): string[] {
   return ['-http', `:${nodes.httpPort(number)}`];

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
+import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
 
 const numbers = [1, 2, 3] as const;
 

@@ -5,11 +5,11 @@ import { rm, writeFile } from 'node:fs/promises';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { listen } from '../../../src/node/platform/index.js';
-import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { retryUntil } from '../../helpers/retries.js';
+import { listen } from '../../../src/node/platform/index.ts';
+import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { retryUntil } from '../../helpers/retries.ts';
 
 const host = '127.0.0.1';
 /** A log so long that the proxy of `startGate` stalls its transfer before the learner can catch up and be promoted. */

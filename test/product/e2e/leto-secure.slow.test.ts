@@ -6,12 +6,12 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
-import { Authority } from '../../helpers/certificates.js';
-import { LetoNodes, until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { askByTls, lacksTls } from '../../helpers/redis-cli.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+import { Authority } from '../../helpers/certificates.ts';
+import { LetoNodes, until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { askByTls, lacksTls } from '../../helpers/redis-cli.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
 
 const run = promisify(execFile);
 

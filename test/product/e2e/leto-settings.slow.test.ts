@@ -6,11 +6,11 @@ import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { connect } from 'node:tls';
-import { Authority } from '../../helpers/certificates.js';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+import { Authority } from '../../helpers/certificates.ts';
+import { LetoNodes, LetoProcess, until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
 
 test('nodes follow -heartbeat, -election-timeout, -follower, -master-name and -notify-keyspace-events', async (t) => {
   const timing = '-heartbeat 3s -election-timeout 50-60s';

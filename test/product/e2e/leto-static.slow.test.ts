@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { LetoNodes, LetoProcess } from '../../helpers/leto.js';
+import { LetoNodes, LetoProcess } from '../../helpers/leto.ts';
 
 /** Starts all three members. Each one waits until the others are running. */
 async function startAll(t: TestContext) {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoNodes } from '../../helpers/leto.js';
+import { LetoNodes } from '../../helpers/leto.ts';
 
 test('after all nodes are killed, they restart with their data, with or without -join', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);

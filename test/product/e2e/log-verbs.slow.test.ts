@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';
-import type { Biography, LogAnswer, Status } from '../../../src/core/control/index.js';
-import { connectTo } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import type { Biography, LogAnswer, Status } from '../../../src/core/control/index.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 const program = Program.create(fileScope());
 

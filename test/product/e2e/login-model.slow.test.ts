@@ -5,16 +5,16 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import { until } from '../../helpers/leto.js';
-import { ask as askHttp } from '../../node/server/http-node.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { ask as askHttp } from '../../node/server/http-node.ts';
 import {
   LetoSubject,
   LibrarySubject,
   type Password,
   type Subject,
   talk,
-} from './login-subjects.js';
+} from './login-subjects.ts';
 
 const passwords: readonly Password[] = [null, 'one', 'two'];
 const rules = [
@@ -51,16 +51,19 @@ class Model {
 }
 
 class Run {
+  readonly t: TestContext;
+  readonly subject: Subject;
+  readonly prng: Prng;
   readonly model = new Model();
   readonly steps: string[] = [];
   /** The words with which the test logs in. It adds a user for itself before the first rule can lock it out. */
   #adminLogin: string | null = null;
 
-  constructor(
-    readonly t: TestContext,
-    readonly subject: Subject,
-    readonly prng: Prng,
-  ) {}
+  constructor(t: TestContext, subject: Subject, prng: Prng) {
+    this.t = t;
+    this.subject = subject;
+    this.prng = prng;
+  }
 
   async asAdmin(port: number, line: string): Promise<string> {
     const login = this.#adminLogin ?? `auth default ${this.model.configured}`;

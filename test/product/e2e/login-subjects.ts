@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { TestClient } from '../../node/server/test-client.js';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
+import { LetoNodes, LetoProcess, until } from '../../helpers/leto.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { TestClient } from '../../node/server/test-client.ts';
 
 export type Password = string | null;
 
@@ -32,13 +32,15 @@ export async function talk(t: TestContext, port: number, ...lines: string[]): Pr
 }
 
 export class LetoSubject implements Subject {
+  readonly t: TestContext;
+  readonly nodes: LetoNodes;
   #processes: LetoProcess[] = [];
   #restores = 0;
 
-  private constructor(
-    readonly t: TestContext,
-    readonly nodes: LetoNodes,
-  ) {}
+  private constructor(t: TestContext, nodes: LetoNodes) {
+    this.t = t;
+    this.nodes = nodes;
+  }
 
   static async create(t: TestContext): Promise<LetoSubject> {
     return new LetoSubject(t, await LetoNodes.create(t));
@@ -121,12 +123,14 @@ export class LetoSubject implements Subject {
 }
 
 export class LibrarySubject implements Subject {
+  readonly t: TestContext;
+  readonly dataDir: string;
   #started: Cluster | null = null;
 
-  private constructor(
-    readonly t: TestContext,
-    readonly dataDir: string,
-  ) {}
+  private constructor(t: TestContext, dataDir: string) {
+    this.t = t;
+    this.dataDir = dataDir;
+  }
 
   static async create(t: TestContext): Promise<LibrarySubject> {
     return new LibrarySubject(t, join(temporaryFolder(t), 'data'));

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { assertNoElection } from '../../helpers/lasting-leader.js';
-import { openClient } from '../../helpers/load.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { assertNoElection } from '../../helpers/lasting-leader.ts';
+import { openClient } from '../../helpers/load.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 const size = 100_000;
 const membersPerCommand = 10_000;

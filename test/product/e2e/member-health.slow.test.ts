@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { missing, redisCli } from '../../helpers/tools.js';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { missing, redisCli } from '../../helpers/tools.ts';
 
 const skip = missing('redis-cli');
 

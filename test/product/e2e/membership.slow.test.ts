@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Status, TransportKind } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { until } from '../../helpers/leto.js';
-import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.js';
-import { Program } from '../../helpers/program.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import type { Status, TransportKind } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { until } from '../../helpers/leto.ts';
+import { leaderIn, missingOn, WriteLoad } from '../../helpers/load.ts';
+import { Program } from '../../helpers/program.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 
 /** Resolves when all members have applied the same index. */
 async function untilSame(cluster: LocalCluster): Promise<void> {

@@ -6,10 +6,10 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
-import { shortPause } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { fileAppears, Program, programFile } from '../../helpers/program.js';
-import { type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.js';
+import { shortPause } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { fileAppears, Program, programFile } from '../../helpers/program.ts';
+import { type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.ts';
 
 // Other systems use a program other than xdg-open to open files.
 const options = { skip: process.platform === 'linux' ? false : 'the fake browser needs Linux' };

@@ -5,12 +5,12 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { LetoNodes, until } from '../../helpers/leto.js';
-import { Program } from '../../helpers/program.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { TestClient } from '../../node/server/test-client.js';
-import { releaseBuild } from '../releases/release-build.js';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { LetoNodes, until } from '../../helpers/leto.ts';
+import { Program } from '../../helpers/program.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { TestClient } from '../../node/server/test-client.ts';
+import { releaseBuild } from '../releases/release-build.ts';
 
 const warning = /an ACL rule overrides the configured password.*?ACL SETUSER default configpass/;
 

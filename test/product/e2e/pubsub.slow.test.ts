@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 
 for (const transport of ['message-port', 'tcp'] as const) {
   test(`a published message reaches subscribers on every node that is not cut off from the publisher's node (${transport})`, async (t) => {

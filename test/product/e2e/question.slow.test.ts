@@ -5,16 +5,16 @@
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
-import { ControlClient } from '../../../src/engines/cluster/index.js';
-import { connectTo, shortPause } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { blocksOfDocument } from '../docs/documents.js';
-import { Terminal } from './terminal.js';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.ts';
+import { ControlClient } from '../../../src/engines/cluster/index.ts';
+import { connectTo, shortPause } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { blocksOfDocument } from '../docs/documents.ts';
+import { Terminal } from './terminal.ts';
 
 const file = fileScope();
 const program = Program.create(file);

@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { Authority } from '../../helpers/certificates.js';
-import { LetoProcess, until } from '../../helpers/leto.js';
-import { reserveRaftdPorts } from '../../helpers/ports.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+import { Authority } from '../../helpers/certificates.ts';
+import { LetoProcess, until } from '../../helpers/leto.ts';
+import { reserveRaftdPorts } from '../../helpers/ports.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
 
 /**
  * Returns helpers that run command lines with raftd's ports, such as 4001 and 4201, mapped to free

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isReady, serviceOf, toStatus } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { attachToMembers } from '../../../src/engines/remote/index.js';
-import { until } from '../../helpers/leto.js';
-import { atEnd } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { type Cluster, startCluster, write } from '../releases/library-helpers.js';
+import { isReady, serviceOf, toStatus } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { attachToMembers } from '../../../src/engines/remote/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { atEnd } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { type Cluster, startCluster, write } from '../releases/library-helpers.ts';
 
 async function ledByN1(): Promise<Cluster> {
   const cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });

@@ -5,14 +5,14 @@ import { existsSync } from 'node:fs';
 import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { ClusterEvent, Status } from '../../../src/core/control/index.js';
-import { shortPause } from '../../helpers/load.js';
-import { holdPort, reservePorts } from '../../helpers/ports.js';
-import { fileAppears, Program, programFile } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { Terminal } from './terminal.js';
+import type { ClusterEvent, Status } from '../../../src/core/control/index.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { holdPort, reservePorts } from '../../helpers/ports.ts';
+import { fileAppears, Program, programFile } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { Terminal } from './terminal.ts';
 
 const options = { timeout: 120_000 };
 

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { type StartOptions, startCluster } from '../../../src/programs/library/index.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { ask as askHttp } from '../../node/server/http-node.js';
-import { TestClient } from '../../node/server/test-client.js';
+import { type StartOptions, startCluster } from '../../../src/programs/library/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { ask as askHttp } from '../../node/server/http-node.ts';
+import { TestClient } from '../../node/server/test-client.ts';
 
 async function setUp(t: TestContext, options: StartOptions = {}) {
   const cluster = await endWithTest(t, startCluster({ ...steadyTiming, httpPort: 0, ...options }));

@@ -6,12 +6,12 @@ import { existsSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from 
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { textEncodings } from '../../helpers/text-encodings.js';
-import { releaseBuild } from '../releases/release-build.js';
+import { LetoNodes, LetoProcess, until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { textEncodings } from '../../helpers/text-encodings.ts';
+import { releaseBuild } from '../releases/release-build.ts';
 
 const password = 'sesame';
 const utf16 = 'UTF-16 LE with a mark';
@@ -87,7 +87,7 @@ test('leto still finds the data that release 0.1.0 stored in a wrongly named fol
 
 /** Runs lines of bash in `folder`, with the home folder `folder/home`. */
 function shell(folder: string, lines: string) {
-  const bin = fileURLToPath(new URL('../../../../bin/', import.meta.url));
+  const bin = fileURLToPath(new URL('../../../bin/', import.meta.url));
   const programs = ['leto', 'leto-cluster'].map(
     (name) => `${name}() { "${process.execPath}" "${bin}${name}.js" "$@"; }`,
   );

@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, type TestContext, test } from 'node:test';
-import { eventLine, firstView, textOf } from '../../engines/recording/fixtures.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { Terminal } from './terminal.js';
+import { eventLine, firstView, textOf } from '../../engines/recording/fixtures.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { Terminal } from './terminal.ts';
 
 const options = { skip: missing('tmux'), timeout: 240_000 };
 

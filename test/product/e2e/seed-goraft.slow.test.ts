@@ -9,7 +9,7 @@ import { readdir, readFile, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
+import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.ts';
 
 /** Starts a static cluster of these nodes; resolves when there is a leader. */
 async function start(t: TestContext, ...members: [number, ...number[]]) {

@@ -8,10 +8,10 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import type { Redis } from 'ioredis';
-import { LetoNodes, LetoProcess } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing, redisCli } from '../../helpers/tools.js';
+import { LetoNodes, LetoProcess } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing, redisCli } from '../../helpers/tools.ts';
 
 const cli = { skip: missing('redis-cli') };
 

@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { curl } from '../../helpers/http.js';
-import { LetoNodes } from '../../helpers/leto.js';
-import { missing } from '../../helpers/tools.js';
+import { curl } from '../../helpers/http.ts';
+import { LetoNodes } from '../../helpers/leto.ts';
+import { missing } from '../../helpers/tools.ts';
 
 const skip = missing('curl');
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { Program, programFile } from '../../helpers/program.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { execute } from '../package/packed.js';
+import { Program, programFile } from '../../helpers/program.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { execute } from '../package/packed.ts';
 
 test("`leto-cluster send` prints a Redis command's reply as redis-cli would, and exits with code 1 on an error reply", async (t) => {
   const program = Program.create(t);

@@ -5,8 +5,8 @@ import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
+import { Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
 
 const program = Program.create(fileScope());
 

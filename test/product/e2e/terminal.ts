@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { atEnd, type CleanupScope } from '../../helpers/resources.js';
+import { atEnd, type CleanupScope } from '../../helpers/resources.ts';
 
 /**
  * The polling interval. Each screen capture starts a process, which takes CPU time from the program

@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
-import { type MessageNote, termOf } from '../../../src/core/control/index.js';
-import { shortPause } from '../../helpers/load.js';
-import { Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { retryUntil } from '../../helpers/retries.js';
-import { missing } from '../../helpers/tools.js';
-import { TuiDriver } from './tui.js';
+import { type MessageNote, termOf } from '../../../src/core/control/index.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { retryUntil } from '../../helpers/retries.ts';
+import { missing } from '../../helpers/tools.ts';
+import { TuiDriver } from './tui.ts';
 
 const options = { skip: missing('tmux'), timeout: 240_000 };
 

@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { rmSync, statSync } from 'node:fs';
 import { before, test } from 'node:test';
-import { keyBindings } from '../../../src/core/control/index.js';
-import { eventRuns, runWords } from '../../../src/screens/picture/index.js';
-import { Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { retryUntil } from '../../helpers/retries.js';
-import { missing } from '../../helpers/tools.js';
-import { card, lastAction, noPrompt, selected } from './screen-patterns.js';
-import { TuiDriver } from './tui.js';
+import { keyBindings } from '../../../src/core/control/index.ts';
+import { eventRuns, runWords } from '../../../src/screens/picture/index.ts';
+import { Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { retryUntil } from '../../helpers/retries.ts';
+import { missing } from '../../helpers/tools.ts';
+import { card, lastAction, noPrompt, selected } from './screen-patterns.ts';
+import { TuiDriver } from './tui.ts';
 
 const options = { skip: missing('tmux'), timeout: 240_000 };
 

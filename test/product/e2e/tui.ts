@@ -1,15 +1,15 @@
 /** Drives the terminal UI of a real cluster with key presses, and reads the cluster's state through its control socket. */
 
 import assert from 'node:assert/strict';
-import { type ClusterView, isReady, leaderOf } from '../../../src/core/control/index.js';
-import { ControlClient } from '../../../src/engines/cluster/index.js';
-import { shortPause } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { type Program, programFile } from '../../helpers/program.js';
-import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { allServing, lastAction, selected } from './screen-patterns.js';
-import { Terminal } from './terminal.js';
+import { type ClusterView, isReady, leaderOf } from '../../../src/core/control/index.ts';
+import { ControlClient } from '../../../src/engines/cluster/index.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { type Program, programFile } from '../../helpers/program.ts';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { allServing, lastAction, selected } from './screen-patterns.ts';
+import { Terminal } from './terminal.ts';
 
 interface TuiDriverOptions {
   readonly program: Program;

@@ -7,16 +7,16 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { Authority } from '../../helpers/certificates.js';
-import { curl } from '../../helpers/http.js';
-import { connectTo } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { askByTls, lacksTls } from '../../helpers/redis-cli.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { Terminal } from './terminal.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { Authority } from '../../helpers/certificates.ts';
+import { curl } from '../../helpers/http.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { askByTls, lacksTls } from '../../helpers/redis-cli.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { Terminal } from './terminal.ts';
 
 const skip = missing('openssl') || missing('redis-cli') || missing('curl') || (await lacksTls());
 

@@ -5,9 +5,9 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { LetoNodes } from '../../helpers/leto.js';
+import { LetoNodes } from '../../helpers/leto.ts';
 
-const oldData = fileURLToPath(new URL('../../../../test/product/e2e/leto-0.1.0', import.meta.url));
+const oldData = fileURLToPath(new URL('leto-0.1.0', import.meta.url));
 
 test('a node starts from the snapshot, log and membership written by version 0.1.0', async (t) => {
   const nodes = await LetoNodes.create(t);

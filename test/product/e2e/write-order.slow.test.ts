@@ -7,11 +7,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { leaderAfter } from '../../helpers/lasting-leader.js';
-import { shortPause } from '../../helpers/load.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { retryUntil } from '../../helpers/retries.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { leaderAfter } from '../../helpers/lasting-leader.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { retryUntil } from '../../helpers/retries.ts';
 
 /**
  * The number of writes that a client keeps in flight. It is more than a follower forwards at a time, so some are always

@@ -9,9 +9,9 @@ import { RedisStore } from 'connect-redis';
 import express from 'express';
 import session from 'express-session';
 import { RateLimiterRedis } from 'rate-limiter-flexible';
-import { shortPause } from '../../helpers/load.js';
-import type { CleanupScope } from '../../helpers/resources.js';
-import { closeAtEnd, connect, connectNodeRedis, host, serve } from './target.js';
+import { shortPause } from '../../helpers/load.ts';
+import type { CleanupScope } from '../../helpers/resources.ts';
+import { closeAtEnd, connect, connectNodeRedis, host, serve } from './target.ts';
 
 const customers = Array.from({ length: 8 }, (_, at) => `customer-${at}`);
 const oneDayS = 86_400;

@@ -8,8 +8,8 @@ import KeyvRedis5 from 'keyv-redis5';
 import { Keyv as Keyv5 } from 'keyv5';
 import { createStorage } from 'unstorage';
 import redisDriver from 'unstorage/drivers/redis';
-import { atEnd, type CleanupScope } from '../../helpers/resources.js';
-import { host, type Program, type Target, urlOf } from './target.js';
+import { atEnd, type CleanupScope } from '../../helpers/resources.ts';
+import { host, type Program, type Target, urlOf } from './target.ts';
 
 const shortMs = 30;
 

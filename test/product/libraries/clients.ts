@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { Redis as Valkey } from 'iovalkey';
-import { endWithTest } from '../../helpers/resources.js';
-import { connect, connectNodeRedis, host, type Program } from './target.js';
+import { endWithTest } from '../../helpers/resources.ts';
+import { connect, connectNodeRedis, host, type Program } from './target.ts';
 
 const takeIfEnough = `
   local left = tonumber(redis.call('get', KEYS[1])) - ARGV[1]

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { missing } from '../../helpers/tools.js';
-import { pythonWithRedis } from './failovers/client-processes.js';
-import { documentedCell, documentedTable, measureTable } from './failovers/table.js';
+import { missing } from '../../helpers/tools.ts';
+import { pythonWithRedis } from './failovers/client-processes.ts';
+import { documentedCell, documentedTable, measureTable } from './failovers/table.ts';
 
 const skip = missing('redis-server') || (!pythonWithRedis && 'python3-redis is not installed');
 

@@ -5,7 +5,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { Queue, Worker } from 'bullmq';
-import type { Address } from '../../../src/core/control/index.js';
+import type { Address } from '../../../src/core/control/index.ts';
 
 export const jobCountDefault = 2000;
 

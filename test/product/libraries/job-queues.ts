@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import BeeQueue from 'bee-queue';
 import Bull from 'bull';
 import { FlowProducer, Queue, QueueEvents, Worker } from 'bullmq';
-import { closeAtEnd, host, leaderOptions, type Program, type Target } from './target.js';
+import { closeAtEnd, host, leaderOptions, type Program, type Target } from './target.ts';
 
 const numbers = Array.from({ length: 60 }, (_, at) => at);
 /** The number of the job during which the test kills the leader. */

@@ -5,19 +5,19 @@
 
 import assert from 'node:assert/strict';
 import { before, describe, test } from 'node:test';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { countRetry } from '../../helpers/retries.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { cacheManager, keyv, unstorage } from './caches.js';
-import { ioredis, iovalkey, nodeRedis, scanIterators, streams, watch } from './clients.js';
-import { beeQueue, bull, bullmq } from './job-queues.js';
-import { bottleneck, rateLimiterFlexible, rateLimitRedis } from './limiters.js';
-import { redisSemaphore, redlock4, redlock5 } from './locks.js';
-import { pubSub, socketIo } from './messages.js';
-import { connectRedis } from './sessions.js';
-import { host, type Program, runTogether, startRedis } from './target.js';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { countRetry } from '../../helpers/retries.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { cacheManager, keyv, unstorage } from './caches.ts';
+import { ioredis, iovalkey, nodeRedis, scanIterators, streams, watch } from './clients.ts';
+import { beeQueue, bull, bullmq } from './job-queues.ts';
+import { bottleneck, rateLimiterFlexible, rateLimitRedis } from './limiters.ts';
+import { redisSemaphore, redlock4, redlock5 } from './locks.ts';
+import { pubSub, socketIo } from './messages.ts';
+import { connectRedis } from './sessions.ts';
+import { host, type Program, runTogether, startRedis } from './target.ts';
 
 const programs: Readonly<Record<string, Program>> = {
   ioredis,

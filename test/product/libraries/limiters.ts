@@ -7,8 +7,8 @@ import { rateLimit } from 'express-rate-limit';
 import { Redis } from 'ioredis';
 import { RedisStore } from 'rate-limit-redis';
 import { RateLimiterRedis, type RateLimiterRes } from 'rate-limiter-flexible';
-import { atEnd } from '../../helpers/resources.js';
-import { connect, connectNodeRedis, host, type Program, serve } from './target.js';
+import { atEnd } from '../../helpers/resources.ts';
+import { connect, connectNodeRedis, host, type Program, serve } from './target.ts';
 
 export const rateLimiterFlexible: Program = async (t, target) => {
   const limiter = new RateLimiterRedis({

@@ -6,8 +6,8 @@ import type { Redis } from 'ioredis';
 import { Mutex, Semaphore } from 'redis-semaphore';
 import Redlock from 'redlock';
 import Redlock5 from 'redlock5';
-import type { CleanupScope } from '../../helpers/resources.js';
-import { connect, type Program, type Target } from './target.js';
+import type { CleanupScope } from '../../helpers/resources.ts';
+import { connect, type Program, type Target } from './target.ts';
 
 const clientCount = 4;
 const rounds = 5;

@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { createAdapter } from '@socket.io/redis-adapter';
 import { Server } from 'socket.io';
 import { io } from 'socket.io-client';
-import { shortPause } from '../../helpers/load.js';
-import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
+import { shortPause } from '../../helpers/load.ts';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.ts';
 import {
   closeAtEnd,
   connect,
@@ -14,7 +14,7 @@ import {
   listen,
   type Program,
   type Target,
-} from './target.js';
+} from './target.ts';
 
 /** Starts a separate socket.io server on the shared Redis, with one client in the room `news`. */
 async function enterRoom(t: CleanupScope, target: Target) {

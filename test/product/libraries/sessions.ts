@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { RedisStore } from 'connect-redis';
 import express from 'express';
 import session from 'express-session';
-import { connectNodeRedis, type Program, serve } from './target.js';
+import { connectNodeRedis, type Program, serve } from './target.ts';
 
 declare module 'express-session' {
   interface SessionData {

@@ -10,9 +10,9 @@ import type { AddressInfo } from 'node:net';
 import type { Express } from 'express';
 import { Redis } from 'ioredis';
 import { createClient } from 'redis';
-import type { Address } from '../../../src/core/control/index.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { atEnd, type CleanupScope, Cleanups, endWithTest } from '../../helpers/resources.js';
+import type { Address } from '../../../src/core/control/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { atEnd, type CleanupScope, Cleanups, endWithTest } from '../../helpers/resources.ts';
 
 export const host = '127.0.0.1';
 

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { pageDocument } from '../../../src/screens/web/index.js';
-import { root } from '../style/source-files.js';
-import { declaredPackages } from './packed.js';
+import { pageDocument } from '../../../src/screens/web/index.ts';
+import { root } from '../style/source-files.ts';
+import { declaredPackages } from './packed.ts';
 
 const pureEntries = ['library/raft.js', 'library/replica.js', 'library/world.js'];
 const entries = [

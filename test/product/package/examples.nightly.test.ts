@@ -5,10 +5,10 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
-import { fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { root } from '../style/source-files.js';
-import { executeLine, offline, pack } from './packed.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { root } from '../style/source-files.ts';
+import { executeLine, offline, pack } from './packed.ts';
 
 const commandMsMax = 300_000;
 

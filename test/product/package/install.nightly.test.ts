@@ -1,3 +1,3 @@
-import { testInstalls } from './installs.js';
+import { testInstalls } from './installs.ts';
 
 testInstalls(null);

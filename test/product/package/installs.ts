@@ -9,13 +9,13 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import type { Status } from '../../../src/core/control/index.js';
-import { until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { atEnd, fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { atEnd, fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
 import {
   copyWorkingTree,
   executeLine,
@@ -23,7 +23,7 @@ import {
   shareDownloads,
   terminalEnvironment,
   unpack,
-} from './packed.js';
+} from './packed.ts';
 
 const folder = temporaryFolder(fileScope(), 'install');
 const repository = join(folder, 'source');

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { root } from '../style/source-files.js';
-import { execute } from './packed.js';
+import { root } from '../style/source-files.ts';
+import { execute } from './packed.ts';
 
 /** Runs a script, and returns the files that it has loaded from npm packages. */
 async function filesLoadedBy(script: string): Promise<string[]> {

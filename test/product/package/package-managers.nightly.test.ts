@@ -8,10 +8,10 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
-import { fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { readDocument } from '../docs/documents.js';
-import { executeLine, offline, pack, shareDownloads, terminalEnvironment } from './packed.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { readDocument } from '../docs/documents.ts';
+import { executeLine, offline, pack, shareDownloads, terminalEnvironment } from './packed.ts';
 
 const commandMsMax = 300_000;
 

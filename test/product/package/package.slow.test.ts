@@ -11,9 +11,9 @@ import { before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { publint } from 'publint';
-import { fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { root } from '../style/source-files.js';
-import { createProject, execute, executeLine, pack, unpack } from './packed.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { root } from '../style/source-files.ts';
+import { createProject, execute, executeLine, pack, unpack } from './packed.ts';
 
 const folder = temporaryFolder(fileScope());
 const unpacked = join(folder, 'unpacked');

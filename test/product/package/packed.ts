@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { root } from '../style/source-files.js';
+import { root } from '../style/source-files.ts';
 
 export const execute = promisify(execFile);
 /** Runs a line in the system's shell. On Windows, npm is a script that only a shell can start. */

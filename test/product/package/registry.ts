@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { atEnd, type CleanupScope } from '../../helpers/resources.js';
-import { execute, executeLine } from './packed.js';
+import { atEnd, type CleanupScope } from '../../helpers/resources.ts';
+import { execute, executeLine } from './packed.ts';
 
 /** Serves the tarball as the package's only version, and redirects other requests to npm's registry. Returns its URL. */
 export async function serveTarball(scope: CleanupScope, tarball: string): Promise<string> {

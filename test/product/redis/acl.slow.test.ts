@@ -7,20 +7,20 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, type TestContext, test } from 'node:test';
-import { checkRecording, readRecording } from '../../core/kv/recordings.js';
-import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+import { checkRecording, readRecording } from '../../core/kv/recordings.ts';
+import { type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
 import {
   aclRecorder,
   categoriesTable,
   categoryLines,
   ruleAnswers,
   rulesTable,
-} from '../../node/server/acl-answers.js';
-import { TestClient } from '../../node/server/test-client.js';
-import { startLeader } from '../../node/server/test-node.js';
-import { RedisPeer } from './peers.js';
-import { replyText } from './reply-text.js';
+} from '../../node/server/acl-answers.ts';
+import { TestClient } from '../../node/server/test-client.ts';
+import { startLeader } from '../../node/server/test-node.ts';
+import { RedisPeer } from './peers.ts';
+import { replyText } from './reply-text.ts';
 
 const skip = missing('redis-server');
 const redis = skip ? null : RedisPeer.start({ after });

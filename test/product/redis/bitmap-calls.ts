@@ -1,7 +1,7 @@
 /** Generates bitmap commands for the differential test. High offsets create long strings. */
 
-import { fc } from '../../helpers/fast-check.js';
-import { call, integer, key, maybe, member, some, word } from './calls.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { call, integer, key, maybe, member, some, word } from './calls.ts';
 
 const bit = fc.constantFrom('0', '1', '1', '2', 'x');
 const offset = fc.oneof(

@@ -4,13 +4,13 @@
  */
 
 import { test } from 'node:test';
-import { boundaryCases, boundaryTables, inBothProtocols } from '../../core/kv/boundaries.js';
-import { readTable } from '../../core/kv/call-tables.js';
-import { type Answer, checkRecording } from '../../core/kv/recordings.js';
-import { answersIn, boundaryScripts, luaTable, orderTable } from '../../core/lua/boundaries.js';
-import { missing } from '../../helpers/tools.js';
-import { RedisPeer } from './peers.js';
-import { type ReplyTree, sentText } from './reply-text.js';
+import { boundaryCases, boundaryTables, inBothProtocols } from '../../core/kv/boundaries.ts';
+import { readTable } from '../../core/kv/call-tables.ts';
+import { type Answer, checkRecording } from '../../core/kv/recordings.ts';
+import { answersIn, boundaryScripts, luaTable, orderTable } from '../../core/lua/boundaries.ts';
+import { missing } from '../../helpers/tools.ts';
+import { RedisPeer } from './peers.ts';
+import { type ReplyTree, sentText } from './reply-text.ts';
 
 const skip = missing('redis-server');
 const recorder = 'redis/boundaries';

@@ -1,17 +1,17 @@
 /** The random commands that are compared with Redis, in groups that work on the same keys. */
 
-import { bitmapCalls } from './bitmap-calls.js';
+import { bitmapCalls } from './bitmap-calls.ts';
 import {
   hashCalls,
   lexicalCalls,
   listCalls,
   setCalls,
   sortedSetCalls,
-} from './collection-calls.js';
-import { geoCalls, hyperLogLogCalls } from './estimate-calls.js';
-import { functionCalls } from './function-calls.js';
-import { streamCalls, streamGroupCalls } from './stream-calls.js';
-import { databaseCalls, dateCalls, keyCalls, stringCalls } from './string-calls.js';
+} from './collection-calls.ts';
+import { geoCalls, hyperLogLogCalls } from './estimate-calls.ts';
+import { functionCalls } from './function-calls.ts';
+import { streamCalls, streamGroupCalls } from './stream-calls.ts';
+import { databaseCalls, dateCalls, keyCalls, stringCalls } from './string-calls.ts';
 
 export const callGroups = {
   strings: stringCalls,

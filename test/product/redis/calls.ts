@@ -1,6 +1,6 @@
 /** Generates random commands for the differential test, with arguments that are usually valid. */
 
-import { fc } from '../../helpers/fast-check.js';
+import { fc } from '../../helpers/fast-check.ts';
 
 type Word = fc.Arbitrary<string>;
 

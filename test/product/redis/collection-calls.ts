@@ -1,7 +1,7 @@
 /** Generates hash, list, set and sorted set commands for the differential test. */
 
-import { fc } from '../../helpers/fast-check.js';
-import { call, float, integer, key, maybe, member, some, unorderedCall, word } from './calls.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { call, float, integer, key, maybe, member, some, unorderedCall, word } from './calls.ts';
 
 const pairs = fc.array(fc.tuple(member, member), { minLength: 1, maxLength: 3 });
 const scored = fc.array(fc.tuple(float, member), { minLength: 1, maxLength: 3 });

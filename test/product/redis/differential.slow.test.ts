@@ -5,12 +5,12 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { fc } from '../../helpers/fast-check.js';
-import { missing } from '../../helpers/tools.js';
-import { callGroups } from './call-groups.js';
-import type { Call } from './calls.js';
-import { MachinePeer, RedisPeer } from './peers.js';
-import { replyText } from './reply-text.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { missing } from '../../helpers/tools.ts';
+import { callGroups } from './call-groups.ts';
+import type { Call } from './calls.ts';
+import { MachinePeer, RedisPeer } from './peers.ts';
+import { replyText } from './reply-text.ts';
 
 /** The total number of commands across all tests. */
 const callCount = Number(process.env.CALLS ?? 5000);

@@ -1,7 +1,7 @@
 /** Generates HyperLogLog and geospatial commands for the differential test. */
 
-import { fc } from '../../helpers/fast-check.js';
-import { call, key, maybe, member, some, word } from './calls.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { call, key, maybe, member, some, word } from './calls.ts';
 
 const many = fc
   .tuple(fc.nat(100_000), fc.integer({ min: 1, max: 3000 }))

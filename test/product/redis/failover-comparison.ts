@@ -11,12 +11,12 @@ import {
   type Cluster,
   type StartOptions,
   startCluster,
-} from '../../../src/programs/library/index.js';
-import { skip } from '../../engines/sentinel/engine.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { describeDifference, differencesIn, keptDifferences } from './failover-differences.js';
-import { deletionIn, type Scene } from './failover-scenes.js';
-import { type Outcome, Stage } from './failover-stage.js';
+} from '../../../src/programs/library/index.ts';
+import { skip } from '../../engines/sentinel/engine.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { describeDifference, differencesIn, keptDifferences } from './failover-differences.ts';
+import { deletionIn, type Scene } from './failover-scenes.ts';
+import { type Outcome, Stage } from './failover-stage.ts';
 
 /** Each scene has a connection, which takes four file descriptors on Raft. */
 const scenesPerFaultMax = 1000;

@@ -1,9 +1,9 @@
 /** Finds where the outcomes of a scene differ between Raft and Redis, and lists the differences that we keep. */
 
-import { findCommand } from '../../../src/core/kv/index.js';
-import type { Scene } from './failover-scenes.js';
-import type { Outcome } from './failover-stage.js';
-import { type ReplyTree, sentText } from './reply-text.js';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import type { Scene } from './failover-scenes.ts';
+import type { Outcome } from './failover-stage.ts';
+import { type ReplyTree, sentText } from './reply-text.ts';
 
 /** An outcome as text, by the names of its parts, such as `reply 2` or `later subscriber`. */
 type Parts = Readonly<Record<string, string>>;

@@ -3,12 +3,12 @@
  * command and subcommand of the command table is sent in each of the `forms`.
  */
 
-import { Prng } from '../../../src/core/base/index.js';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { sha1 } from '../../../src/core/lua/index.js';
-import { commandTable } from '../../../src/node/server/commands/server-commands.js';
-import { CommandGenerator } from '../../core/fuzz/command-generator.js';
-import type { Words } from '../../core/fuzz/fuzz-target.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { sha1 } from '../../../src/core/lua/index.ts';
+import { commandTable } from '../../../src/node/server/commands/server-commands.ts';
+import { CommandGenerator } from '../../core/fuzz/command-generator.ts';
+import type { Words } from '../../core/fuzz/fuzz-target.ts';
 
 export interface Scene {
   readonly form: string;

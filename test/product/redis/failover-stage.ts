@@ -1,13 +1,13 @@
 /** Stages the scenes of failover-scenes.ts on one engine, through the primary port, and records what the clients get. */
 
 import { connect, type Socket } from 'node:net';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import type { Cluster } from '../../../src/programs/library/index.js';
-import type { Words } from '../../core/fuzz/fuzz-target.js';
-import { until } from '../../helpers/leto.js';
-import { Changes } from '../../node/transport/changes.js';
-import { cachedSha, dataSetUp, type Scene, serverSetUp } from './failover-scenes.js';
-import { type ReplyTree, replyText, splitReplies } from './reply-text.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import type { Cluster } from '../../../src/programs/library/index.ts';
+import type { Words } from '../../core/fuzz/fuzz-target.ts';
+import { until } from '../../helpers/leto.ts';
+import { Changes } from '../../node/transport/changes.ts';
+import { cachedSha, dataSetUp, type Scene, serverSetUp } from './failover-scenes.ts';
+import { type ReplyTree, replyText, splitReplies } from './reply-text.ts';
 
 /** What the clients got in one scene. */
 export interface Outcome {

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { compareEngines } from './failover-comparison.js';
-import { keptDifferences } from './failover-differences.js';
-import { allScenes, deletionIn } from './failover-scenes.js';
+import { compareEngines } from './failover-comparison.ts';
+import { keptDifferences } from './failover-differences.ts';
+import { allScenes, deletionIn } from './failover-scenes.ts';
 
 const scenes = allScenes().filter((scene) => deletionIn(scene) === -1);
 const calls = [...new Set(scenes.map(({ call }) => call))];

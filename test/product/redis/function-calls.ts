@@ -1,7 +1,7 @@
 /** Generates FUNCTION and FCALL commands for the differential test. */
 
-import { fc } from '../../helpers/fast-check.js';
-import { call, integer, key, maybe, member, unorderedCall, word } from './calls.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { call, integer, key, maybe, member, unorderedCall, word } from './calls.ts';
 
 /** Lua bodies of function libraries. Each line is a complete body. */
 const bodies = [

@@ -5,14 +5,14 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { eventCases } from '../../core/kv/event-cases.js';
-import { eventsOf, eventText } from '../../core/kv/keyspace-events.js';
-import { fc } from '../../helpers/fast-check.js';
-import { missing } from '../../helpers/tools.js';
-import { callGroups } from './call-groups.js';
-import type { Call } from './calls.js';
-import { clientLikeRedis, RedisPeer } from './peers.js';
-import type { ReplyTree } from './reply-text.js';
+import { eventCases } from '../../core/kv/event-cases.ts';
+import { eventsOf, eventText } from '../../core/kv/keyspace-events.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { missing } from '../../helpers/tools.ts';
+import { callGroups } from './call-groups.ts';
+import type { Call } from './calls.ts';
+import { clientLikeRedis, RedisPeer } from './peers.ts';
+import type { ReplyTree } from './reply-text.ts';
 
 /** Commands whose events are compared together. */
 type Step = readonly (readonly string[])[];

@@ -7,17 +7,17 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { Prng } from '../../../src/core/base/index.js';
-import { followerModes } from '../../../src/core/control/index.js';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { formsByName } from '../../core/fuzz/command-forms.js';
-import { CommandGenerator } from '../../core/fuzz/command-generator.js';
-import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { RedisPeer } from './peers.js';
-import type { ReplyTree } from './reply-text.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { followerModes } from '../../../src/core/control/index.ts';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { formsByName } from '../../core/fuzz/command-forms.ts';
+import { CommandGenerator } from '../../core/fuzz/command-generator.ts';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { RedisPeer } from './peers.ts';
+import type { ReplyTree } from './reply-text.ts';
 
 type Words = readonly string[];
 

@@ -4,12 +4,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { allRuleSets, latestRuleSet } from '../../../src/core/kv/rule-sets.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
-import { MachineClient } from '../../core/kv/transcript.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
-import { type ReplyTree, sentText, splitReplies } from './reply-text.js';
+import { allRuleSets, latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
+import { MachineClient } from '../../core/kv/transcript.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.ts';
+import { type ReplyTree, sentText, splitReplies } from './reply-text.ts';
 
 type Words = readonly string[];
 

@@ -9,14 +9,14 @@ import { once } from 'node:events';
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { reservePorts } from '../../helpers/ports.js';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
 import {
   type CleanupScope,
   Cleanups,
   endWithTest,
   temporaryFolder,
-} from '../../helpers/resources.js';
+} from '../../helpers/resources.ts';
 
 /** A unit that prints nothing for this long is killed as hung. A whole unit may take far longer. */
 const silenceMsMax = 600_000;

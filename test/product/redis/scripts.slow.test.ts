@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { probeFiles, readProbes, showTree } from '../../core/lua/probes.js';
-import { missing } from '../../helpers/tools.js';
-import { RedisPeer } from './peers.js';
+import { probeFiles, readProbes, showTree } from '../../core/lua/probes.ts';
+import { missing } from '../../helpers/tools.ts';
+import { RedisPeer } from './peers.ts';
 
 test('real Redis returns the replies that our Lua script tests expect', {
   skip: missing('redis-server'),

@@ -4,7 +4,7 @@
  */
 
 import { test } from 'node:test';
-import { type Answer, checkRecording } from '../../core/kv/recordings.js';
+import { type Answer, checkRecording } from '../../core/kv/recordings.ts';
 import {
   dataAnswer,
   dataTable,
@@ -12,10 +12,10 @@ import {
   serverTable,
   spellingCases,
   spellingsRecorder,
-} from '../../core/kv/spellings.js';
-import { missing } from '../../helpers/tools.js';
-import { RedisPeer } from './peers.js';
-import { sentText } from './reply-text.js';
+} from '../../core/kv/spellings.ts';
+import { missing } from '../../helpers/tools.ts';
+import { RedisPeer } from './peers.ts';
+import { sentText } from './reply-text.ts';
 
 const skip = missing('redis-server');
 

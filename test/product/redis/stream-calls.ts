@@ -3,8 +3,8 @@
  * contain a time.
  */
 
-import { fc } from '../../helpers/fast-check.js';
-import { call, integer, keyOf, maybe, member, some, word } from './calls.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { call, integer, keyOf, maybe, member, some, word } from './calls.ts';
 
 const key = keyOf('stream');
 const id = fc.oneof(

@@ -1,7 +1,7 @@
 /** Generates string and generic key commands for the differential test. */
 
-import { fc } from '../../helpers/fast-check.js';
-import { call, float, integer, key, maybe, member, some, unorderedCall, word } from './calls.js';
+import { fc } from '../../helpers/fast-check.ts';
+import { call, float, integer, key, maybe, member, some, unorderedCall, word } from './calls.ts';
 
 const text = fc.oneof(member, integer, float, fc.constantFrom('hello world', 'x'.repeat(50)));
 const lifetime = fc.constantFrom('100', '5000', '0', '-1', 'x', '9223372036854775807');

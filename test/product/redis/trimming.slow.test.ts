@@ -5,10 +5,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MachineClient, show } from '../../core/kv/transcript.js';
-import { fc } from '../../helpers/fast-check.js';
-import { missing } from '../../helpers/tools.js';
-import { RedisPeer } from './peers.js';
+import { MachineClient, show } from '../../core/kv/transcript.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { missing } from '../../helpers/tools.ts';
+import { RedisPeer } from './peers.ts';
 
 const entryCount = 300;
 

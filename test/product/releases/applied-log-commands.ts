@@ -3,14 +3,14 @@
  * large keys, and commands that run into the resource limits.
  */
 
-import { probeFiles, readProbes } from '../../core/lua/probes.js';
-import { fc } from '../../helpers/fast-check.js';
-import { bitmapCalls } from '../redis/bitmap-calls.js';
-import * as collections from '../redis/collection-calls.js';
-import { geoCalls, hyperLogLogCalls } from '../redis/estimate-calls.js';
-import { functionCalls } from '../redis/function-calls.js';
-import { streamCalls, streamGroupCalls } from '../redis/stream-calls.js';
-import * as strings from '../redis/string-calls.js';
+import { probeFiles, readProbes } from '../../core/lua/probes.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { bitmapCalls } from '../redis/bitmap-calls.ts';
+import * as collections from '../redis/collection-calls.ts';
+import { geoCalls, hyperLogLogCalls } from '../redis/estimate-calls.ts';
+import { functionCalls } from '../redis/function-calls.ts';
+import { streamCalls, streamGroupCalls } from '../redis/stream-calls.ts';
+import * as strings from '../redis/string-calls.ts';
 
 type Words = readonly string[];
 

@@ -5,8 +5,8 @@
 
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
-import type { Reply } from '../../../src/core/base/index.js';
-import { encodeReply } from '../../../src/node/resp/index.js';
+import type { Reply } from '../../../src/core/base/index.ts';
+import { encodeReply } from '../../../src/node/resp/index.ts';
 
 /** A log that begins with an empty state. */
 export interface AppliedLog {
@@ -25,9 +25,7 @@ export interface AppliedLog {
   readonly digest?: number;
 }
 
-export const fixtures = fileURLToPath(
-  new URL('../../../../test/product/releases/fixtures/', import.meta.url),
-);
+export const fixtures = fileURLToPath(new URL('fixtures/', import.meta.url));
 export const appliedLogsName = 'applied-logs.json.br';
 
 const keptReplyBytesMax = 200;

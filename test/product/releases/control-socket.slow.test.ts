@@ -8,11 +8,11 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { ControlClient } from '../../../src/engines/cluster/index.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { releaseBuild } from './release-build.js';
+import { ControlClient } from '../../../src/engines/cluster/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { releaseBuild } from './release-build.ts';
 
 /** The subcommands to run. They are ordered so that each one succeeds whichever node is the leader at the start. */
 const verbLines = [

@@ -5,8 +5,8 @@
  */
 
 import { createHash } from 'node:crypto';
-import { placeHash, shardCount, shardOf } from '../../../src/core/kv/hashing/shards.js';
-import { manyPrefix, type Words } from './stored-state.js';
+import { placeHash, shardCount, shardOf } from '../../../src/core/kv/hashing/shards.ts';
+import { manyPrefix, type Words } from './stored-state.ts';
 
 /** A command, as an array of words or as a space-separated line. */
 type Line = string | Words;

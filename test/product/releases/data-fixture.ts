@@ -9,11 +9,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { basename, dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
-import type { StoredState } from './stored-state.js';
+import type { StoredState } from './stored-state.ts';
 
-const fixtures = fileURLToPath(
-  new URL('../../../../test/product/releases/fixtures', import.meta.url),
-);
+const fixtures = fileURLToPath(new URL('fixtures', import.meta.url));
 
 export const dataName = 'data';
 export const backupName = 'backup.leto';

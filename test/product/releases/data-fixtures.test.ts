@@ -5,10 +5,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { dataFixtures } from './data-fixture.js';
-import { latestRelease } from './format-fixtures.js';
-import { testDataFixtures, unpack } from './open-fixtures.js';
-import { knownVersions, versionsIn } from './stored-versions.js';
+import { dataFixtures } from './data-fixture.ts';
+import { latestRelease } from './format-fixtures.ts';
+import { testDataFixtures, unpack } from './open-fixtures.ts';
+import { knownVersions, versionsIn } from './stored-versions.ts';
 
 testDataFixtures((commit) => commit === latestRelease);
 

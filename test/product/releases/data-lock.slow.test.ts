@@ -10,13 +10,13 @@ import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import { deleteClusterData } from '../../../src/engines/cluster/index.js';
-import type * as Library from '../../../src/programs/library/index.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { isLevelLocked } from '../../node/storage/level-lock.js';
-import { releaseBuild } from './release-build.js';
+import { deleteClusterData } from '../../../src/engines/cluster/index.ts';
+import type * as Library from '../../../src/programs/library/index.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { isLevelLocked } from '../../node/storage/level-lock.ts';
+import { releaseBuild } from './release-build.ts';
 
-const root = fileURLToPath(new URL('../../../../', import.meta.url));
+const root = fileURLToPath(new URL('../../../', import.meta.url));
 const locked = 'LETO_DATA_LOCKED';
 
 function libraryIn(folder: string): string {

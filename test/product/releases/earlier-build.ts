@@ -7,10 +7,10 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { until } from '../../helpers/leto.js';
-import { type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import type { DataFixture } from './data-fixture.js';
-import { raftStatus, withConnection } from './stored-state.js';
+import { until } from '../../helpers/leto.ts';
+import { type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import type { DataFixture } from './data-fixture.ts';
+import { raftStatus, withConnection } from './stored-state.ts';
 
 type ProgramName = DataFixture['program'];
 

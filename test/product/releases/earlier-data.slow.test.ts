@@ -1,8 +1,8 @@
 /** The data of builds before the latest release loads completely, and their logs replay. */
 
-import { latestRelease } from './format-fixtures.js';
-import { testDataFixtures } from './open-fixtures.js';
-import { logsByCommit, testReplay } from './replay-logs.js';
+import { latestRelease } from './format-fixtures.ts';
+import { testDataFixtures } from './open-fixtures.ts';
+import { logsByCommit, testReplay } from './replay-logs.ts';
 
 testDataFixtures((commit) => commit !== latestRelease);
 

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { ExportReader, ExportWriter } from '../../../src/programs/export/index.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { fixtureBytes, newerError } from './format-fixtures.js';
+import { ExportReader, ExportWriter } from '../../../src/programs/export/index.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { fixtureBytes, newerError } from './format-fixtures.ts';
 
 const exportOf = (commit: string) => fixtureBytes(commit, 'export.resp').toString('latin1');
 const fixture = exportOf('34a1317');

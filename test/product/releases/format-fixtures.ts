@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
-const fixtures = new URL('../../../../test/product/releases/fixtures/', import.meta.url);
+const fixtures = new URL('fixtures/', import.meta.url);
 
 /**
  * The commit of the latest release. The quick tests open the data written by this commit, and the slow tests open the

@@ -12,19 +12,19 @@ import {
   playChallenge,
   raftWithout,
   replayTrace,
-} from '../../../src/lab/harness/index.js';
+} from '../../../src/lab/harness/index.ts';
 import {
   fromChallengeLink,
   toChallengeLink,
-} from '../../../src/lab/page/browser/challenge-link.js';
-import { traceOfFailureDocument } from '../../../src/lab/page/index.js';
-import { fromTableLink, toTableLink } from '../../../src/lab/page/table-link.js';
-import { replayLab } from '../../../src/programs/library/lab.js';
-import { EmptyHeartbeats } from '../../lab/harness/empty-heartbeats.js';
-import { ForwardingRaft } from '../../lab/harness/forwarding-raft.js';
-import { SnapshotRaft } from '../../lab/harness/snapshot-raft.js';
-import { fixtureText, newerError } from './format-fixtures.js';
-import { releasedStarter } from './released-starters.js';
+} from '../../../src/lab/page/browser/challenge-link.ts';
+import { traceOfFailureDocument } from '../../../src/lab/page/index.ts';
+import { fromTableLink, toTableLink } from '../../../src/lab/page/table-link.ts';
+import { replayLab } from '../../../src/programs/library/lab.ts';
+import { EmptyHeartbeats } from '../../lab/harness/empty-heartbeats.ts';
+import { ForwardingRaft } from '../../lab/harness/forwarding-raft.ts';
+import { SnapshotRaft } from '../../lab/harness/snapshot-raft.ts';
+import { fixtureText, newerError } from './format-fixtures.ts';
+import { releasedStarter } from './released-starters.ts';
 
 const links = ['363f56d', 'e392ced'].flatMap((commit) =>
   Object.entries<{ step: number }>(JSON.parse(fixtureText(commit, 'challenge-links.json'))),

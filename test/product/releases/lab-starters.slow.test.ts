@@ -1,6 +1,6 @@
 /** Lab solutions written against an earlier release still get the same grade. */
 
-import { testStarter } from './starter-grades.js';
+import { testStarter } from './starter-grades.ts';
 
 testStarter('e392ced', 'js', 4);
 testStarter('e392ced', 'python', 4);

@@ -5,12 +5,12 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { leaderOf } from '../../../src/core/control/index.js';
-import { connectTo } from '../../helpers/load.js';
-import { holdPort, reservePorts } from '../../helpers/ports.js';
-import { fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { startCluster } from './library-helpers.js';
+import { leaderOf } from '../../../src/core/control/index.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { holdPort, reservePorts } from '../../helpers/ports.ts';
+import { fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { startCluster } from './library-helpers.ts';
 
 const folder = temporaryFolder(fileScope());
 

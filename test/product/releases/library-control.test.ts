@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import type * as library from '../../../src/programs/library/index.js';
-import { shortPause as turn } from '../../helpers/load.js';
-import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import type * as library from '../../../src/programs/library/index.ts';
+import { shortPause as turn } from '../../helpers/load.ts';
+import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 import {
   type Cluster,
   leto,
   waitTimeoutMs as patienceMs,
   startCluster,
-} from './library-helpers.js';
+} from './library-helpers.ts';
 
 const { ControlClient, ControlServer } = leto;
 

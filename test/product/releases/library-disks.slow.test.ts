@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { steadyTiming } from '../../helpers/timing.js';
+import { steadyTiming } from '../../helpers/timing.ts';
 import {
   assertEqualLogs,
   type Cluster,
@@ -12,7 +12,7 @@ import {
   withClient,
   write,
   writeWithRetry as writeAnyhow,
-} from './library-helpers.js';
+} from './library-helpers.ts';
 
 function untilDead(cluster: Cluster, id: string): Promise<void> {
   const isDead = () => cluster.status().nodes.some((n) => n.id === id && n.state === 'dead');

@@ -7,8 +7,8 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { leto, waitTimeoutMs as patienceMs, startCluster } from './library-helpers.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { leto, waitTimeoutMs as patienceMs, startCluster } from './library-helpers.ts';
 
 test('every option is accepted, and listeners hear what an intent does', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { leaderOf, linesKeptMax, type Telemetry } from '../../../src/core/control/index.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import { leaderOf, linesKeptMax, type Telemetry } from '../../../src/core/control/index.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 import {
   type Cluster,
   leaderAfter,
@@ -12,7 +12,7 @@ import {
   startCluster,
   withClient,
   write,
-} from './library-helpers.js';
+} from './library-helpers.ts';
 
 async function startReady(nodes = 3): Promise<Cluster> {
   const cluster = await startCluster({ ...steadyTiming, nodes, port: 0 });

@@ -7,10 +7,10 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import type { Redis } from 'ioredis';
-import { leaderOf } from '../../../src/core/control/index.js';
-import type * as library from '../../../src/programs/library/index.js';
-import { openClient, shortPause } from '../../helpers/load.js';
-import { countRetry } from '../../helpers/retries.js';
+import { leaderOf } from '../../../src/core/control/index.ts';
+import type * as library from '../../../src/programs/library/index.ts';
+import { openClient, shortPause } from '../../helpers/load.ts';
+import { countRetry } from '../../helpers/retries.ts';
 
 /** The types come from the source, because the tests do not build the package's declarations. */
 export const leto: typeof library = createRequire(import.meta.url)('leto-cluster');

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { leaderOf } from '../../../src/core/control/index.js';
-import { holdPort, reservePorts } from '../../helpers/ports.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { ask } from '../../node/server/http-node.js';
-import { startCluster } from './library-helpers.js';
+import { leaderOf } from '../../../src/core/control/index.ts';
+import { holdPort, reservePorts } from '../../helpers/ports.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { ask } from '../../node/server/http-node.ts';
+import { startCluster } from './library-helpers.ts';
 
 test('there is no HTTP unless it is asked for', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });

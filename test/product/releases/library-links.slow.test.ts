@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterOptions, TransportKind } from '../../../src/core/control/index.js';
-import { steadyTimeouts, steadyTiming } from '../../helpers/timing.js';
+import type { ClusterOptions, TransportKind } from '../../../src/core/control/index.ts';
+import { steadyTimeouts, steadyTiming } from '../../helpers/timing.ts';
 import {
   assertEqualLogs,
   type Cluster,
@@ -14,7 +14,7 @@ import {
   withClient,
   write,
   writeWithRetry as writeAnyhow,
-} from './library-helpers.js';
+} from './library-helpers.ts';
 
 /** It may say why; it must not say OK. */
 const notAcknowledged = /UNCERTAIN|not leader/;

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isReady, leaderOf } from '../../../src/core/control/index.js';
-import { connectTo } from '../../helpers/load.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { startCluster } from './library-helpers.js';
+import { isReady, leaderOf } from '../../../src/core/control/index.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { startCluster } from './library-helpers.ts';
 
 const writes = 20_000;
 

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import type { ReadMode, TransportKind } from '../../../src/core/control/index.js';
-import { until } from '../../helpers/leto.js';
-import { steadyTimeouts } from '../../helpers/timing.js';
+import type { ReadMode, TransportKind } from '../../../src/core/control/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { steadyTimeouts } from '../../helpers/timing.ts';
 import {
   assertEqualLogs,
   type Cluster,
@@ -12,7 +12,7 @@ import {
   startCluster,
   withClient,
   write,
-} from './library-helpers.js';
+} from './library-helpers.ts';
 
 function stateOf(cluster: Cluster, id: string): string | undefined {
   return cluster.status().nodes.find((node) => node.id === id)?.state;

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { startCluster } from './library-helpers.js';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { startCluster } from './library-helpers.ts';
 
 test('a cluster starts although its next election is more than half a minute away', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');

@@ -6,7 +6,7 @@ import {
   type ClusterEvent,
   leaderOf,
   type TransportKind,
-} from '../../../src/core/control/index.js';
+} from '../../../src/core/control/index.ts';
 import {
   assertEqualLogs,
   type Cluster,
@@ -15,7 +15,7 @@ import {
   waitTimeoutMs as patienceMs,
   startCluster,
   withClient,
-} from './library-helpers.js';
+} from './library-helpers.ts';
 
 const transports: readonly TransportKind[] = ['message-port', 'tcp'];
 /** More than any of these tests needs. */

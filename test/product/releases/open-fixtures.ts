@@ -6,13 +6,13 @@
 import assert from 'node:assert/strict';
 import { basename, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { createClusterData } from '../../../src/engines/cluster/index.js';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { describeData, restoreBackup } from '../../../src/node/runtime/index.js';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { LetoNodes } from '../../helpers/leto.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
+import { createClusterData } from '../../../src/engines/cluster/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { describeData, restoreBackup } from '../../../src/node/runtime/index.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { LetoNodes } from '../../helpers/leto.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
 import {
   backupName,
   type DataFixture,
@@ -20,9 +20,9 @@ import {
   dataName,
   readFiles,
   unpackFixture,
-} from './data-fixture.js';
-import { readState, type StoredState, withConnection } from './stored-state.js';
-import { nodeFolders } from './stored-versions.js';
+} from './data-fixture.ts';
+import { readState, type StoredState, withConnection } from './stored-state.ts';
+import { nodeFolders } from './stored-versions.ts';
 
 export function unpack(t: TestContext, fixture: DataFixture): string {
   const folder = temporaryFolder(t);

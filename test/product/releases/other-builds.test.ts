@@ -8,21 +8,21 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { planCluster } from '../../../src/core/control/index.js';
-import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
+import { planCluster } from '../../../src/core/control/index.ts';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.ts';
 import {
   ControlClient,
   ControlServer,
   deleteClusterData,
   readHomeRecord,
   stoppedDataDirOf,
-} from '../../../src/engines/cluster/index.js';
-import { toMessageConnection } from '../../../src/engines/cluster/socket/control-protocol.js';
-import { socketPath, writeHomeRecord } from '../../../src/engines/cluster/socket/home.js';
-import { listenLocally } from '../../../src/node/platform/index.js';
-import { Program } from '../../helpers/program.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { fixtureText, newerError } from './format-fixtures.js';
+} from '../../../src/engines/cluster/index.ts';
+import { toMessageConnection } from '../../../src/engines/cluster/socket/control-protocol.ts';
+import { socketPath, writeHomeRecord } from '../../../src/engines/cluster/socket/home.ts';
+import { listenLocally } from '../../../src/node/platform/index.ts';
+import { Program } from '../../helpers/program.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { fixtureText, newerError } from './format-fixtures.ts';
 
 const name = 'default';
 

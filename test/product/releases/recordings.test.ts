@@ -10,11 +10,11 @@ import {
   type ClusterEvent,
   entryHistoryInView,
   toStatus,
-} from '../../../src/core/control/index.js';
-import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
-import { episodesOf, messageWords } from '../../../src/screens/picture/index.js';
-import { reportPage, summarize } from '../../../src/screens/report/index.js';
-import { fixtureText, newerError } from './format-fixtures.js';
+} from '../../../src/core/control/index.ts';
+import { linesOfText, Recording } from '../../../src/engines/recording/index.ts';
+import { episodesOf, messageWords } from '../../../src/screens/picture/index.ts';
+import { reportPage, summarize } from '../../../src/screens/report/index.ts';
+import { fixtureText, newerError } from './format-fixtures.ts';
 
 const version1 = fixtureText('7d4de23', 'recording.jsonl.gz');
 const version2 = fixtureText('eeee35a', 'recording.jsonl.gz');

@@ -14,7 +14,7 @@ import { build } from 'esbuild';
 
 const run = promisify(execFile);
 
-const root = fileURLToPath(new URL('../../../../', import.meta.url));
+const root = fileURLToPath(new URL('../../../', import.meta.url));
 const builds = join(root, 'dist', 'releases');
 
 /** Returns a folder in which the programs in `bin` are those of the commit. */

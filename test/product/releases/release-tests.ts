@@ -21,14 +21,14 @@ import {
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { atEnd, type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import type { Message } from '../../runner/reporter.js';
-import { root } from '../style/source-files.js';
-import { editsFor, type Release } from './accepted-differences.js';
-import { checkOut, transpile } from './release-build.js';
+import { atEnd, type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import type { Message } from '../../runner/reporter.ts';
+import { root } from '../style/source-files.ts';
+import { editsFor, type Release } from './accepted-differences.ts';
+import { checkOut, transpile } from './release-build.ts';
 
-const reporter = new URL('../../runner/reporter.js', import.meta.url).href;
+const reporter = new URL('../../runner/reporter.ts', import.meta.url).href;
 /** A test file that takes longer counts as hanging. */
 const fileMsMax = 300_000;
 

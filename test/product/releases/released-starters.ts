@@ -6,9 +6,9 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
-import { pythonName } from '../../helpers/tools.js';
-import { fixtureNames, fixtureText } from './format-fixtures.js';
+import { type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
+import { pythonName } from '../../helpers/tools.ts';
+import { fixtureNames, fixtureText } from './format-fixtures.ts';
 
 const layouts = {
   js: { ending: 'mjs', command: [process.execPath, 'raft.mjs'] },

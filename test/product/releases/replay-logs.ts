@@ -10,10 +10,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { brotliDecompressSync } from 'node:zlib';
-import { decodeCommand } from '../../../src/core/kv/index.js';
-import { restore, slicesOf, stateOf } from '../../core/kv/machine-state.js';
-import { newMachine } from '../../helpers/machines.js';
-import { type AppliedLog, appliedLogsName, fixtures, replyText } from './applied-log.js';
+import { decodeCommand } from '../../../src/core/kv/index.ts';
+import { restore, slicesOf, stateOf } from '../../core/kv/machine-state.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { type AppliedLog, appliedLogsName, fixtures, replyText } from './applied-log.ts';
 
 export const logsByCommit = new Map(
   readdirSync(fixtures)

@@ -7,12 +7,12 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.js';
-import { version } from '../../../src/programs/cli/own-files.js';
-import { restore } from '../../core/kv/machine-state.js';
-import { root } from '../style/source-files.js';
-import { latestRelease } from './format-fixtures.js';
-import { logsByCommit, testReplay } from './replay-logs.js';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { version } from '../../../src/programs/cli/own-files.ts';
+import { restore } from '../../core/kv/machine-state.ts';
+import { root } from '../style/source-files.ts';
+import { latestRelease } from './format-fixtures.ts';
+import { logsByCommit, testReplay } from './replay-logs.ts';
 
 testReplay(latestRelease);
 

@@ -9,11 +9,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { brotliCompressSync } from 'node:zlib';
 import { build } from 'esbuild';
-import type * as Kv from '../../../src/core/kv/index.js';
-import { slicesOf } from '../../core/kv/machine-state.js';
-import { type AppliedLog, appliedLogsName, fixtures, replyText } from './applied-log.js';
-import { commandsOfLogs } from './applied-log-commands.js';
-import { releaseBuild } from './release-build.js';
+import type * as Kv from '../../../src/core/kv/index.ts';
+import { slicesOf } from '../../core/kv/machine-state.ts';
+import { type AppliedLog, appliedLogsName, fixtures, replyText } from './applied-log.ts';
+import { commandsOfLogs } from './applied-log-commands.ts';
+import { releaseBuild } from './release-build.ts';
 
 /** Earlier commits lack some of these exports, and name the state machine `Machine`. */
 type OldKv = Pick<typeof Kv, 'findCommand' | 'encodeCommand' | 'hasRightArity'> &

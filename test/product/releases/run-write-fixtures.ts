@@ -10,9 +10,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Cleanups } from '../../helpers/resources.js';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Cleanups } from '../../helpers/resources.ts';
 import {
   allFeatures,
   type FeatureName,
@@ -20,12 +20,12 @@ import {
   type Phase,
   probesOf,
   writesOf,
-} from './data-contents.js';
-import { backupName, dataName, readFiles, saveFixture } from './data-fixture.js';
-import { EarlierBuild, leaderAmong } from './earlier-build.js';
-import { releaseBuild } from './release-build.js';
-import { raftStatus, readState, withConnection } from './stored-state.js';
-import { versionsIn } from './stored-versions.js';
+} from './data-contents.ts';
+import { backupName, dataName, readFiles, saveFixture } from './data-fixture.ts';
+import { EarlierBuild, leaderAmong } from './earlier-build.ts';
+import { releaseBuild } from './release-build.ts';
+import { raftStatus, readState, withConnection } from './stored-state.ts';
+import { versionsIn } from './stored-versions.ts';
 
 interface Recipe {
   readonly features: readonly FeatureName[];

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
-import { upgradeStarter } from '../../../src/programs/cli/cluster/lab/upgrade-starter.js';
-import { checkLab, replayLab } from '../../../src/programs/library/lab.js';
-import { missing, pythonName } from '../../helpers/tools.js';
-import { releasedStarter } from './released-starters.js';
+import { upgradeStarter } from '../../../src/programs/cli/cluster/lab/upgrade-starter.ts';
+import { checkLab, replayLab } from '../../../src/programs/library/lab.ts';
+import { missing, pythonName } from '../../helpers/tools.ts';
+import { releasedStarter } from './released-starters.ts';
 
 const skips = { js: false, python: missing(pythonName()), go: missing('go') };
 

@@ -2,15 +2,15 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { encodeNumber, LetoError } from '../../../src/core/base/index.js';
-import { StateMachineRestorer } from '../../../src/core/kv/index.js';
-import { beforeLog, noTerm } from '../../../src/core/raft/index.js';
-import { encodeHeader } from '../../../src/node/storage/backup/backup-format.js';
-import { visitState } from '../../../src/node/storage/index.js';
-import { formatVersion } from '../../../src/node/storage/leveldb/format-version.js';
-import { markName } from '../../../src/node/storage/log/synced-mark.js';
-import { newMachine } from '../../helpers/machines.js';
-import { backupName } from './data-fixture.js';
+import { encodeNumber, LetoError } from '../../../src/core/base/index.ts';
+import { StateMachineRestorer } from '../../../src/core/kv/index.ts';
+import { beforeLog, noTerm } from '../../../src/core/raft/index.ts';
+import { encodeHeader } from '../../../src/node/storage/backup/backup-format.ts';
+import { visitState } from '../../../src/node/storage/index.ts';
+import { formatVersion } from '../../../src/node/storage/leveldb/format-version.ts';
+import { markName } from '../../../src/node/storage/log/synced-mark.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { backupName } from './data-fixture.ts';
 
 /** Returns the data folders of all nodes below `folder`. */
 export function nodeFolders(folder: string): string[] {

@@ -5,7 +5,7 @@
 
 import { basename } from 'node:path';
 import ts from 'typescript';
-import { isObject, variantsOf } from './surface-source.js';
+import { isObject, variantsOf } from './surface-source.ts';
 
 /**
  * The user-facing name of each output, by the file and function that print it. Outputs with the

@@ -12,7 +12,7 @@ import {
   programOf,
   targetOf,
   variantsOf,
-} from './surface-source.js';
+} from './surface-source.ts';
 
 interface Loss {
   /** The path from a type to the lost member, as in `.status().term`. */

@@ -6,11 +6,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import { ErrorCode, LetoError } from '../../../src/core/base/index.js';
-import { buildProgram } from '../../../src/programs/cli/cluster/program.js';
-import { usage } from '../../../src/programs/cli/leto/flags.js';
-import { exitCodeOf, exitCodes } from '../../../src/programs/cli/shell/exit-codes.js';
-import { root, sourceFiles } from '../style/source-files.js';
+import { ErrorCode, LetoError } from '../../../src/core/base/index.ts';
+import { buildProgram } from '../../../src/programs/cli/cluster/program.ts';
+import { usage } from '../../../src/programs/cli/leto/flags.ts';
+import { exitCodeOf, exitCodes } from '../../../src/programs/cli/shell/exit-codes.ts';
+import { root, sourceFiles } from '../style/source-files.ts';
 
 /** Returns the output of each `--help`, by command. */
 export function helpTexts(): Map<string, string> {

@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startCluster } from '../../../src/programs/library/index.js';
-import { openClient } from '../../helpers/load.js';
-import { root } from '../style/source-files.js';
-import { jsonLines, jsonText, otherWriters } from './surface-json.js';
-import { helpTexts, namesInHelp, programLines } from './surface-programs.js';
-import { httpLines, respLines } from './surface-server.js';
-import { programOf } from './surface-source.js';
-import { declarationsOf, entryPoints, exportLines } from './surface-types.js';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { openClient } from '../../helpers/load.ts';
+import { root } from '../style/source-files.ts';
+import { jsonLines, jsonText, otherWriters } from './surface-json.ts';
+import { helpTexts, namesInHelp, programLines } from './surface-programs.ts';
+import { httpLines, respLines } from './surface-server.ts';
+import { programOf } from './surface-source.ts';
+import { declarationsOf, entryPoints, exportLines } from './surface-types.ts';
 
 interface SurfaceReport {
   /** The text of each file, by its name. */

@@ -4,7 +4,7 @@
  */
 
 import type { Redis } from 'ioredis';
-import { allCommands } from '../../../src/core/kv/index.js';
+import { allCommands } from '../../../src/core/kv/index.ts';
 
 /** INFO sections whose field names depend on past activity. */
 const changingSections = /^(Commandstats|Errorstats|Latencystats|Keyspace)\b/;

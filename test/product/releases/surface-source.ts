@@ -5,7 +5,7 @@
 
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
-import { root } from '../style/source-files.js';
+import { root } from '../style/source-files.ts';
 
 const options: ts.CompilerOptions = {
   strict: true,

@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path';
 import { type Plugin, rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import ts from 'typescript';
-import { root } from '../style/source-files.js';
-import { exportsOf, isTypeOnly, targetOf } from './surface-source.js';
+import { root } from '../style/source-files.ts';
+import { exportsOf, isTypeOnly, targetOf } from './surface-source.ts';
 
 const manifest: { exports: Record<string, string | { types: string }> } = JSON.parse(
   readFileSync(join(root, 'package.json'), 'utf8'),

@@ -11,10 +11,10 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { root } from '../style/source-files.js';
-import { lossesOf } from './surface-losses.js';
-import { namesInHelp } from './surface-programs.js';
-import { makeReport, toText } from './surface-report.js';
+import { root } from '../style/source-files.ts';
+import { lossesOf } from './surface-losses.ts';
+import { namesInHelp } from './surface-programs.ts';
+import { makeReport, toText } from './surface-report.ts';
 
 const folder = join(root, 'test/product/releases/surface');
 const update = 'UPDATE_SURFACE=1 npm test -- releases/surface';

@@ -7,14 +7,14 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { toHistoryRecord } from '../../../src/programs/check/history.js';
-import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.js';
-import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
-import { type Lesson, parseLesson } from '../../../src/screens/lesson/index.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { textEncodings } from '../../helpers/text-encodings.js';
-import { readHistory } from '../../programs/check/read-history.js';
-import { fixtureText, newerError } from './format-fixtures.js';
+import { toHistoryRecord } from '../../../src/programs/check/history.ts';
+import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.ts';
+import { withConfigFile } from '../../../src/programs/cli/leto/config-file.ts';
+import { type Lesson, parseLesson } from '../../../src/screens/lesson/index.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { textEncodings } from '../../helpers/text-encodings.ts';
+import { readHistory } from '../../programs/check/read-history.ts';
+import { fixtureText, newerError } from './format-fixtures.ts';
 
 function fileWith(t: TestContext, text: string): string {
   const file = join(temporaryFolder(t), 'file');

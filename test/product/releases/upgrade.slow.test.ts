@@ -6,12 +6,12 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.js';
-import { missingOn, WriteLoad } from '../../helpers/load.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { TestClient } from '../../node/server/test-client.js';
-import { releaseBuild } from './release-build.js';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.ts';
+import { missingOn, WriteLoad } from '../../helpers/load.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { TestClient } from '../../node/server/test-client.ts';
+import { releaseBuild } from './release-build.ts';
 
 const numbers = [1, 2, 3];
 /** The releases before 0.3.0, whose `leto` has no -election-timeout. */
@@ -19,13 +19,16 @@ const unsteadyReleases = ['7d4de23', 'eeee35a', 'e392ced'];
 
 /** Three nodes that start out running the program of an earlier release. */
 class MixedCluster {
+  readonly nodes: LetoNodes;
+  readonly oldProgram: string;
+  readonly flags: readonly string[];
   readonly processes = new Map<number, LetoProcess>();
 
-  constructor(
-    readonly nodes: LetoNodes,
-    readonly oldProgram: string,
-    readonly flags: readonly string[],
-  ) {}
+  constructor(nodes: LetoNodes, oldProgram: string, flags: readonly string[]) {
+    this.nodes = nodes;
+    this.oldProgram = oldProgram;
+    this.flags = flags;
+  }
 
   static async start(t: TestContext, commit: string, ...flags: string[]): Promise<MixedCluster> {
     const oldProgram = join(await releaseBuild(commit), 'bin', 'leto.js');

@@ -11,16 +11,16 @@ import {
   replayWorld,
   type World,
   type WorldRecipe,
-} from '../../../src/engines/world/index.js';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { fromLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
+} from '../../../src/engines/world/index.ts';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { fromLessonLink } from '../../../src/screens/web/page/sources/lesson-link.ts';
 import {
   fromWorldLink,
   linkToShare,
   toWorldLink,
-} from '../../../src/screens/web/page/sources/world-link.js';
-import { fixtureText, newerError } from './format-fixtures.js';
-import { momentOf } from './world-moment.js';
+} from '../../../src/screens/web/page/sources/world-link.ts';
+import { fixtureText, newerError } from './format-fixtures.ts';
+import { momentOf } from './world-moment.ts';
 
 const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('eeee35a', 'world-links.json'),

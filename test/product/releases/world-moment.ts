@@ -3,7 +3,7 @@
  * must see too.
  */
 
-import type { World } from '../../../src/engines/world/index.js';
+import type { World } from '../../../src/engines/world/index.ts';
 
 /** Returns the terms, leaders, logs and keys of a simulated cluster, and when each election was won. */
 export function momentOf(world: World): unknown {

@@ -4,7 +4,7 @@
  */
 
 import { test } from 'node:test';
-import { checkTypes, runCheck } from './run-check.js';
+import { checkTypes, runCheck } from './run-check.ts';
 
 test('the tests and the tools type-check', () => checkTypes('test'));
 

@@ -260,7 +260,7 @@ const forbidden = [
   },
   {
     name: 'same-inputs',
-    comment: 'Import test/helpers/fast-check.js, which draws the same inputs in every run.',
+    comment: 'Import test/helpers/fast-check.ts, which draws the same inputs in every run.',
     severity: 'error',
     from: { path: '^test/', pathNot: '^test/helpers/fast-check\\.ts$' },
     to: { path: 'node_modules/fast-check/' },

@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import { runCheck } from './run-check.js';
+import { runCheck } from './run-check.ts';
 
 test('all code is formatted and passes the linter', () =>
   runCheck(

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { root, sourceFiles } from './source-files.js';
+import { root, sourceFiles } from './source-files.ts';
 
 /** These calls start under rule set 1. `Replica` and `machineOn` do so only if their last argument, the machine, is left out. */
 const underFirstRuleSet =

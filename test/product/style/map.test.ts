@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { root } from './source-files.js';
+import { root } from './source-files.ts';
 
 type Lists = Record<string, string[]>;
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { join, relative } from 'node:path';
 import { test } from 'node:test';
 import ts from 'typescript';
-import { findOpenUnions } from './open-unions.js';
-import { root } from './source-files.js';
+import { findOpenUnions } from './open-unions.ts';
+import { root } from './source-files.ts';
 
 function programOf(configFile: string): ts.Program {
   const host = { ...ts.sys, onUnRecoverableConfigFileDiagnostic: () => {} };

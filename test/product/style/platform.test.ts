@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { root, sourceFiles } from './source-files.js';
+import { root, sourceFiles } from './source-files.ts';
 
 test('only src/node/platform checks which operating system is running', () => {
   const files = sourceFiles('src').filter((file) =>

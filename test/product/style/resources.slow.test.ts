@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import ts from 'typescript';
-import { root, sourceFiles } from './source-files.js';
+import { root, sourceFiles } from './source-files.ts';
 
 /**
  * The functions that open a socket, process or cluster. Each row starts with the last part of the path of the module
@@ -25,13 +25,13 @@ const openers: readonly (readonly [module: string, ...names: string[]])[] = [
   ['node:fs/promises', 'mkdtemp'],
   ['ioredis', 'Redis'],
   ['redis', 'createClient'],
-  ['src/programs/library/index.js', 'startCluster'],
-  ['src/engines/cluster/index.js', 'LocalCluster.start', 'ControlClient.connect'],
-  ['src/node/transport/index.js', 'TcpTransport.listen'],
-  ['src/screens/web/index.js', 'WebServer.start'],
+  ['src/programs/library/index.ts', 'startCluster'],
+  ['src/engines/cluster/index.ts', 'LocalCluster.start', 'ControlClient.connect'],
+  ['src/node/transport/index.ts', 'TcpTransport.listen'],
+  ['src/screens/web/index.ts', 'WebServer.start'],
   ['playwright-core', 'chromium.launch'],
   ['ws', 'WebSocket'],
-  ['helpers/load.js', 'openClient'],
+  ['helpers/load.ts', 'openClient'],
 ];
 
 /** Returns the names by which a file calls the openers that it imports. */
@@ -129,8 +129,8 @@ test('tests compute port numbers such as `port + 1` only from reserved ports', (
 test('the style check reports a server, socket or cluster that a test opens without registering it for cleanup', () => {
   const text = `
     import { connect as dial, createServer } from 'node:net';
-    import { startCluster } from '../../../src/programs/library/index.js';
-    import { connect } from './mine.js';
+    import { startCluster } from '../../../src/programs/library/index.ts';
+    import { connect } from './mine.ts';
     test('a', async (t) => {
       const server = createServer();
       await startCluster();

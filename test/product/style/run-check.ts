@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { root } from './source-files.js';
+import { root } from './source-files.ts';
 
 /** Fails with the tool's output unless it succeeds. `script` is its path from the root. */
 export async function runCheck(script: string, ...args: string[]): Promise<void> {

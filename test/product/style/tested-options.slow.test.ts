@@ -8,9 +8,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Command } from 'commander';
-import { buildProgram } from '../../../src/programs/cli/cluster/program.js';
-import { flagNames } from '../../../src/programs/cli/leto/flags.js';
-import { root, sourceFiles } from './source-files.js';
+import { buildProgram } from '../../../src/programs/cli/cluster/program.ts';
+import { flagNames } from '../../../src/programs/cli/leto/flags.ts';
+import { root, sourceFiles } from './source-files.ts';
 
 /** Tests that only parse options or compare their names, and so do not show that an option has an effect. */
 const onlyParsing =

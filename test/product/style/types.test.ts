@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import { checkTypes } from './run-check.js';
+import { checkTypes } from './run-check.ts';
 
 test('the source type-checks', () => checkTypes('test/product/style/tsconfig.source.json'));
 

@@ -6,12 +6,12 @@
 
 import assert from 'node:assert/strict';
 import { before, describe, test } from 'node:test';
-import { ClientConnection } from '../../../src/node/client/index.js';
-import { sendLoad } from '../../../tools/peers/load.js';
-import type { Measurement, ThreadCounts } from '../../../tools/profile/probe.js';
-import { ProfiledProcess, type ThreadResults } from '../../../tools/profile/profiled-process.js';
-import { fileScope } from '../../helpers/resources.js';
-import { countRetry } from '../../helpers/retries.js';
+import { ClientConnection } from '../../../src/node/client/index.ts';
+import { sendLoad } from '../../../tools/peers/load.ts';
+import type { Measurement, ThreadCounts } from '../../../tools/profile/probe.ts';
+import { ProfiledProcess, type ThreadResults } from '../../../tools/profile/profiled-process.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { countRetry } from '../../helpers/retries.ts';
 
 /** The cost of one write when a client waits for each before it sends the next. */
 const alone = {

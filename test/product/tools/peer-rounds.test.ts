@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { inRounds } from '../../../tools/peers/tables.js';
+import { inRounds } from '../../../tools/peers/tables.ts';
 
 /** Each letter of `systems` is a system. Returns the order of each round, and each system's turn numbers. */
 async function run(systems: string, rounds: number, row?: number) {

@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { thisBuild } from '../../../tools/peers/builds.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { RedisPeer } from '../redis/peers.js';
+import { thisBuild } from '../../../tools/peers/builds.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { RedisPeer } from '../redis/peers.ts';
 
-const script = fileURLToPath(new URL('../../../tools/peers/run-peers.js', import.meta.url));
+const script = fileURLToPath(new URL('../../../tools/peers/run-peers.ts', import.meta.url));
 const tinySize = ['--rounds', '1', '--seconds', '0.01', '--keys', '100'];
 /**
  * The benchmark's sections, split between two runs that execute concurrently. That distorts the figures, but this test

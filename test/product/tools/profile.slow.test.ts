@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Profiler } from '../../../tools/profile/measure.js';
-import { profileText } from '../../../tools/profile/profile-report.js';
-import { ProfiledProcess } from '../../../tools/profile/profiled-process.js';
-import { whyNoSyscalls } from '../../../tools/profile/syscalls.js';
-import { runLongEnough } from '../../helpers/long-enough.js';
+import { Profiler } from '../../../tools/profile/measure.ts';
+import { profileText } from '../../../tools/profile/profile-report.ts';
+import { ProfiledProcess } from '../../../tools/profile/profiled-process.ts';
+import { whyNoSyscalls } from '../../../tools/profile/syscalls.ts';
+import { runLongEnough } from '../../helpers/long-enough.ts';
 
 const cell = { op: 'set', clients: 4, pipeline: 4, valueBytes: 64 } as const;
 

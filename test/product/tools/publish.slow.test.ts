@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { root } from '../style/source-files.js';
-import { createRelease, failed, page, passed, url, workflowRun } from './release-rehearsal.js';
+import { root } from '../style/source-files.ts';
+import { createRelease, failed, page, passed, url, workflowRun } from './release-rehearsal.ts';
 
 test('the publish tool writes the repository URL to package.json, pushes the tag, enables GitHub Pages and publishes to npm', (t) => {
   const { remote, git, publish } = createRelease(t);

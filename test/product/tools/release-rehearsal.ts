@@ -6,10 +6,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
-import { root } from '../style/source-files.js';
+import { type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
+import { root } from '../style/source-files.ts';
 
-const tool = join(root, 'dist/tools/release/run-publish.js');
+const tool = join(root, 'tools/release/run-publish.ts');
 export const url = 'https://github.com/course/leto-cluster.git';
 
 /** The rewrite of one page, which stands for all. The tests of the docs check the rewrites against the real pages. */

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { TransportKind } from '../../../src/core/control/index.js';
-import { soak } from '../../../tools/soak/soak.js';
+import type { TransportKind } from '../../../src/core/control/index.ts';
+import { soak } from '../../../tools/soak/soak.ts';
 
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   test(`${transport}: 50 kills at random moments lose no acknowledged write`, async () => {

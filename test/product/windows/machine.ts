@@ -4,7 +4,7 @@ import { type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type CleanupScope, Cleanups, endWithTest } from '../../helpers/resources.js';
+import { type CleanupScope, Cleanups, endWithTest } from '../../helpers/resources.ts';
 
 export interface Machine {
   /** The folder that is drive C of the Windows installation. */

@@ -6,12 +6,12 @@
 import { readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { copyWorkingTree } from '../package/packed.js';
-import { root } from '../style/source-files.js';
-import { beyondWine } from './beyond-wine.js';
-import { runNode, runWithCleanups } from './machine.js';
-import { startWine } from './wine.js';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { copyWorkingTree } from '../package/packed.ts';
+import { root } from '../style/source-files.ts';
+import { beyondWine } from './beyond-wine.ts';
+import { runNode, runWithCleanups } from './machine.ts';
+import { startWine } from './wine.ts';
 
 const testsMsMax = 60 * 60_000;
 
@@ -29,7 +29,7 @@ await runWithCleanups(async (cleanups, signal) => {
   // The quick tier does without the packages of the slow tier, which are linked into the build.
   const filter = (path: string) => basename(path) !== 'node_modules';
   await cp(join(root, 'dist'), join(project, 'dist'), { recursive: true, filter });
-  const words = ['dist/test/runner/run-tests.js', ...filters, ...process.argv.slice(2)];
+  const words = ['test/runner/run-tests.ts', ...filters, ...process.argv.slice(2)];
   return runNode(cleanups, machine, words, { cwd: project, timeout: testsMsMax, signal });
 });
 

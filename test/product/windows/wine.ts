@@ -5,10 +5,10 @@ import { hash } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { atEnd, type CleanupScope } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { execute, unpack } from '../package/packed.js';
-import type { Machine } from './machine.js';
+import { atEnd, type CleanupScope } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { execute, unpack } from '../package/packed.ts';
+import type { Machine } from './machine.ts';
 
 /**
  * Not every mirror of conda-forge has Node 26 for Windows, so it comes from npm. The package is not the Node project's

@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
-import { errorReply, type Reply } from '../../../src/core/base/index.js';
-import { percentile } from '../../../src/core/base/percentile.js';
-import { type BenchCell, benchCells, runCell } from '../../../src/programs/check/bench-cell.js';
-import { fakeClock } from './fake-clock.js';
-import { FakeMember } from './fake-member.js';
-import { FakeNode } from './fake-node.js';
+import { errorReply, type Reply } from '../../../src/core/base/index.ts';
+import { percentile } from '../../../src/core/base/percentile.ts';
+import { type BenchCell, benchCells, runCell } from '../../../src/programs/check/bench-cell.ts';
+import { fakeClock } from './fake-clock.ts';
+import { FakeMember } from './fake-member.ts';
+import { FakeNode } from './fake-node.ts';
 
 const { signal } = new AbortController();
 const cell: BenchCell = { op: 'set', clients: 3, pipeline: 4, valueBytes: 64 };

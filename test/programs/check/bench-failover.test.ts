@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';
-import { measureFailover } from '../../../src/programs/check/bench-failover.js';
-import type { ClusterUnderTest } from '../../../src/programs/check/cluster-under-test.js';
-import { Inserter } from '../../../src/programs/check/inserter.js';
-import { fakeRedis } from '../../engines/cluster/fakes.js';
+import { measureFailover } from '../../../src/programs/check/bench-failover.ts';
+import type { ClusterUnderTest } from '../../../src/programs/check/cluster-under-test.ts';
+import { Inserter } from '../../../src/programs/check/inserter.ts';
+import { fakeRedis } from '../../engines/cluster/fakes.ts';
 
 test('a failover that is interrupted while its clients retry leaves no unhandled rejection', async (t) => {
   const { port } = await fakeRedis(t, () => 'OK');

@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { bulkReply, errorReply, okReply } from '../../../src/core/base/index.js';
-import { Prng } from '../../../src/core/base/prng.js';
-import { toStatus } from '../../../src/core/control/index.js';
-import { Client } from '../../../src/programs/check/client.js';
-import { RespAddresses } from '../../../src/programs/check/cluster-under-test.js';
-import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
-import { Workload } from '../../../src/programs/check/workload.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { fakeClock } from './fake-clock.js';
-import { FakeNode } from './fake-node.js';
+import { bulkReply, errorReply, okReply } from '../../../src/core/base/index.ts';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { toStatus } from '../../../src/core/control/index.ts';
+import { Client } from '../../../src/programs/check/client.ts';
+import { RespAddresses } from '../../../src/programs/check/cluster-under-test.ts';
+import { HistoryRecorder } from '../../../src/programs/check/history-recorder.ts';
+import { Workload } from '../../../src/programs/check/workload.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { fakeClock } from './fake-clock.ts';
+import { FakeNode } from './fake-node.ts';
 
 /**
  * A random number generator that always picks the maximum. Clients draw their timeouts from it, so none gives up before

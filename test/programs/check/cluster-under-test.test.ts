@@ -2,17 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Status, toStatus } from '../../../src/core/control/index.js';
+import { type Status, toStatus } from '../../../src/core/control/index.ts';
 import {
   type ClusterUnderTest,
   leaderAddressOf,
   RespAddresses,
   untilFirstWrite,
   untilReady,
-} from '../../../src/programs/check/cluster-under-test.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { fakeClock } from './fake-clock.js';
-import { FakeMember } from './fake-member.js';
+} from '../../../src/programs/check/cluster-under-test.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { fakeClock } from './fake-clock.ts';
+import { FakeMember } from './fake-member.ts';
 
 const { signal } = new AbortController();
 const status = toStatus(clusterView(nodeView('n3', { respPort: null })), 0);

@@ -6,7 +6,7 @@ import {
   LogComparison,
   type LoggedEntry,
   type NodeLogSlice,
-} from '../../../src/programs/check/compare-logs.js';
+} from '../../../src/programs/check/compare-logs.ts';
 
 /** Returns one log entry for each of `terms`, starting at index `first`. Each has a different command. */
 function entries(first: number, terms: readonly number[]): LoggedEntry[] {

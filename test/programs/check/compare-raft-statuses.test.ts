@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import {
   compareRaftStatuses,
   type RaftStatus,
-} from '../../../src/programs/check/compare-raft-statuses.js';
+} from '../../../src/programs/check/compare-raft-statuses.ts';
 
 function raftStatus(node: string, change: Partial<RaftStatus> = {}): RaftStatus {
   return {

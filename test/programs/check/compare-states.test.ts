@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { stressEntries } from '../../../src/programs/check/stress-entries.js';
-import { compareSizes, compareValues, Differences } from '../../../src/programs/check/verify.js';
+import { stressEntries } from '../../../src/programs/check/stress-entries.ts';
+import { compareSizes, compareValues, Differences } from '../../../src/programs/check/verify.ts';
 
 const entries = stressEntries(7, 10);
 const values = entries.map(({ value }) => value);

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Operation } from '../../../src/core/linearizability/index.js';
+import type { Operation } from '../../../src/core/linearizability/index.ts';
 import {
   type FaultChange,
   type SpeedChange,
   withExpiries,
-} from '../../../src/programs/check/expiry-times.js';
-import { set } from '../../core/linearizability/operations.js';
+} from '../../../src/programs/check/expiry-times.ts';
+import { set } from '../../core/linearizability/operations.ts';
 
 const msNs = 1e6;
 const always: readonly SpeedChange[] = [{ fromNs: 0, speed: 1 }];

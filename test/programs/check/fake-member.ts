@@ -9,10 +9,10 @@ import {
   errorReply,
   integerReply,
   type Reply,
-} from '../../../src/core/base/index.js';
-import { findCommand } from '../../../src/core/kv/index.js';
-import { newMachine } from '../../helpers/machines.js';
-import { FakeNode } from './fake-node.js';
+} from '../../../src/core/base/index.ts';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { FakeNode } from './fake-node.ts';
 
 /** False values that a fake member reports about itself. */
 export interface FalseReport {

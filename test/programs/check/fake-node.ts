@@ -2,9 +2,9 @@
 
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import type { Reply } from '../../../src/core/base/index.js';
-import type { Address } from '../../../src/core/control/index.js';
-import { encodeReply, RequestDecoder, requestLimits } from '../../../src/node/resp/index.js';
+import type { Reply } from '../../../src/core/base/index.ts';
+import type { Address } from '../../../src/core/control/index.ts';
+import { encodeReply, RequestDecoder, requestLimits } from '../../../src/node/resp/index.ts';
 
 /** How a fake node reacts to a command; garbage is not valid RESP. */
 export type Reaction = Reply | 'silence' | 'hang up' | 'garbage';

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LetoError } from '../../../src/core/base/errors.js';
-import { Prng } from '../../../src/core/base/prng.js';
+import { LetoError } from '../../../src/core/base/errors.ts';
+import { Prng } from '../../../src/core/base/prng.ts';
 import {
   type ClusterView,
   type Intent,
@@ -11,17 +11,17 @@ import {
   type NodeState,
   resolveTarget,
   toStatus,
-} from '../../../src/core/control/index.js';
-import { FaultRunner } from '../../../src/programs/check/fault-runner.js';
+} from '../../../src/core/control/index.ts';
+import { FaultRunner } from '../../../src/programs/check/fault-runner.ts';
 import {
   defaultFaults,
   type FaultName,
   faultGenerators,
   faultNames,
   faultsFor,
-} from '../../../src/programs/check/faults.js';
-import type { ClusterUnderTest } from '../../../src/programs/check/index.js';
-import { clusterView, faultyLinksAfter, nodeView } from '../../core/control/fixtures.js';
+} from '../../../src/programs/check/faults.ts';
+import type { ClusterUnderTest } from '../../../src/programs/check/index.ts';
+import { clusterView, faultyLinksAfter, nodeView } from '../../core/control/fixtures.ts';
 
 /** For each action on a node: the states in which it is allowed, and the resulting state. */
 const transitions: Readonly<Record<string, readonly [from: readonly NodeState[], to: NodeState]>> =

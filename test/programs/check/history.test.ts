@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { toHistoryLine } from '../../../src/programs/check/index.js';
-import { cas, expiring, failed, get, set, unknown } from '../../core/linearizability/operations.js';
-import { readHistory } from './read-history.js';
+import { toHistoryLine } from '../../../src/programs/check/index.ts';
+import { cas, expiring, failed, get, set, unknown } from '../../core/linearizability/operations.ts';
+import { readHistory } from './read-history.ts';
 
 test('a history file stores a client operation as one JSON object', () => {
   assert.deepEqual(JSON.parse(toHistoryLine(set('a', 1, 2))), {

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { errorReply, okReply, type Reply } from '../../../src/core/base/index.js';
-import type { Address } from '../../../src/core/control/index.js';
-import { insertEntries } from '../../../src/programs/check/insert-entries.js';
-import { stressEntries } from '../../../src/programs/check/stress-entries.js';
-import { fakeClock } from './fake-clock.js';
-import { FakeMember } from './fake-member.js';
-import { deadAddress, FakeNode, type Reaction } from './fake-node.js';
+import { errorReply, okReply, type Reply } from '../../../src/core/base/index.ts';
+import type { Address } from '../../../src/core/control/index.ts';
+import { insertEntries } from '../../../src/programs/check/insert-entries.ts';
+import { stressEntries } from '../../../src/programs/check/stress-entries.ts';
+import { fakeClock } from './fake-clock.ts';
+import { FakeMember } from './fake-member.ts';
+import { deadAddress, FakeNode, type Reaction } from './fake-node.ts';
 
 const options = { entries: 250, clients: 4, batch: 20 };
 const { signal } = new AbortController();

@@ -6,7 +6,7 @@ import {
   nameLargeValue,
   toSentValue,
   toShortValue,
-} from '../../../src/programs/check/large-values.js';
+} from '../../../src/programs/check/large-values.ts';
 
 const bytes = 300_001;
 const name = nameLargeValue('v17', bytes);

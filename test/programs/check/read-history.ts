@@ -1,8 +1,8 @@
 /** Reads history files back, as users' own tools do. The product only writes them. */
 
 import * as v from 'valibot';
-import { checkFormatVersion, LetoError } from '../../../src/core/base/index.js';
-import type { Operation, OperationKind } from '../../../src/core/linearizability/index.js';
+import { checkFormatVersion, LetoError } from '../../../src/core/base/index.ts';
+import type { Operation, OperationKind } from '../../../src/core/linearizability/index.ts';
 
 const historyVersion = 1;
 

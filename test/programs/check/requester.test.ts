@@ -13,12 +13,12 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../src/core/base/index.js';
-import type { OperationKind } from '../../../src/core/linearizability/index.js';
-import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
-import { Requester } from '../../../src/programs/check/requester.js';
-import { commandOf, parseLeaderAddress } from '../../../src/programs/check/requests.js';
-import { deadAddress, FakeNode, type Reaction } from './fake-node.js';
+} from '../../../src/core/base/index.ts';
+import type { OperationKind } from '../../../src/core/linearizability/index.ts';
+import { HistoryRecorder } from '../../../src/programs/check/history-recorder.ts';
+import { Requester } from '../../../src/programs/check/requester.ts';
+import { commandOf, parseLeaderAddress } from '../../../src/programs/check/requests.ts';
+import { deadAddress, FakeNode, type Reaction } from './fake-node.ts';
 
 const replyTimeoutMs = 10_000;
 

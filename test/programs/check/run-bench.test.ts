@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { errorReply, okReply, type Reply } from '../../../src/core/base/index.js';
-import { type Address, toStatus } from '../../../src/core/control/index.js';
-import { ClientConnection } from '../../../src/node/client/index.js';
-import { type BenchCell, benchCells, runCell } from '../../../src/programs/check/bench-cell.js';
-import { type ClusterUnderTest, runBench } from '../../../src/programs/check/index.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { fakeClock } from './fake-clock.js';
+import { errorReply, okReply, type Reply } from '../../../src/core/base/index.ts';
+import { type Address, toStatus } from '../../../src/core/control/index.ts';
+import { ClientConnection } from '../../../src/node/client/index.ts';
+import { type BenchCell, benchCells, runCell } from '../../../src/programs/check/bench-cell.ts';
+import { type ClusterUnderTest, runBench } from '../../../src/programs/check/index.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { fakeClock } from './fake-clock.ts';
 
 const { signal } = new AbortController();
 const cell: BenchCell = { op: 'set', clients: 1, pipeline: 4, valueBytes: 8 };

@@ -2,25 +2,25 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LetoError } from '../../../src/core/base/errors.js';
-import { errorReply, nullReply, type Reply } from '../../../src/core/base/index.js';
-import { type ClusterEvent, type NodeState, toStatus } from '../../../src/core/control/index.js';
-import { findCommand, type StateMachine } from '../../../src/core/kv/index.js';
-import { judge, type Operation } from '../../../src/core/linearizability/index.js';
-import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
+import { LetoError } from '../../../src/core/base/errors.ts';
+import { errorReply, nullReply, type Reply } from '../../../src/core/base/index.ts';
+import { type ClusterEvent, type NodeState, toStatus } from '../../../src/core/control/index.ts';
+import { findCommand, type StateMachine } from '../../../src/core/kv/index.ts';
+import { judge, type Operation } from '../../../src/core/linearizability/index.ts';
+import { HistoryRecorder } from '../../../src/programs/check/history-recorder.ts';
 import {
   type CheckOptions,
   type ClusterUnderTest,
   runCheck,
-} from '../../../src/programs/check/index.js';
-import { WriteGaps } from '../../../src/programs/check/write-gaps.js';
-import { exampleClusterEvent } from '../../core/control/example-events.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { failed, get, incr, set, unknown } from '../../core/linearizability/operations.js';
-import { n1, n2 } from '../../core/raft/node.js';
-import { newMachine } from '../../helpers/machines.js';
-import { fakeClock } from './fake-clock.js';
-import { FakeNode } from './fake-node.js';
+} from '../../../src/programs/check/index.ts';
+import { WriteGaps } from '../../../src/programs/check/write-gaps.ts';
+import { exampleClusterEvent } from '../../core/control/example-events.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { failed, get, incr, set, unknown } from '../../core/linearizability/operations.ts';
+import { n1, n2 } from '../../core/raft/node.ts';
+import { newMachine } from '../../helpers/machines.ts';
+import { fakeClock } from './fake-clock.ts';
+import { FakeNode } from './fake-node.ts';
 
 const bounds = { configurationsMax: 100_000, isOverdue: () => false };
 const options: CheckOptions = {

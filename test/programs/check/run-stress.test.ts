@@ -3,19 +3,19 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
-import { LetoError } from '../../../src/core/base/errors.js';
+import { LetoError } from '../../../src/core/base/errors.ts';
 import {
   type ClusterEvent,
   type Intent,
   type Status,
   toStatus,
-} from '../../../src/core/control/index.js';
-import { type ClusterUnderTest, runStress } from '../../../src/programs/check/index.js';
-import { exampleClusterEvent } from '../../core/control/example-events.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { FakeMember } from './fake-member.js';
-import { FakeNode } from './fake-node.js';
+} from '../../../src/core/control/index.ts';
+import { type ClusterUnderTest, runStress } from '../../../src/programs/check/index.ts';
+import { exampleClusterEvent } from '../../core/control/example-events.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { FakeMember } from './fake-member.ts';
+import { FakeNode } from './fake-node.ts';
 
 const options = { entries: 40, clients: 2, batch: 8 };
 

@@ -9,17 +9,17 @@ import {
   integerReply,
   nullReply,
   type Reply,
-} from '../../../src/core/base/index.js';
-import { ClientConnection } from '../../../src/node/client/index.js';
-import { NodeReader } from '../../../src/programs/check/node-reader.js';
-import { stressEntries } from '../../../src/programs/check/stress-entries.js';
-import type { StressProgress } from '../../../src/programs/check/stress-progress.js';
-import { verify } from '../../../src/programs/check/verify.js';
-import { replyOf } from '../../engines/cluster/fakes.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { fakeClock } from './fake-clock.js';
-import { FakeMember, type FalseReport } from './fake-member.js';
-import { FakeNode, type Reaction } from './fake-node.js';
+} from '../../../src/core/base/index.ts';
+import { ClientConnection } from '../../../src/node/client/index.ts';
+import { NodeReader } from '../../../src/programs/check/node-reader.ts';
+import { stressEntries } from '../../../src/programs/check/stress-entries.ts';
+import type { StressProgress } from '../../../src/programs/check/stress-progress.ts';
+import { verify } from '../../../src/programs/check/verify.ts';
+import { replyOf } from '../../engines/cluster/fakes.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { fakeClock } from './fake-clock.ts';
+import { FakeMember, type FalseReport } from './fake-member.ts';
+import { FakeNode, type Reaction } from './fake-node.ts';
 
 /** One more than a slice of the log, and than two batches of keys. */
 const entryCount = 1001;

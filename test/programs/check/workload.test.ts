@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/prng.js';
-import { defaultRaftOptions } from '../../../src/core/raft/index.js';
-import { toSentValue } from '../../../src/programs/check/large-values.js';
-import { Workload } from '../../../src/programs/check/workload.js';
+import { Prng } from '../../../src/core/base/prng.ts';
+import { defaultRaftOptions } from '../../../src/core/raft/index.ts';
+import { toSentValue } from '../../../src/programs/check/large-values.ts';
+import { Workload } from '../../../src/programs/check/workload.ts';
 
 function draw(count: number, keyCount: number, prefix = '') {
   const workload = new Workload(keyCount, prefix);

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { BackgroundLog } from '../../../src/programs/cli/cluster/up/background-log.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { BackgroundLog } from '../../../src/programs/cli/cluster/up/background-log.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 const mebibyte = 1024 * 1024;
 

@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { type Biography, type Question, toStatus } from '../../../src/core/control/index.js';
-import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
-import type { ClusterEngine } from '../../../src/engines/cluster/index.js';
-import { NodeLines } from '../../../src/engines/cluster/watch/node-lines.js';
-import { announcePage, wantsPage } from '../../../src/programs/cli/cluster/show/web-page.js';
-import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
+import { type Biography, type Question, toStatus } from '../../../src/core/control/index.ts';
+import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.ts';
+import type { ClusterEngine } from '../../../src/engines/cluster/index.ts';
+import { NodeLines } from '../../../src/engines/cluster/watch/node-lines.ts';
+import { announcePage, wantsPage } from '../../../src/programs/cli/cluster/show/web-page.ts';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
 import {
   eventually,
   fakeCluster,
@@ -20,9 +20,9 @@ import {
   n3,
   reporting,
   stub,
-} from '../../engines/cluster/fakes.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { linesOf, programInProcess, serveToVerbs } from './in-process.js';
+} from '../../engines/cluster/fakes.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { linesOf, programInProcess, serveToVerbs } from './in-process.ts';
 
 async function running(t: TestContext, view = clusterView(), engine: Partial<ClusterEngine> = {}) {
   const program = programInProcess(t);

@@ -5,11 +5,11 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
-import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { textEncodings } from '../../helpers/text-encodings.js';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { withConfigFile } from '../../../src/programs/cli/leto/config-file.ts';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { textEncodings } from '../../helpers/text-encodings.ts';
 
 /** Returns the settings that result from a command line and a settings file with this text. */
 function read(

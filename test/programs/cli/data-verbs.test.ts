@@ -4,15 +4,15 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { ControlClient, LocalCluster } from '../../../src/engines/cluster/index.js';
-import { tools } from '../../../src/node/client/index.js';
-import { urlAccess } from '../../../src/programs/cli/cluster/verbs/export-access.js';
-import { backupMember } from '../../../src/programs/cli/shell/backup-member.js';
-import { eventually, fakeRedis, setVariable } from '../../engines/cluster/fakes.js';
-import { connectTo } from '../../helpers/load.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { programInProcess, serveToVerbs } from './in-process.js';
-import { PlainAuthority } from './plain-authority.js';
+import { ControlClient, LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { tools } from '../../../src/node/client/index.ts';
+import { urlAccess } from '../../../src/programs/cli/cluster/verbs/export-access.ts';
+import { backupMember } from '../../../src/programs/cli/shell/backup-member.ts';
+import { eventually, fakeRedis, setVariable } from '../../engines/cluster/fakes.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { programInProcess, serveToVerbs } from './in-process.ts';
+import { PlainAuthority } from './plain-authority.ts';
 
 test('`up` announces its cluster and records it, and `replay` and `report` read the recording', async (t) => {
   const program = programInProcess(t);

@@ -5,9 +5,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { eventually } from '../../engines/cluster/fakes.js';
-import { root } from '../../product/style/source-files.js';
-import { programInProcess } from './in-process.js';
+import { eventually } from '../../engines/cluster/fakes.ts';
+import { root } from '../../product/style/source-files.ts';
+import { programInProcess } from './in-process.ts';
 
 const table = 'b: 1 2; a: 1 2; c: 1';
 

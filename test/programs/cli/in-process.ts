@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { ControlServer, type LocalCluster } from '../../../src/engines/cluster/index.js';
-import { main } from '../../../src/programs/cli/cluster/main.js';
-import { setVariable } from '../../engines/cluster/fakes.js';
-import { atEnd, type CleanupScope, Cleanups, temporaryFolder } from '../../helpers/resources.js';
+import { ControlServer, type LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { main } from '../../../src/programs/cli/cluster/main.ts';
+import { setVariable } from '../../engines/cluster/fakes.ts';
+import { atEnd, type CleanupScope, Cleanups, temporaryFolder } from '../../helpers/resources.ts';
 
 type Listener = (...args: unknown[]) => void;
 

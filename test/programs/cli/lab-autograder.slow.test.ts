@@ -20,16 +20,16 @@ import {
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
-import { labStages } from '../../../src/lab/harness/index.js';
-import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.js';
+import { labStages } from '../../../src/lab/harness/index.ts';
+import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.ts';
 import {
   autograderFiles,
   type StarterLanguage,
   starterOf,
-} from '../../../src/programs/cli/cluster/lab/init-starter.js';
-import { programFile } from '../../helpers/program.js';
-import { fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+} from '../../../src/programs/cli/cluster/lab/init-starter.ts';
+import { programFile } from '../../helpers/program.ts';
+import { fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
 
 const cwd = temporaryFolder(fileScope());
 const read = (name: string) => readFileSync(join(cwd, name), 'utf8');

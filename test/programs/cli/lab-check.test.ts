@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { LabGrade } from '../../../src/lab/grader/index.js';
-import { CheckDisplay } from '../../../src/programs/cli/cluster/lab/check-display.js';
-import { stub } from '../../engines/cluster/fakes.js';
-import { capture, linesOf, programInProcess } from './in-process.js';
+import type { LabGrade } from '../../../src/lab/grader/index.ts';
+import { CheckDisplay } from '../../../src/programs/cli/cluster/lab/check-display.ts';
+import { stub } from '../../engines/cluster/fakes.ts';
+import { capture, linesOf, programInProcess } from './in-process.ts';
 
 async function shown(
   passed: readonly string[],

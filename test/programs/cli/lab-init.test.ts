@@ -4,15 +4,15 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { labStages } from '../../../src/lab/harness/index.js';
-import { shellWord } from '../../../src/node/platform/index.js';
-import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.js';
+import { labStages } from '../../../src/lab/harness/index.ts';
+import { shellWord } from '../../../src/node/platform/index.ts';
+import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.ts';
 import {
   autograderFiles,
   starterLanguages,
   starterOf,
-} from '../../../src/programs/cli/cluster/lab/init-starter.js';
-import { programInProcess } from './in-process.js';
+} from '../../../src/programs/cli/cluster/lab/init-starter.ts';
+import { programInProcess } from './in-process.ts';
 
 const gradedWith = (readme = '') => /is graded with (.*)\.$/m.exec(readme)?.[1] ?? '';
 

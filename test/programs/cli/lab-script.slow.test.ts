@@ -8,11 +8,11 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
-import { ownCommand, withOwnCommand } from '../../../src/programs/cli/cluster/own-command.js';
-import { until } from '../../helpers/leto.js';
-import { fileAppears, Program, programFile } from '../../helpers/program.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
+import { ownCommand, withOwnCommand } from '../../../src/programs/cli/cluster/own-command.ts';
+import { until } from '../../helpers/leto.ts';
+import { fileAppears, Program, programFile } from '../../helpers/program.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
 
 /** Writes a starter, and returns a way to run Node in the folder above it. */
 async function starter(t: TestContext, ...flags: string[]) {

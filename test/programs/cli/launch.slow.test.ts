@@ -4,15 +4,15 @@ import assert from 'node:assert/strict';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoProcess, until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program, programFile } from '../../helpers/program.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { Terminal } from '../../product/e2e/terminal.js';
-import { execute, executeLine } from '../../product/package/packed.js';
-import { root } from '../../product/style/source-files.js';
+import { LetoProcess, until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program, programFile } from '../../helpers/program.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { Terminal } from '../../product/e2e/terminal.ts';
+import { execute, executeLine } from '../../product/package/packed.ts';
+import { root } from '../../product/style/source-files.ts';
 
 /**
  * Maps options that a user types after `npm start` without `--`, so that npm swallows them, to how the error message

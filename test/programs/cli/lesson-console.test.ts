@@ -7,17 +7,17 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { LetoError } from '../../../src/core/base/index.js';
-import type { ClusterOptions } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { ConsoleLessonUi } from '../../../src/programs/cli/cluster/lesson/console-lesson-ui.js';
-import { LessonHost } from '../../../src/programs/cli/cluster/lesson/lesson-host.js';
-import { lessonNarrator } from '../../../src/programs/cli/cluster/lesson/lesson-text.js';
-import { ProcessShutdown } from '../../../src/programs/cli/shell/process-shutdown.js';
-import type { LessonEvent } from '../../../src/screens/lesson/index.js';
-import { fakeCluster, n1, setVariable } from '../../engines/cluster/fakes.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { linesOf, programInProcess } from './in-process.js';
+import { LetoError } from '../../../src/core/base/index.ts';
+import type { ClusterOptions } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { ConsoleLessonUi } from '../../../src/programs/cli/cluster/lesson/console-lesson-ui.ts';
+import { LessonHost } from '../../../src/programs/cli/cluster/lesson/lesson-host.ts';
+import { lessonNarrator } from '../../../src/programs/cli/cluster/lesson/lesson-text.ts';
+import { ProcessShutdown } from '../../../src/programs/cli/shell/process-shutdown.ts';
+import type { LessonEvent } from '../../../src/screens/lesson/index.ts';
+import { fakeCluster, n1, setVariable } from '../../engines/cluster/fakes.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { linesOf, programInProcess } from './in-process.ts';
 
 const step = {
   type: 'step',

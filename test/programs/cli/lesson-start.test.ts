@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { lessonStartOf, stepAfter } from '../../../src/programs/cli/cluster/lesson/lesson-start.js';
-import type { LessonEvent } from '../../../src/screens/lesson/index.js';
+import { lessonStartOf, stepAfter } from '../../../src/programs/cli/cluster/lesson/lesson-start.ts';
+import type { LessonEvent } from '../../../src/screens/lesson/index.ts';
 
 function placeOf(name: string, step?: string) {
   const { lesson, firstStep, later } = lessonStartOf(name, step);

@@ -5,9 +5,9 @@ import { writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { parseFlags, usage } from '../../../src/programs/cli/leto/flags.js';
-import { planLeto, toLetoNodeSettings } from '../../../src/programs/cli/leto/plan.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { parseFlags, usage } from '../../../src/programs/cli/leto/flags.ts';
+import { planLeto, toLetoNodeSettings } from '../../../src/programs/cli/leto/plan.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 function plan(line: string) {
   const flags = parseFlags(line.split(' '));

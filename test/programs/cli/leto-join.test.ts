@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import { nodeId } from '../../../src/core/control/index.js';
-import { listen } from '../../../src/node/platform/index.js';
+import { nodeId } from '../../../src/core/control/index.ts';
+import { listen } from '../../../src/node/platform/index.ts';
 import {
   askForAddresses,
   askForCluster,
@@ -13,10 +13,10 @@ import {
   type MemberEndpoint,
   retryUntilDeadline,
   withdrawJoin,
-} from '../../../src/programs/cli/leto/join.js';
-import { exitCodeOf } from '../../../src/programs/cli/shell/exit-codes.js';
-import { skipPauses } from '../../engines/cluster/fakes.js';
-import { endWithTest } from '../../helpers/resources.js';
+} from '../../../src/programs/cli/leto/join.ts';
+import { exitCodeOf } from '../../../src/programs/cli/shell/exit-codes.ts';
+import { skipPauses } from '../../engines/cluster/fakes.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 /**
  * Starts a fake member that sends one answer per request, and repeats the last. Null closes the

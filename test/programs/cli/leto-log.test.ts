@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodeId } from '../../../src/core/control/index.js';
-import { toCommandActivity } from '../../../src/node/server/node-activity.js';
+import { nodeId } from '../../../src/core/control/index.ts';
+import { toCommandActivity } from '../../../src/node/server/node-activity.ts';
 import {
   humanLine,
   LetoLog,
   type LogLevel,
   logLevels,
-} from '../../../src/programs/cli/leto/log.js';
-import { exampleEvent } from '../../core/control/example-events.js';
-import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
+} from '../../../src/programs/cli/leto/log.ts';
+import { exampleEvent } from '../../core/control/example-events.ts';
+import { assertNoControls, hostile } from '../../helpers/hostile-text.ts';
 
 const id = nodeId('id1');
 

@@ -4,17 +4,17 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { okReply } from '../../../src/core/base/index.js';
-import { ClientConnection } from '../../../src/node/client/index.js';
-import { LetoNode } from '../../../src/programs/cli/leto/leto-node.js';
-import { LetoLog } from '../../../src/programs/cli/leto/log.js';
-import { leto } from '../../../src/programs/cli/leto/main.js';
-import { planLeto } from '../../../src/programs/cli/leto/plan.js';
-import { eventually, fakeRedis } from '../../engines/cluster/fakes.js';
-import { connectTo } from '../../helpers/load.js';
-import { holdPort, reservePorts } from '../../helpers/ports.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { capture } from './in-process.js';
+import { okReply } from '../../../src/core/base/index.ts';
+import { ClientConnection } from '../../../src/node/client/index.ts';
+import { LetoNode } from '../../../src/programs/cli/leto/leto-node.ts';
+import { LetoLog } from '../../../src/programs/cli/leto/log.ts';
+import { leto } from '../../../src/programs/cli/leto/main.ts';
+import { planLeto } from '../../../src/programs/cli/leto/plan.ts';
+import { eventually, fakeRedis } from '../../engines/cluster/fakes.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { holdPort, reservePorts } from '../../helpers/ports.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { capture } from './in-process.ts';
 
 /** Returns functions that run `leto` on free ports, with its files in a temporary folder. */
 async function letoIn(t: TestContext) {

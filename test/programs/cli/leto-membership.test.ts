@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { NamedCluster } from '../../../src/programs/cli/leto/named-cluster.js';
-import { OwnMembership } from '../../../src/programs/cli/leto/own-membership.js';
-import { planLeto } from '../../../src/programs/cli/leto/plan.js';
-import { report } from '../../core/control/fixtures.js';
-import { fakeRedis, n1, n2, skipPauses } from '../../engines/cluster/fakes.js';
-import { holdPort, reservePorts } from '../../helpers/ports.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { NamedCluster } from '../../../src/programs/cli/leto/named-cluster.ts';
+import { OwnMembership } from '../../../src/programs/cli/leto/own-membership.ts';
+import { planLeto } from '../../../src/programs/cli/leto/plan.ts';
+import { report } from '../../core/control/fixtures.ts';
+import { fakeRedis, n1, n2, skipPauses } from '../../engines/cluster/fakes.ts';
+import { holdPort, reservePorts } from '../../helpers/ports.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 const without = {
   clusterId: 'c1',

@@ -8,15 +8,15 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { listen } from '../../../src/node/platform/index.js';
-import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
-import { encodeFrame } from '../../../src/node/transport/tcp-frames.js';
-import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
-import { initCluster } from '../../../src/programs/cli/leto/init-cluster.js';
-import { checkOwnData, NamedCluster } from '../../../src/programs/cli/leto/named-cluster.js';
-import { checkInit, checkRestore, planLeto } from '../../../src/programs/cli/leto/plan.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { listen } from '../../../src/node/platform/index.ts';
+import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.ts';
+import { encodeFrame } from '../../../src/node/transport/tcp-frames.ts';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.ts';
+import { initCluster } from '../../../src/programs/cli/leto/init-cluster.ts';
+import { checkOwnData, NamedCluster } from '../../../src/programs/cli/leto/named-cluster.ts';
+import { checkInit, checkRestore, planLeto } from '../../../src/programs/cli/leto/plan.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 function flagsOf(line: string, ...more: string[]) {
   const flags = parseFlags([...line.split(' '), ...more]);

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { StateMachineRestorer } from '../../../src/core/kv/index.js';
-import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
-import { LetoNode } from '../../../src/programs/cli/leto/leto-node.js';
-import { LetoLog } from '../../../src/programs/cli/leto/log.js';
-import { planLeto } from '../../../src/programs/cli/leto/plan.js';
-import { until } from '../../helpers/leto.js';
-import { connectTo } from '../../helpers/load.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { StateMachineRestorer } from '../../../src/core/kv/index.ts';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.ts';
+import { LetoNode } from '../../../src/programs/cli/leto/leto-node.ts';
+import { LetoLog } from '../../../src/programs/cli/leto/log.ts';
+import { planLeto } from '../../../src/programs/cli/leto/plan.ts';
+import { until } from '../../helpers/leto.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
 
 /** Prepares a node in this process. Each call of `run` starts it again. */
 async function createRunner(t: TestContext) {

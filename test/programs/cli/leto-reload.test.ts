@@ -4,14 +4,14 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
-import { LetoLog } from '../../../src/programs/cli/leto/log.js';
-import { planLeto } from '../../../src/programs/cli/leto/plan.js';
-import type { LetoProtection } from '../../../src/programs/cli/leto/protection.js';
-import { readAgain } from '../../../src/programs/cli/leto/read-again.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { copyVersion1Folder } from '../../node/storage/version-1-data.js';
-import { PlainAuthority } from './plain-authority.js';
+import { withConfigFile } from '../../../src/programs/cli/leto/config-file.ts';
+import { LetoLog } from '../../../src/programs/cli/leto/log.ts';
+import { planLeto } from '../../../src/programs/cli/leto/plan.ts';
+import type { LetoProtection } from '../../../src/programs/cli/leto/protection.ts';
+import { readAgain } from '../../../src/programs/cli/leto/read-again.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { copyVersion1Folder } from '../../node/storage/version-1-data.ts';
+import { PlainAuthority } from './plain-authority.ts';
 
 /** Starts with the first settings, and reloads each of the others in turn. A line `password` names a password file. */
 function reload(t: TestContext, first: string, ...later: string[]) {

@@ -6,9 +6,9 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
-import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
-import { planLeto } from '../../../src/programs/cli/leto/plan.js';
-import { parseStaticCluster } from '../../../src/programs/cli/leto/static-members.js';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.ts';
+import { planLeto } from '../../../src/programs/cli/leto/plan.ts';
+import { parseStaticCluster } from '../../../src/programs/cli/leto/static-members.ts';
 
 const three = '1,:3031;2,:3032;3,:3033';
 

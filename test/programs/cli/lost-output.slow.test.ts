@@ -6,11 +6,11 @@ import { existsSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { reservePorts } from '../../helpers/ports.js';
-import { fileAppears, Program, programFile } from '../../helpers/program.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { reservePorts } from '../../helpers/ports.ts';
+import { fileAppears, Program, programFile } from '../../helpers/program.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
-const letoFile = fileURLToPath(new URL('../../../../bin/leto.js', import.meta.url));
+const letoFile = fileURLToPath(new URL('../../../bin/leto.js', import.meta.url));
 const fullDisk = '/dev/full';
 const skip = existsSync(fullDisk) ? false : 'this system has no /dev/full';
 

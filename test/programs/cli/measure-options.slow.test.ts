@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { ClientConnection } from '../../../src/node/client/index.js';
-import { type BenchCell, benchCells } from '../../../src/programs/check/bench-cell.js';
-import { Inserter } from '../../../src/programs/check/inserter.js';
-import { ProgressBar } from '../../../src/programs/cli/cluster/measure/progress-bar.js';
-import { fakeRedis } from '../../engines/cluster/fakes.js';
-import { until } from '../../helpers/leto.js';
-import { atEnd } from '../../helpers/resources.js';
-import { programInProcess } from './in-process.js';
+import { ClientConnection } from '../../../src/node/client/index.ts';
+import { type BenchCell, benchCells } from '../../../src/programs/check/bench-cell.ts';
+import { Inserter } from '../../../src/programs/check/inserter.ts';
+import { ProgressBar } from '../../../src/programs/cli/cluster/measure/progress-bar.ts';
+import { fakeRedis } from '../../engines/cluster/fakes.ts';
+import { until } from '../../helpers/leto.ts';
+import { atEnd } from '../../helpers/resources.ts';
+import { programInProcess } from './in-process.ts';
 
 function start(t: TestContext, line: string) {
   const run = programInProcess(t).start(...line.split(' '));

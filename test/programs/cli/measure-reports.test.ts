@@ -4,20 +4,20 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { HistoryVerdict, Operation } from '../../../src/core/linearizability/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import type { CheckOptions, CheckRun } from '../../../src/programs/check/index.js';
+import type { HistoryVerdict, Operation } from '../../../src/core/linearizability/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import type { CheckOptions, CheckRun } from '../../../src/programs/check/index.ts';
 import {
   type BenchReport,
   benchText,
-} from '../../../src/programs/cli/cluster/measure/bench-report.js';
+} from '../../../src/programs/cli/cluster/measure/bench-report.ts';
 import {
   checkText,
   toCheckReport,
-} from '../../../src/programs/cli/cluster/measure/check-report.js';
-import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.js';
-import { exampleEvent } from '../../core/control/example-events.js';
-import { clusterView } from '../../core/control/fixtures.js';
+} from '../../../src/programs/cli/cluster/measure/check-report.ts';
+import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.ts';
+import { exampleEvent } from '../../core/control/example-events.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
 import {
   eventually,
   fakeCluster,
@@ -25,9 +25,9 @@ import {
   n1,
   reporting,
   stub,
-} from '../../engines/cluster/fakes.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { linesOf, programInProcess, serveToVerbs } from './in-process.js';
+} from '../../engines/cluster/fakes.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { linesOf, programInProcess, serveToVerbs } from './in-process.ts';
 
 const write = stub<Operation>({
   process: 3,

@@ -5,10 +5,10 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { writeWhole } from '../../../src/node/platform/index.js';
-import { OutputFile } from '../../../src/programs/cli/shell/output-file.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
-import { cannotMount, mount } from '../../helpers/small-disk.js';
+import { writeWhole } from '../../../src/node/platform/index.ts';
+import { OutputFile } from '../../../src/programs/cli/shell/output-file.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
+import { cannotMount, mount } from '../../helpers/small-disk.ts';
 
 test('overwriting an output file on a full disk keeps the old file and leaves no partial one', {
   skip: cannotMount(),

@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, type TestContext, test } from 'node:test';
-import { firstView, textOf } from '../../engines/recording/fixtures.js';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { atEnd, fileScope } from '../../helpers/resources.js';
+import { firstView, textOf } from '../../engines/recording/fixtures.ts';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { atEnd, fileScope } from '../../helpers/resources.ts';
 
 const program = Program.create(fileScope());
 const recording = join(program.home, 'run.jsonl');

@@ -3,8 +3,8 @@
 import { generateKeyPairSync, type KeyObject, sign, X509Certificate } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TlsSettings } from '../../../src/core/control/index.js';
-import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
+import type { TlsSettings } from '../../../src/core/control/index.ts';
+import { type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
 
 const dayMs = 86_400_000;
 const tags = { integer: 2, bits: 3, identifier: 6, text: 12, time: 24, sequence: 48, set: 49 };

@@ -5,12 +5,12 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { Status } from '../../../src/core/control/index.js';
-import { connectTo } from '../../helpers/load.js';
-import { holdPort, reservePorts } from '../../helpers/ports.js';
-import { fileAppears, Program } from '../../helpers/program.js';
-import { fileScope } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import type { Status } from '../../../src/core/control/index.ts';
+import { connectTo } from '../../helpers/load.ts';
+import { holdPort, reservePorts } from '../../helpers/ports.ts';
+import { fileAppears, Program } from '../../helpers/program.ts';
+import { fileScope } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 const program = Program.create(fileScope());
 

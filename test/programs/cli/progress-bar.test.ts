@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ProgressBar } from '../../../src/programs/cli/cluster/measure/progress-bar.js';
+import { ProgressBar } from '../../../src/programs/cli/cluster/measure/progress-bar.ts';
 
 function shown(isTTY: boolean): string[] {
   const texts: string[] = [];

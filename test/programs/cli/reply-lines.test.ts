@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { RespReply } from '../../../src/node/client/index.js';
-import { isFailure, replyLines } from '../../../src/screens/picture/index.js';
+import type { RespReply } from '../../../src/node/client/index.ts';
+import { isFailure, replyLines } from '../../../src/screens/picture/index.ts';
 
 const bulk = (bytes: string): RespReply => ({ type: 'bulk', bytes });
 const integer = (value: number): RespReply => ({ type: 'integer', value });

@@ -5,11 +5,11 @@ import { chmod, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { isOpenToOthers } from '../../../src/node/platform/index.js';
-import { isWindows } from '../../../src/node/platform/system.js';
-import { readPassword, readSecret } from '../../../src/programs/cli/shell/secret-files.js';
-import { temporaryFolder } from '../../helpers/resources.js';
-import { textEncodings } from '../../helpers/text-encodings.js';
+import { isOpenToOthers } from '../../../src/node/platform/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
+import { readPassword, readSecret } from '../../../src/programs/cli/shell/secret-files.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
+import { textEncodings } from '../../helpers/text-encodings.ts';
 
 async function fileWith(t: TestContext, text: string | Buffer, mode = 0o600): Promise<string> {
   const folder = temporaryFolder(t, 'secret');

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import { type ClusterView, nodeId } from '../../../src/core/control/index.js';
-import { sendCommandToNode } from '../../../src/programs/cli/cluster/verbs/send-command-to-node.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { type ClusterView, nodeId } from '../../../src/core/control/index.ts';
+import { sendCommandToNode } from '../../../src/programs/cli/cluster/verbs/send-command-to-node.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 /** A cluster of one node, whose RESP port answers each connection with `reply`. */
 async function nodeThatReplies(t: TestContext, reply: string) {

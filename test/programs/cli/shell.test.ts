@@ -4,22 +4,22 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LetoError } from '../../../src/core/base/index.js';
-import { checkNpmStart } from '../../../src/programs/cli/cluster/npm-start.js';
+import { LetoError } from '../../../src/core/base/index.ts';
+import { checkNpmStart } from '../../../src/programs/cli/cluster/npm-start.ts';
 import {
   asOwnCommand,
   helpOnOwnCommand,
   labCheckCommand,
   strayWordIn,
   withOwnCommand,
-} from '../../../src/programs/cli/cluster/own-command.js';
-import { buildProgram } from '../../../src/programs/cli/cluster/program.js';
-import { ReadyFile } from '../../../src/programs/cli/cluster/up/ready-file.js';
-import { onOutputLost, printJson, reportError } from '../../../src/programs/cli/shell/output.js';
-import { OutputFile } from '../../../src/programs/cli/shell/output-file.js';
-import { ProcessShutdown } from '../../../src/programs/cli/shell/process-shutdown.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
-import { capture } from './in-process.js';
+} from '../../../src/programs/cli/cluster/own-command.ts';
+import { buildProgram } from '../../../src/programs/cli/cluster/program.ts';
+import { ReadyFile } from '../../../src/programs/cli/cluster/up/ready-file.ts';
+import { onOutputLost, printJson, reportError } from '../../../src/programs/cli/shell/output.ts';
+import { OutputFile } from '../../../src/programs/cli/shell/output-file.ts';
+import { ProcessShutdown } from '../../../src/programs/cli/shell/process-shutdown.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
+import { capture } from './in-process.ts';
 
 test('an error is printed as one line, and control characters never reach the terminal', async () => {
   const { stdout, stderr } = await capture(() => {

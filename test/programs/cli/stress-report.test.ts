@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { StressPhase, StressRun } from '../../../src/programs/check/index.js';
+import type { StressPhase, StressRun } from '../../../src/programs/check/index.ts';
 import {
   stressText,
   toStressReport,
-} from '../../../src/programs/cli/cluster/measure/stress-report.js';
+} from '../../../src/programs/cli/cluster/measure/stress-report.ts';
 
 const options = { entries: 5000, clients: 4, batch: 50 };
 

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { chmod } from 'node:fs/promises';
 import { type TestContext, test } from 'node:test';
-import { readTls } from '../../../src/programs/cli/shell/tls-files.js';
-import { Authority } from '../../helpers/certificates.js';
-import { missing } from '../../helpers/tools.js';
+import { readTls } from '../../../src/programs/cli/shell/tls-files.ts';
+import { Authority } from '../../helpers/certificates.ts';
+import { missing } from '../../helpers/tools.ts';
 
 const openssl = { skip: missing('openssl') };
 

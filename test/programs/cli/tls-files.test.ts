@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import type { TlsSettings } from '../../../src/core/control/index.js';
-import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
-import { planLeto } from '../../../src/programs/cli/leto/plan.js';
-import { readTls } from '../../../src/programs/cli/shell/tls-files.js';
-import { PlainAuthority } from './plain-authority.js';
+import type { TlsSettings } from '../../../src/core/control/index.ts';
+import { parseFlags } from '../../../src/programs/cli/leto/flags.ts';
+import { planLeto } from '../../../src/programs/cli/leto/plan.ts';
+import { readTls } from '../../../src/programs/cli/shell/tls-files.ts';
+import { PlainAuthority } from './plain-authority.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 

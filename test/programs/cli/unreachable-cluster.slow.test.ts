@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { existsSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { Program } from '../../helpers/program.js';
-import { atEnd } from '../../helpers/resources.js';
+import { Program } from '../../helpers/program.ts';
+import { atEnd } from '../../helpers/resources.ts';
 
 const up = ['up', '-d', '-n', '1', '--port', '0'];
 

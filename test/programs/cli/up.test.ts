@@ -5,16 +5,16 @@ import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { closeSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
-import { LetoError } from '../../../src/core/base/index.js';
+import { LetoError } from '../../../src/core/base/index.ts';
 import {
   type ClusterOptions,
   type ClusterView,
   toStatus,
-} from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { eventually, fakeCluster, replaceBuiltIn } from '../../engines/cluster/fakes.js';
-import { programInProcess } from './in-process.js';
+} from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { eventually, fakeCluster, replaceBuiltIn } from '../../engines/cluster/fakes.ts';
+import { programInProcess } from './in-process.ts';
 
 async function complaintOfUp(t: TestContext, view: ClusterView, ...flags: string[]) {
   const { cluster } = fakeCluster(view);

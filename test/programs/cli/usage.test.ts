@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { programInProcess } from './in-process.js';
+import { programInProcess } from './in-process.ts';
 
 const usageErrors: readonly (readonly [args: string[], says: RegExp])[] = [
   [['statsu'], /unknown command 'statsu' \(Did you mean status\?\)/],
@@ -85,7 +85,7 @@ test('subcommands exit with code 3 when the named cluster is not running', async
 test("--help and -V exit with code 0, and each subcommand's help has examples", async (t) => {
   const program = programInProcess(t);
   const { version } = JSON.parse(
-    await readFile(new URL('../../../../package.json', import.meta.url), 'utf8'),
+    await readFile(new URL('../../../package.json', import.meta.url), 'utf8'),
   );
   assert.deepEqual(await program.run('-V'), { code: 0, stdout: `${version}\n`, stderr: '' });
   const verbs = ['up', 'status', 'events', 'ps', 'down', 'destroy', 'replay', 'report'];

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
-import { LetoError } from '../../../src/core/base/index.js';
+import { LetoError } from '../../../src/core/base/index.ts';
 import {
   type Intent,
   type IntentVerb,
@@ -13,16 +13,16 @@ import {
   type VerbField,
   verbGroups,
   verbs,
-} from '../../../src/core/control/index.js';
-import { quoteWord, splitVerbLine } from '../../../src/core/control/verbs/quoting.js';
-import { buildProgram } from '../../../src/programs/cli/cluster/program.js';
+} from '../../../src/core/control/index.ts';
+import { quoteWord, splitVerbLine } from '../../../src/core/control/verbs/quoting.ts';
+import { buildProgram } from '../../../src/programs/cli/cluster/program.ts';
 import {
   readClusterOptions,
   type UpFlags,
-} from '../../../src/programs/cli/cluster/up/up-options.js';
-import { addGlobalOptions } from '../../../src/programs/cli/cluster/verbs/verb.js';
-import { fc } from '../../helpers/fast-check.js';
-import { atEnd } from '../../helpers/resources.js';
+} from '../../../src/programs/cli/cluster/up/up-options.ts';
+import { addGlobalOptions } from '../../../src/programs/cli/cluster/verbs/verb.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { atEnd } from '../../helpers/resources.ts';
 
 /** The result of parsing a command: the cluster action that it requests, or the message of a usage error. */
 type Outcome = Intent | string;

@@ -7,10 +7,10 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { eventually } from '../../engines/cluster/fakes.js';
-import { quizText } from '../../screens/web/quiz-lesson.js';
-import { programInProcess } from './in-process.js';
+import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { eventually } from '../../engines/cluster/fakes.ts';
+import { quizText } from '../../screens/web/quiz-lesson.ts';
+import { programInProcess } from './in-process.ts';
 
 function folderWith(parent: string, name: string, files: Readonly<Record<string, string>>): string {
   const folder = join(parent, name);

@@ -11,12 +11,12 @@ import {
   errorReply,
   integerReply,
   okReply,
-} from '../../../src/core/base/index.js';
-import type { RespReply } from '../../../src/node/client/index.js';
-import { readUrlOrFile } from '../../../src/programs/export/index.js';
-import { KeyReader } from '../../../src/programs/export/key-reader.js';
-import { KeyTally } from '../../../src/programs/export/key-tally.js';
-import type { CopyStep } from '../../../src/programs/export/steps.js';
+} from '../../../src/core/base/index.ts';
+import type { RespReply } from '../../../src/node/client/index.ts';
+import { readUrlOrFile } from '../../../src/programs/export/index.ts';
+import { KeyReader } from '../../../src/programs/export/key-reader.ts';
+import { KeyTally } from '../../../src/programs/export/key-tally.ts';
+import type { CopyStep } from '../../../src/programs/export/steps.ts';
 
 test('import and export distinguish Redis URLs from file paths, and reject invalid URLs without printing passwords', () => {
   const address = { host: '::1', port: 6379, usesTls: true, user: 'a@b' };

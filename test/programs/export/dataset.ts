@@ -4,7 +4,7 @@
  */
 
 import type { Redis } from 'ioredis';
-import { Prng } from '../../../src/core/base/index.js';
+import { Prng } from '../../../src/core/base/index.ts';
 
 type Word = string | number | Buffer;
 type Call = [name: string, ...words: Word[]];

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { DataCopy } from '../../../src/programs/export/data-copy.js';
-import { RedisServer, type ServerAccess } from '../../../src/programs/export/redis-server.js';
-import { ServerSource } from '../../../src/programs/export/server-source.js';
-import { ServerTarget } from '../../../src/programs/export/server-target.js';
-import { changedBetween } from '../../../src/programs/export/source-state.js';
-import type { CopySource, CopyStep } from '../../../src/programs/export/steps.js';
-import { TargetFit } from '../../../src/programs/export/target-fit.js';
-import { fakeRedis, stub } from '../../engines/cluster/fakes.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { DataCopy } from '../../../src/programs/export/data-copy.ts';
+import { RedisServer, type ServerAccess } from '../../../src/programs/export/redis-server.ts';
+import { ServerSource } from '../../../src/programs/export/server-source.ts';
+import { ServerTarget } from '../../../src/programs/export/server-target.ts';
+import { changedBetween } from '../../../src/programs/export/source-state.ts';
+import type { CopySource, CopyStep } from '../../../src/programs/export/steps.ts';
+import { TargetFit } from '../../../src/programs/export/target-fit.ts';
+import { fakeRedis, stub } from '../../engines/cluster/fakes.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 type Replies = Readonly<Record<string, unknown>>;
 

@@ -5,11 +5,11 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { DataCopy, ServerSource, ServerTarget } from '../../../src/programs/export/index.js';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { missing } from '../../helpers/tools.js';
-import { openServer, type Rewrite, startProgram, startProxy, startRedis } from './servers.js';
+import { DataCopy, ServerSource, ServerTarget } from '../../../src/programs/export/index.ts';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { missing } from '../../helpers/tools.ts';
+import { openServer, type Rewrite, startProgram, startProxy, startRedis } from './servers.ts';
 
 const skip = missing('redis-server');
 const options = { skipsUnsupported: false, onProgress: () => {} };

@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { setVariable } from '../../engines/cluster/fakes.js';
-import { Authority } from '../../helpers/certificates.js';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { lacksTls } from '../../helpers/redis-cli.js';
-import { missing } from '../../helpers/tools.js';
-import { startProgram, startRedis } from './servers.js';
+import { setVariable } from '../../engines/cluster/fakes.ts';
+import { Authority } from '../../helpers/certificates.ts';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { lacksTls } from '../../helpers/redis-cli.ts';
+import { missing } from '../../helpers/tools.ts';
+import { startProgram, startRedis } from './servers.ts';
 
 const skip = missing('redis-server');
 

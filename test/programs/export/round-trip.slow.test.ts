@@ -9,10 +9,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Redis } from 'ioredis';
-import { until } from '../../helpers/leto.js';
-import { missing } from '../../helpers/tools.js';
-import { describeDataset, fillWithDataset } from './dataset.js';
-import { startProgram, startRedis } from './servers.js';
+import { until } from '../../helpers/leto.ts';
+import { missing } from '../../helpers/tools.ts';
+import { describeDataset, fillWithDataset } from './dataset.ts';
+import { startProgram, startRedis } from './servers.ts';
 
 const skip = missing('redis-server') || missing('redis-cli');
 const debugs = ['--enable-debug-command', 'yes'];

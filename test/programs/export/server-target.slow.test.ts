@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { DataCopy, ServerSource, ServerTarget } from '../../../src/programs/export/index.js';
-import { missing } from '../../helpers/tools.js';
-import { openServer, startRedis } from './servers.js';
+import { DataCopy, ServerSource, ServerTarget } from '../../../src/programs/export/index.ts';
+import { missing } from '../../helpers/tools.ts';
+import { openServer, startRedis } from './servers.ts';
 
 const skip = missing('redis-server');
 const options = { skipsUnsupported: false, onProgress: () => {} };

@@ -5,12 +5,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { Redis } from 'ioredis';
-import { encodeRequest, RequestDecoder, requestLimits } from '../../../src/node/resp/index.js';
-import { RedisServer } from '../../../src/programs/export/index.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyFlags } from '../../helpers/timing.js';
+import { encodeRequest, RequestDecoder, requestLimits } from '../../../src/node/resp/index.ts';
+import { RedisServer } from '../../../src/programs/export/index.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyFlags } from '../../helpers/timing.ts';
 
 interface TestServer {
   readonly port: number;

@@ -9,11 +9,11 @@ import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import ioredis5 from 'ioredis5';
-import { followerModes } from '../../../src/core/control/index.js';
-import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { until } from '../../helpers/leto.js';
-import { atEnd, endWithTest } from '../../helpers/resources.js';
+import { followerModes } from '../../../src/core/control/index.ts';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { until } from '../../helpers/leto.ts';
+import { atEnd, endWithTest } from '../../helpers/resources.ts';
 
 /** Makes `require('ioredis')` return ioredis 5 until the test ends. */
 function useIoredis5(t: TestContext) {

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
 
-const program = fileURLToPath(new URL('./program.js', import.meta.url));
+const program = fileURLToPath(new URL('./program.ts', import.meta.url));
 const folder = temporaryFolder(fileScope());
 
 /** Where the programs put their clusters. */
@@ -42,7 +42,7 @@ test('a test that fails without closing its cluster still exits, and leaves no d
 test('a program that never closes its cluster still exits, and a warning names the line that started the cluster', async (t) => {
   const { code, stderr } = await run(t, 'forgets');
   assert.equal(code, 0);
-  assert.match(stderr, /^leto-cluster: the cluster started at \S+program\.js:\d+:\d+ .*\n$/);
+  assert.match(stderr, /^leto-cluster: the cluster started at \S+program\.ts:\d+:\d+ .*\n$/);
   assert.deepEqual(readdirSync(clusters), []);
 });
 

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-const examples = fileURLToPath(new URL('../../../../examples/', import.meta.url));
+const examples = fileURLToPath(new URL('../../../examples/', import.meta.url));
 
 async function outputOf(example: string): Promise<string[]> {
   const { stdout } = await promisify(execFile)(process.execPath, [`${examples}${example}`]);

@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
 import type { RedisOptions } from 'ioredis';
-import { ReplyLoss } from '../../../src/engines/cluster/index.js';
-import { Cluster } from '../../../src/programs/library/cluster.js';
-import { exampleEvent } from '../../core/control/example-events.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { eventually, fakeCluster, fakeRedis, n1, reporting } from '../../engines/cluster/fakes.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { ReplyLoss } from '../../../src/engines/cluster/index.ts';
+import { Cluster } from '../../../src/programs/library/cluster.ts';
+import { exampleEvent } from '../../core/control/example-events.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { eventually, fakeCluster, fakeRedis, n1, reporting } from '../../engines/cluster/fakes.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 /** Precedes the first command on each connection, so that no write can overtake a refused one. */
 const keepOrder = 'raft follower error forwarder';

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
-import { skip } from '../../engines/sentinel/engine.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { TestClient } from '../../node/server/test-client.js';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
+import { skip } from '../../engines/sentinel/engine.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { TestClient } from '../../node/server/test-client.ts';
 
 /** Each write waits for the read before it, so these commands take many round trips. */
 const commands = Array.from({ length: 200 }, (_, at) => [

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { execute } from '../../product/package/packed.js';
-import { root } from '../../product/style/source-files.js';
+import { fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { execute } from '../../product/package/packed.ts';
+import { root } from '../../product/style/source-files.ts';
 
 const folder = temporaryFolder(fileScope());
 const library = JSON.stringify(join(root, 'dist/app/library/index.cjs'));

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { isOwnedByTest, knownClusterNames } from '../../../src/engines/cluster/socket/home.js';
-import { type Cluster, connectCluster, startCluster } from '../../../src/programs/library/index.js';
-import { setVariable } from '../../engines/cluster/fakes.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { selfSigned } from '../../node/transport/self-signed.js';
-import { catchWarnings } from './warnings.js';
+import { isOwnedByTest, knownClusterNames } from '../../../src/engines/cluster/socket/home.ts';
+import { type Cluster, connectCluster, startCluster } from '../../../src/programs/library/index.ts';
+import { setVariable } from '../../engines/cluster/fakes.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { selfSigned } from '../../node/transport/self-signed.ts';
+import { catchWarnings } from './warnings.ts';
 
 const scope = fileScope();
 let cluster: Cluster;

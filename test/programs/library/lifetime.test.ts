@@ -3,21 +3,21 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { LetoError } from '../../../src/core/base/index.js';
-import { passwordOverrideWarning } from '../../../src/core/control/index.js';
+import { LetoError } from '../../../src/core/base/index.ts';
+import { passwordOverrideWarning } from '../../../src/core/control/index.ts';
 import {
   ConnectedCluster,
   ControlServer,
   LocalCluster,
-} from '../../../src/engines/cluster/index.js';
-import * as deprecated from '../../../src/programs/library/deprecated.js';
-import { connectCluster, startCluster } from '../../../src/programs/library/index.js';
-import { awaitBeforeExit, subscribe } from '../../../src/programs/library/open-clusters.js';
-import { exampleEvent } from '../../core/control/example-events.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { fakeCluster, n1, setVariable } from '../../engines/cluster/fakes.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { catchWarnings } from './warnings.js';
+} from '../../../src/engines/cluster/index.ts';
+import * as deprecated from '../../../src/programs/library/deprecated.ts';
+import { connectCluster, startCluster } from '../../../src/programs/library/index.ts';
+import { awaitBeforeExit, subscribe } from '../../../src/programs/library/open-clusters.ts';
+import { exampleEvent } from '../../core/control/example-events.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { fakeCluster, n1, setVariable } from '../../engines/cluster/fakes.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { catchWarnings } from './warnings.ts';
 
 /** Returns the cluster that the next `startCluster` will get. */
 function nextCluster(t: TestContext, view = clusterView()): LocalCluster {

@@ -6,11 +6,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis, type RedisOptions } from 'ioredis';
-import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
-import { skip } from '../../engines/sentinel/engine.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { collectWarnings } from './warnings.js';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
+import { skip } from '../../engines/sentinel/engine.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { collectWarnings } from './warnings.ts';
 
 const scope = fileScope();
 const noRetry = { retryStrategy: () => null };

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readCheckOptions, readReplayOptions } from '../../../src/programs/library/lab-options.js';
-import { inLibraryWords } from '../../../src/programs/library/library-words.js';
-import { checkOptions, type StartOptions } from '../../../src/programs/library/options.js';
+import { readCheckOptions, readReplayOptions } from '../../../src/programs/library/lab-options.ts';
+import { inLibraryWords } from '../../../src/programs/library/library-words.ts';
+import { checkOptions, type StartOptions } from '../../../src/programs/library/options.ts';
 
 const refused: readonly (readonly [options: unknown, message: string])[] = [
   [{ nodez: 3 }, 'there is no option nodez; the nearest is nodes'],

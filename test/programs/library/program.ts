@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { test } from 'node:test';
-import { startCluster } from '../../../src/programs/library/index.js';
+import { startCluster } from '../../../src/programs/library/index.ts';
 
 const [, , end] = process.argv;
 

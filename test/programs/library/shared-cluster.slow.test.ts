@@ -19,15 +19,15 @@ import {
   connectCluster,
   type StartOptions,
   startCluster,
-} from '../../../src/programs/library/index.js';
-import { skip } from '../../engines/sentinel/engine.js';
-import { until } from '../../helpers/leto.js';
-import { Program } from '../../helpers/program.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { TestClient } from '../../node/server/test-client.js';
-import { root } from '../../product/style/source-files.js';
-import { collectWarnings } from './warnings.js';
+} from '../../../src/programs/library/index.ts';
+import { skip } from '../../engines/sentinel/engine.ts';
+import { until } from '../../helpers/leto.ts';
+import { Program } from '../../helpers/program.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { TestClient } from '../../node/server/test-client.ts';
+import { root } from '../../product/style/source-files.ts';
+import { collectWarnings } from './warnings.ts';
 
 const program = Program.create(fileScope());
 const home = String(program.env.LETO_CLUSTER_HOME);
@@ -252,7 +252,7 @@ test("loseNextReply() drops the reply to another process's command even while th
   await program.run('down', '--name', 'kept');
   const before = await program.run('ps', '--json');
   assert.match(before.stdout, /"stopped"/);
-  const script = [fileURLToPath(new URL('program.js', import.meta.url)), 'loses a reply'];
+  const script = [fileURLToPath(new URL('program.ts', import.meta.url)), 'loses a reply'];
   const { stdout } = await promisify(execFile)(process.execPath, script);
   assert.equal(stdout, 'incr,count');
   assert.deepEqual(await program.run('ps', '--json'), before);

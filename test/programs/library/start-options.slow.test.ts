@@ -9,13 +9,13 @@ import {
   connectCluster,
   type StartOptions,
   startCluster,
-} from '../../../src/programs/library/index.js';
-import { setVariable } from '../../engines/cluster/fakes.js';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { TestClient } from '../../node/server/test-client.js';
+} from '../../../src/programs/library/index.ts';
+import { setVariable } from '../../engines/cluster/fakes.ts';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { TestClient } from '../../node/server/test-client.ts';
 
 /** The same settings in both spellings. */
 type Settings = readonly [flags: string, options: StartOptions];

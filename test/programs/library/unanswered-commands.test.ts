@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
-import { ReplyLoss } from '../../../src/engines/cluster/index.js';
-import { encodeRequest } from '../../../src/node/resp/index.js';
-import type { Command } from '../../../src/programs/library/unanswered-commands.js';
+import { ReplyLoss } from '../../../src/engines/cluster/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
+import type { Command } from '../../../src/programs/library/unanswered-commands.ts';
 import {
   resendIfRefused,
   UnansweredCommands,
-} from '../../../src/programs/library/unanswered-commands.js';
-import { stub } from '../../engines/cluster/fakes.js';
+} from '../../../src/programs/library/unanswered-commands.ts';
+import { stub } from '../../engines/cluster/fakes.ts';
 
 /** `settled` lists the answers that have reached the caller. */
 function connection(loss: ReplyLoss | null = null) {

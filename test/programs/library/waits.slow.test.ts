@@ -6,9 +6,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
-import { start, skip as withoutRedis } from '../../engines/sentinel/engine.js';
-import { until } from '../../helpers/leto.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { start, skip as withoutRedis } from '../../engines/sentinel/engine.ts';
+import { until } from '../../helpers/leto.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 const timedOut = { code: 'LETO_TIMED_OUT' };
 const otherThan = ({ id }: { id: string }) => (id === 'n1' ? 'n2' : 'n1');

@@ -3,18 +3,18 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { LetoError } from '../../../src/core/base/index.js';
-import type { Intent, NodeView } from '../../../src/core/control/index.js';
-import { Board, ControlClient, type LocalCluster } from '../../../src/engines/cluster/index.js';
-import { ownThread } from '../../../src/engines/cluster/joined-threads.js';
-import { type FaultEnd, ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.js';
-import { ClientConnection, ConnectionClosed } from '../../../src/node/client/index.js';
-import { Cluster } from '../../../src/programs/library/cluster.js';
-import * as deprecated from '../../../src/programs/library/deprecated.js';
-import { eventStream } from '../../../src/programs/library/event-stream.js';
-import { FaultWarnings } from '../../../src/programs/library/fault-warnings.js';
-import { exampleEvent } from '../../core/control/example-events.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
+import { LetoError } from '../../../src/core/base/index.ts';
+import type { Intent, NodeView } from '../../../src/core/control/index.ts';
+import { Board, ControlClient, type LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { ownThread } from '../../../src/engines/cluster/joined-threads.ts';
+import { type FaultEnd, ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.ts';
+import { ClientConnection, ConnectionClosed } from '../../../src/node/client/index.ts';
+import { Cluster } from '../../../src/programs/library/cluster.ts';
+import * as deprecated from '../../../src/programs/library/deprecated.ts';
+import { eventStream } from '../../../src/programs/library/event-stream.ts';
+import { FaultWarnings } from '../../../src/programs/library/fault-warnings.ts';
+import { exampleEvent } from '../../core/control/example-events.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
 import {
   cutLink,
   fakeCluster,
@@ -25,9 +25,9 @@ import {
   reporting,
   setVariable,
   stub,
-} from '../../engines/cluster/fakes.js';
-import { atEnd, temporaryFolder } from '../../helpers/resources.js';
-import { catchWarnings } from './warnings.js';
+} from '../../engines/cluster/fakes.ts';
+import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
+import { catchWarnings } from './warnings.ts';
 
 function libraryOn(view = clusterView(), access = {}) {
   const fake = fakeCluster(view, { restoreDefaultUser: async () => true });

@@ -5,17 +5,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterEvent, ClusterView, NodeView } from '../../../src/core/control/index.js';
-import type { LogIndex, NodeId, Term } from '../../../src/core/raft/index.js';
-import { patternOf } from '../../../src/screens/lesson/conditions/condition-form.js';
+import type { ClusterEvent, ClusterView, NodeView } from '../../../src/core/control/index.ts';
+import type { LogIndex, NodeId, Term } from '../../../src/core/raft/index.ts';
+import { patternOf } from '../../../src/screens/lesson/conditions/condition-form.ts';
 import {
   conditionForms,
   parseCondition,
-} from '../../../src/screens/lesson/conditions/parse-condition.js';
-import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.js';
-import { exampleClusterEvent } from '../../core/control/example-events.js';
-import { clusterView, leaderReport, nodeView, report } from '../../core/control/fixtures.js';
-import { entry, sceneOf } from './scenes.js';
+} from '../../../src/screens/lesson/conditions/parse-condition.ts';
+import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.ts';
+import { exampleClusterEvent } from '../../core/control/example-events.ts';
+import { clusterView, leaderReport, nodeView, report } from '../../core/control/fixtures.ts';
+import { entry, sceneOf } from './scenes.ts';
 
 const at = (index: number) => index as LogIndex;
 const term = (number: number) => number as Term;

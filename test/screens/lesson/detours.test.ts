@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { DetourWatcher } from '../../../src/screens/lesson/detour-watcher.js';
-import type { LessonCard, LessonDesk } from '../../../src/screens/lesson/index.js';
-import { momentOf } from '../../../src/screens/picture/index.js';
-import { FakeCluster } from './fake-cluster.js';
-import { backgroundWrite, openDesk, question, write } from './simulated-desk.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { DetourWatcher } from '../../../src/screens/lesson/detour-watcher.ts';
+import type { LessonCard, LessonDesk } from '../../../src/screens/lesson/index.ts';
+import { momentOf } from '../../../src/screens/picture/index.ts';
+import { FakeCluster } from './fake-cluster.ts';
+import { backgroundWrite, openDesk, question, write } from './simulated-desk.ts';
 
 const open = openDesk.bind(null, 6);
 const voter = 'a'.repeat(32);

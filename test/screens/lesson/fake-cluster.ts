@@ -2,7 +2,7 @@
 
 import type { TestContext } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import type { ClusterView, Intent } from '../../../src/core/control/index.js';
+import type { ClusterView, Intent } from '../../../src/core/control/index.ts';
 import type {
   LessonCluster,
   LessonEvent,
@@ -10,9 +10,9 @@ import type {
   LessonSettings,
   LessonUi,
   StudentAction,
-} from '../../../src/screens/lesson/index.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { shortPause } from '../../helpers/load.js';
+} from '../../../src/screens/lesson/index.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { shortPause } from '../../helpers/load.ts';
 
 /** A cluster whose view and replies are set by the test. Every node holds the same values. */
 export class FakeCluster implements LessonCluster {

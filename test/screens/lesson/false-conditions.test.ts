@@ -6,10 +6,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { runLesson } from '../../../src/screens/lesson/index.js';
-import type { Condition, Lesson, Step } from '../../../src/screens/lesson/lesson.js';
-import { FakeCluster, FakeLessonUi } from './fake-cluster.js';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { runLesson } from '../../../src/screens/lesson/index.ts';
+import type { Condition, Lesson, Step } from '../../../src/screens/lesson/lesson.ts';
+import { FakeCluster, FakeLessonUi } from './fake-cluster.ts';
 
 const holds: Condition = () => ({ holds: true, text: 'so it is' });
 const fails: Condition = () => ({ holds: false, text: 'it is not so' });

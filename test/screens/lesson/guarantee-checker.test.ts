@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { LogEntryView } from '../../../src/core/control/index.js';
-import type { Term } from '../../../src/core/raft/index.js';
-import { GuaranteeChecker } from '../../../src/screens/lesson/guarantee-checker.js';
-import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.js';
-import { clusterView, nodeView, report } from '../../core/control/fixtures.js';
-import { eventsOf } from '../picture/made-up.js';
+import type { LogEntryView } from '../../../src/core/control/index.ts';
+import type { Term } from '../../../src/core/raft/index.ts';
+import { GuaranteeChecker } from '../../../src/screens/lesson/guarantee-checker.ts';
+import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.ts';
+import { clusterView, nodeView, report } from '../../core/control/fixtures.ts';
+import { eventsOf } from '../picture/made-up.ts';
 
 function entry(index: number, term: number, command: string, applied = true): LogEntryView {
   return { index, term, command, committed: applied, applied } as LogEntryView;

@@ -2,9 +2,9 @@
  * A built-in lesson with escape sequences and HTML appended to every line that accepts free text.
  */
 
-import { readLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { hostile } from '../../helpers/hostile-text.js';
+import { readLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { hostile } from '../../helpers/hostile-text.ts';
 
 /**
  * An extra step that puts the escape sequences and HTML into commands and replies. Appending them to the existing

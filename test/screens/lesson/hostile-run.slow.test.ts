@@ -6,15 +6,15 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { renderLessonReport, type TimedLessonEvent } from '../../../src/screens/lesson/index.js';
+import { renderLessonReport, type TimedLessonEvent } from '../../../src/screens/lesson/index.ts';
 import {
   assertInertMarkdown,
   assertNoControls,
   hostile,
   mapValues,
-} from '../../helpers/hostile-text.js';
-import { Program } from '../../helpers/program.js';
-import { hostileLesson } from './hostile-lesson.js';
+} from '../../helpers/hostile-text.ts';
+import { Program } from '../../helpers/program.ts';
+import { hostileLesson } from './hostile-lesson.ts';
 
 async function runLesson(program: Program, ...flags: readonly string[]): Promise<string> {
   const file = join(program.home, 'lesson.md');

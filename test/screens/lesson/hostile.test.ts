@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { shownLimits } from '../../../src/core/base/index.js';
-import { parseVerbLine } from '../../../src/core/control/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { lessonLimits } from '../../../src/screens/lesson/lesson-limits.js';
-import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.js';
-import { type MarkdownBlock, toMarkdown } from '../../../src/screens/lesson/markdown.js';
-import { assertInertMarkdown, hostile } from '../../helpers/hostile-text.js';
+import { shownLimits } from '../../../src/core/base/index.ts';
+import { parseVerbLine } from '../../../src/core/control/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { lessonLimits } from '../../../src/screens/lesson/lesson-limits.ts';
+import type { LessonScene } from '../../../src/screens/lesson/lesson-scene.ts';
+import { type MarkdownBlock, toMarkdown } from '../../../src/screens/lesson/markdown.ts';
+import { assertInertMarkdown, hostile } from '../../helpers/hostile-text.ts';
 
 const head = '# Title\n\nTeaches.\n\n';
 const step = '## Step\n\nDo it.\n\n- until: there is a leader\n';

@@ -8,10 +8,10 @@ import {
   type DirectAction,
   keyOutcomeOf,
   leaderOf,
-} from '../../../src/core/control/index.js';
-import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { type Lesson, needsRedis } from '../../../src/screens/lesson/index.js';
-import { backgroundWrite, deskWith } from './simulated-desk.js';
+} from '../../../src/core/control/index.ts';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { type Lesson, needsRedis } from '../../../src/screens/lesson/index.ts';
+import { backgroundWrite, deskWith } from './simulated-desk.ts';
 
 type Key = DirectAction | 'backgroundWrites';
 

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.js';
+import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.ts';
 import {
   type LessonCard,
   type LessonEvent,
   LessonPace,
   lessonCard,
-} from '../../../src/screens/lesson/index.js';
-import { clusterView } from '../../core/control/fixtures.js';
+} from '../../../src/screens/lesson/index.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
 
 const begin: readonly LessonEvent[] = [
   {

@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { type DeskState, LessonDesk, parseLesson } from '../../../src/screens/lesson/index.js';
-import { FakeCluster, mockTime } from './fake-cluster.js';
+import { type DeskState, LessonDesk, parseLesson } from '../../../src/screens/lesson/index.ts';
+import { FakeCluster, mockTime } from './fake-cluster.ts';
 
 const step = `## Read a value
 

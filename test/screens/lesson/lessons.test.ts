@@ -11,10 +11,10 @@ import {
   findLesson,
   readLessons,
   readLessonTexts,
-} from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { fromLessonLink, toLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+} from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { fromLessonLink, toLessonLink } from '../../../src/screens/web/page/sources/lesson-link.ts';
+import { temporaryFolder } from '../../helpers/resources.ts';
 
 const lessons = readLessons();
 

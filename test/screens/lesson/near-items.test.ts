@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
 
 /** Parses a lesson with one step. `body` starts on line 11 of the file. */
 function parse(body: string, version = 4) {

@@ -5,8 +5,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseLesson } from '../../../src/screens/lesson/parse-lesson.js';
-import { sceneOf } from './scenes.js';
+import { parseLesson } from '../../../src/screens/lesson/parse-lesson.ts';
+import { sceneOf } from './scenes.ts';
 
 const good = `# A title
 

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { HeldEvent } from '../../../src/core/control/index.js';
-import { LessonPace } from '../../../src/screens/lesson/index.js';
-import type { Play } from '../../../src/screens/lesson/lesson.js';
-import { StepPlayback } from '../../../src/screens/lesson/playback.js';
-import { PressGuard } from '../../../src/screens/lesson/press-guard.js';
-import type { Layer } from '../../../src/screens/picture/index.js';
-import { heldOf, nodeWith, viewOf } from '../picture/made-up.js';
-import { noteOf, timerOf } from '../tui/panel-fixtures.js';
-import { FakeCluster } from './fake-cluster.js';
+import type { HeldEvent } from '../../../src/core/control/index.ts';
+import { LessonPace } from '../../../src/screens/lesson/index.ts';
+import type { Play } from '../../../src/screens/lesson/lesson.ts';
+import { StepPlayback } from '../../../src/screens/lesson/playback.ts';
+import { PressGuard } from '../../../src/screens/lesson/press-guard.ts';
+import type { Layer } from '../../../src/screens/picture/index.ts';
+import { heldOf, nodeWith, viewOf } from '../picture/made-up.ts';
+import { noteOf, timerOf } from '../tui/panel-fixtures.ts';
+import { FakeCluster } from './fake-cluster.ts';
 
 const beat = heldOf(1, noteOf('n1', 'n2', 'AppendEntries', 'heartbeat'));
 const vote = heldOf(2, noteOf('n1', 'n2', 'RequestVote', ''));

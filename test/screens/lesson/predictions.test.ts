@@ -6,10 +6,10 @@
 import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
 import { type TestContext, test } from 'node:test';
-import { ConsoleLessonUi } from '../../../src/programs/cli/cluster/lesson/console-lesson-ui.js';
-import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.js';
-import { lessonNarrator } from '../../../src/programs/cli/cluster/lesson/lesson-text.js';
-import { ClassVotes, votersMax } from '../../../src/screens/lesson/class-votes.js';
+import { ConsoleLessonUi } from '../../../src/programs/cli/cluster/lesson/console-lesson-ui.ts';
+import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.ts';
+import { lessonNarrator } from '../../../src/programs/cli/cluster/lesson/lesson-text.ts';
+import { ClassVotes, votersMax } from '../../../src/screens/lesson/class-votes.ts';
 import {
   type LessonCard,
   LessonDesk,
@@ -18,14 +18,14 @@ import {
   proseSpans,
   renderLessonReport,
   runLesson,
-} from '../../../src/screens/lesson/index.js';
-import { Predictions, scoreText } from '../../../src/screens/lesson/predictions.js';
-import { guidePage } from '../../../src/screens/tui/panels/guide.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { FakeCluster, mockTime } from './fake-cluster.js';
-import { quiz } from './quiz.js';
+} from '../../../src/screens/lesson/index.ts';
+import { Predictions, scoreText } from '../../../src/screens/lesson/predictions.ts';
+import { guidePage } from '../../../src/screens/tui/panels/guide.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { FakeCluster, mockTime } from './fake-cluster.ts';
+import { quiz } from './quiz.ts';
 
 function open(t: TestContext) {
   const cluster = new FakeCluster();

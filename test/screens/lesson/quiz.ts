@@ -1,6 +1,6 @@
 /** A lesson with one question and one poll. It does not use its cluster. */
 
-import { parseLesson } from '../../../src/screens/lesson/index.js';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
 
 const quizText = `# A quiz
 

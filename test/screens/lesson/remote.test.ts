@@ -6,9 +6,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
-import { workshop } from '../../../src/screens/lesson/index.js';
-import { fromLessonLink, toLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
-import { frame, openDesk, question, write } from './simulated-desk.js';
+import { workshop } from '../../../src/screens/lesson/index.ts';
+import { fromLessonLink, toLessonLink } from '../../../src/screens/web/page/sources/lesson-link.ts';
+import { frame, openDesk, question, write } from './simulated-desk.ts';
 
 /** A lesson of this version continues on the cluster that the student has changed. */
 const open = openDesk.bind(null, 2);

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodeId } from '../../../src/core/raft/index.js';
+import { nodeId } from '../../../src/core/raft/index.ts';
 import {
   type LessonEvent,
   renderLessonReport,
   type TimedLessonEvent,
-} from '../../../src/screens/lesson/index.js';
+} from '../../../src/screens/lesson/index.ts';
 
 function timed(events: readonly LessonEvent[]): TimedLessonEvent[] {
   return events.map((event, at) => ({ at: `2000-01-01T12:00:0${at}.000Z`, ...event }));

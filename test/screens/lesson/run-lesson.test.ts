@@ -2,20 +2,20 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertPresent } from '../../../src/core/base/assert.js';
-import { LetoError } from '../../../src/core/base/errors.js';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { type Lesson, runLesson } from '../../../src/screens/lesson/index.js';
-import type { Action, Step } from '../../../src/screens/lesson/lesson.js';
-import { leaderIn } from '../../../src/screens/lesson/lesson-scene.js';
-import { parseActionLine } from '../../../src/screens/lesson/parse-actions.js';
-import { expectedReply } from '../../../src/screens/lesson/replies.js';
-import { exampleClusterEvent } from '../../core/control/example-events.js';
-import { clusterView, leaderReport, nodeView } from '../../core/control/fixtures.js';
-import { shortPause } from '../../helpers/load.js';
-import { FakeCluster, FakeLessonUi } from './fake-cluster.js';
-import { sceneOf } from './scenes.js';
+import { assertPresent } from '../../../src/core/base/assert.ts';
+import { LetoError } from '../../../src/core/base/errors.ts';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { type Lesson, runLesson } from '../../../src/screens/lesson/index.ts';
+import type { Action, Step } from '../../../src/screens/lesson/lesson.ts';
+import { leaderIn } from '../../../src/screens/lesson/lesson-scene.ts';
+import { parseActionLine } from '../../../src/screens/lesson/parse-actions.ts';
+import { expectedReply } from '../../../src/screens/lesson/replies.ts';
+import { exampleClusterEvent } from '../../core/control/example-events.ts';
+import { clusterView, leaderReport, nodeView } from '../../core/control/fixtures.ts';
+import { shortPause } from '../../helpers/load.ts';
+import { FakeCluster, FakeLessonUi } from './fake-cluster.ts';
+import { sceneOf } from './scenes.ts';
 
 const stepTimeoutMs = 60_000;
 const signal = new AbortController().signal;

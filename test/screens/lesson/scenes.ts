@@ -1,8 +1,8 @@
 /** Cluster states (scenes) for testing lesson conditions. */
 
-import type { ClusterView, LogEntryView } from '../../../src/core/control/index.js';
-import type { LessonScene, NodeContents } from '../../../src/screens/lesson/lesson-scene.js';
-import { clusterView } from '../../core/control/fixtures.js';
+import type { ClusterView, LogEntryView } from '../../../src/core/control/index.ts';
+import type { LessonScene, NodeContents } from '../../../src/screens/lesson/lesson-scene.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
 
 export function entry(index: number, term: number, command: string, state = 'applied') {
   const committed = state !== 'appended';

@@ -2,8 +2,8 @@
 
 import type { TestContext } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
-import { parseVerbLine } from '../../../src/core/control/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
+import { parseVerbLine } from '../../../src/core/control/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
 import {
   type Lesson,
   type LessonCard,
@@ -11,9 +11,9 @@ import {
   parseLesson,
   type StudentAction,
   workshop,
-} from '../../../src/screens/lesson/index.js';
-import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
-import { endWithTest } from '../../helpers/resources.js';
+} from '../../../src/screens/lesson/index.ts';
+import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 export const frame = ['do: n1> set a 1', 'until: `SET a 1` is applied on n2'];
 export const question = [

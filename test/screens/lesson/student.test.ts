@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { StrayFaults } from '../../../src/screens/lesson/stray-faults.js';
-import { StudentProgress } from '../../../src/screens/lesson/student-progress.js';
-import { clusterView, nodeView } from '../../core/control/fixtures.js';
-import { nodeWith, viewOf } from '../picture/made-up.js';
-import { sceneOf } from './scenes.js';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { StrayFaults } from '../../../src/screens/lesson/stray-faults.ts';
+import { StudentProgress } from '../../../src/screens/lesson/student-progress.ts';
+import { clusterView, nodeView } from '../../core/control/fixtures.ts';
+import { nodeWith, viewOf } from '../picture/made-up.ts';
+import { sceneOf } from './scenes.ts';
 
 function stepWith(...items: readonly string[]) {
   const [step] = parseLesson(

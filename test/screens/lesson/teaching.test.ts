@@ -7,12 +7,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { eventNames } from '../../../src/screens/lesson/conditions/condition-form.js';
-import { conditionForms } from '../../../src/screens/lesson/conditions/parse-condition.js';
-import { nouns } from '../../../src/screens/lesson/nouns.js';
-import { parseLesson } from '../../../src/screens/lesson/parse-lesson.js';
-import { blocksOf } from '../../product/docs/markdown.js';
-import { root } from '../../product/style/source-files.js';
+import { eventNames } from '../../../src/screens/lesson/conditions/condition-form.ts';
+import { conditionForms } from '../../../src/screens/lesson/conditions/parse-condition.ts';
+import { nouns } from '../../../src/screens/lesson/nouns.ts';
+import { parseLesson } from '../../../src/screens/lesson/parse-lesson.ts';
+import { blocksOf } from '../../product/docs/markdown.ts';
+import { root } from '../../product/style/source-files.ts';
 
 const text = readFileSync(join(root, 'docs/teaching/writing-lessons.md'), 'utf8');
 const blocks = blocksOf('teaching.md', text);

@@ -5,26 +5,26 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { toUtf8 } from '../../../src/core/base/index.js';
+import { toUtf8 } from '../../../src/core/base/index.ts';
 import {
   type ClusterView,
   expandWord,
   parseVerbLine,
   readClientLine,
   typedVerb,
-} from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { shellCommandOf } from '../../../src/screens/lesson/actions.js';
-import type { Action, Lesson } from '../../../src/screens/lesson/lesson.js';
-import { parseLesson } from '../../../src/screens/lesson/parse-lesson.js';
-import { typedHere } from '../../../src/screens/lesson/typed-command.js';
-import { decide } from '../../../src/screens/tui/input/decide.js';
-import { initialUi } from '../../../src/screens/tui/scene.js';
-import { requestAll } from '../../../src/screens/web/page/sources/world-client.js';
-import { clusterView, nodeView, report } from '../../core/control/fixtures.js';
-import { sceneOf } from './scenes.js';
+} from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { shellCommandOf } from '../../../src/screens/lesson/actions.ts';
+import type { Action, Lesson } from '../../../src/screens/lesson/lesson.ts';
+import { parseLesson } from '../../../src/screens/lesson/parse-lesson.ts';
+import { typedHere } from '../../../src/screens/lesson/typed-command.ts';
+import { decide } from '../../../src/screens/tui/input/decide.ts';
+import { initialUi } from '../../../src/screens/tui/scene.ts';
+import { requestAll } from '../../../src/screens/web/page/sources/world-client.ts';
+import { clusterView, nodeView, report } from '../../core/control/fixtures.ts';
+import { sceneOf } from './scenes.ts';
 
 /**
  * Lessons refer to nodes by keywords such as "candidate" or "learner". This cluster has a matching node for most of

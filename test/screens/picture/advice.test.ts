@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, noArmedFaults, nodeId } from '../../../src/core/control/index.js';
+import { type ClusterView, noArmedFaults, nodeId } from '../../../src/core/control/index.ts';
 import {
   noWrites,
   suggestionFor,
@@ -10,10 +10,10 @@ import {
   withBackgroundWritesNamed,
   withRequestsAfter,
   writeVerdictOf,
-} from '../../../src/screens/picture/index.js';
-import { change, deadLeader, healthy, makeEvent, makeReport, withEvents } from '../tui/fixtures.js';
-import { cutLink, nowMs, timerOf } from '../tui/panel-fixtures.js';
-import { askedWith, nodeWith, requestOf, storeOf, viewOf } from './made-up.js';
+} from '../../../src/screens/picture/index.ts';
+import { change, deadLeader, healthy, makeEvent, makeReport, withEvents } from '../tui/fixtures.ts';
+import { cutLink, nowMs, timerOf } from '../tui/panel-fixtures.ts';
+import { askedWith, nodeWith, requestOf, storeOf, viewOf } from './made-up.ts';
 
 test("the verdict on writes follows the background writer if it is on, and otherwise only Raft's guarantees", () => {
   const unsure = (view: ClusterView): ClusterView => ({ ...view, supports: ['raft', 'messages'] });

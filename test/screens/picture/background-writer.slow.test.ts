@@ -8,17 +8,17 @@ import {
   leaderOf,
   planCluster,
   readClientLine,
-} from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { LiveLab } from '../../../src/lab/grader/live/live-lab.js';
-import { sendCommandToNode } from '../../../src/programs/cli/cluster/verbs/send-command-to-node.js';
-import { BackgroundWriter, noWrites, TimelineSampler } from '../../../src/screens/picture/index.js';
-import { skip } from '../../engines/sentinel/engine.js';
-import { until } from '../../helpers/leto.js';
-import { clusterPorts } from '../../helpers/ports.js';
-import { Program } from '../../helpers/program.js';
-import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
-import { steadyTimeouts } from '../../helpers/timing.js';
+} from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { LiveLab } from '../../../src/lab/grader/live/live-lab.ts';
+import { sendCommandToNode } from '../../../src/programs/cli/cluster/verbs/send-command-to-node.ts';
+import { BackgroundWriter, noWrites, TimelineSampler } from '../../../src/screens/picture/index.ts';
+import { skip } from '../../engines/sentinel/engine.ts';
+import { until } from '../../helpers/leto.ts';
+import { clusterPorts } from '../../helpers/ports.ts';
+import { Program } from '../../helpers/program.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { steadyTimeouts } from '../../helpers/timing.ts';
 
 async function start(t: TestContext, engine: 'raft' | 'sentinel' | 'lab'): Promise<ClusterHandle> {
   if (engine !== 'lab')

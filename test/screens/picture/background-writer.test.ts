@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import type { ClusterView, Question } from '../../../src/core/control/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
+import type { ClusterView, Question } from '../../../src/core/control/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
 import {
   BackgroundWriter,
   lineReplyOf,
@@ -11,8 +11,8 @@ import {
   noWrites,
   tallyText,
   type WriteTally,
-} from '../../../src/screens/picture/index.js';
-import { eventsOf, nodeWith, viewOf } from './made-up.js';
+} from '../../../src/screens/picture/index.ts';
+import { eventsOf, nodeWith, viewOf } from './made-up.ts';
 
 /**
  * Starts `count` writers on a simulated cluster. `tallies` records the counts of the first writer.

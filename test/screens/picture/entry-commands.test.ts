@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import type { NodeView, Question } from '../../../src/core/control/index.js';
+import type { NodeView, Question } from '../../../src/core/control/index.ts';
 import {
   commandsIn,
   EntryCommands,
@@ -11,8 +11,8 @@ import {
   logLabels,
   shortForm,
   slideCommand,
-} from '../../../src/screens/picture/index.js';
-import { nodeWith, viewOf } from './made-up.js';
+} from '../../../src/screens/picture/index.ts';
+import { nodeWith, viewOf } from './made-up.ts';
 
 /** Every node answers that entry 1 has term 1 and is called by the node's name, and knows no other entry. */
 function start(t: TestContext, known = new Map<string, string>()) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LetoError } from '../../../src/core/base/index.js';
+import { LetoError } from '../../../src/core/base/index.ts';
 import {
   type ClusterView,
   leaderOf,
@@ -8,13 +8,13 @@ import {
   nodeId,
   parseVerbLine,
   toClusterEvent,
-} from '../../../src/core/control/index.js';
-import { createWorld, type World } from '../../../src/engines/world/index.js';
-import { delayText, episodesOf, partitionOf } from '../../../src/screens/picture/index.js';
-import { fc } from '../../helpers/fast-check.js';
-import { change, healthy } from '../tui/fixtures.js';
-import { cutLink, linkOf } from '../tui/panel-fixtures.js';
-import { eventsOf, type Happening, nodeWith, viewOf } from './made-up.js';
+} from '../../../src/core/control/index.ts';
+import { createWorld, type World } from '../../../src/engines/world/index.ts';
+import { delayText, episodesOf, partitionOf } from '../../../src/screens/picture/index.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { change, healthy } from '../tui/fixtures.ts';
+import { cutLink, linkOf } from '../tui/panel-fixtures.ts';
+import { eventsOf, type Happening, nodeWith, viewOf } from './made-up.ts';
 
 /**
  * Returns a simulated cluster in which n1 was the leader and then each of `verbs` ran for two

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { dropsOf, eventRuns } from '../../../src/screens/picture/index.js';
-import { eventsOf, type Happening, viewOf } from './made-up.js';
+import { dropsOf, eventRuns } from '../../../src/screens/picture/index.ts';
+import { eventsOf, type Happening, viewOf } from './made-up.ts';
 
 const eventsNamed = (types: Happening[2][]) => eventsOf(types.map((type, ms) => [ms, 'n1', type]));
 

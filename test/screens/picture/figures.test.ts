@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Intent, leaderOf } from '../../../src/core/control/index.js';
-import { createWorld, type World } from '../../../src/engines/world/index.js';
+import { type Intent, leaderOf } from '../../../src/core/control/index.ts';
+import { createWorld, type World } from '../../../src/engines/world/index.ts';
 import {
   type Figure,
   phaseOf,
   roleHistoryOf,
   roleTimeline,
   spaceTimeFigure,
-} from '../../../src/screens/picture/index.js';
-import { textWidth } from '../../../src/screens/picture/svg-part.js';
+} from '../../../src/screens/picture/index.ts';
+import { textWidth } from '../../../src/screens/picture/svg-part.ts';
 
 const faults: readonly Intent[] = [
   { type: 'kill', target: 'leader' },

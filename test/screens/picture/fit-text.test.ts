@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { cut, cutStart, wrap, wrapIndented } from '../../../src/screens/picture/index.js';
+import { cut, cutStart, wrap, wrapIndented } from '../../../src/screens/picture/index.ts';
 
 test('a text that fits exactly is neither cut nor wrapped, and nothing fits into no columns', () => {
   for (const [columns, ...expected] of [

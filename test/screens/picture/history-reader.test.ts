@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
-import { HistoryReader } from '../../../src/screens/picture/history-reader.js';
-import { FakeCluster, healthy } from '../tui/fixtures.js';
+import { HistoryReader } from '../../../src/screens/picture/history-reader.ts';
+import { FakeCluster, healthy } from '../tui/fixtures.ts';
 
 test('the history of a Raft log entry is fetched once a second, and only while the entry is selected', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });

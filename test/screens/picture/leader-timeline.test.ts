@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
 import {
   type LeaderTimeline,
   leaderChangesIn,
   noWrites,
   TimelineSampler,
-} from '../../../src/screens/picture/index.js';
-import { WriteRates } from '../../../src/screens/picture/write-rates.js';
-import { healthy } from '../tui/fixtures.js';
-import { eventsOf, nodeWith, viewOf } from './made-up.js';
+} from '../../../src/screens/picture/index.ts';
+import { WriteRates } from '../../../src/screens/picture/write-rates.ts';
+import { healthy } from '../tui/fixtures.ts';
+import { eventsOf, nodeWith, viewOf } from './made-up.ts';
 
 const columns = 70;
 const draw = (view: ClusterView, nowMs: number, sampler = new TimelineSampler()) =>

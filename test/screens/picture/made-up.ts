@@ -6,10 +6,10 @@ import type {
   MessageNote,
   NodeView,
   RequestNote,
-} from '../../../src/core/control/index.js';
-import { exampleClusterEvent } from '../../core/control/example-events.js';
-import { healthy, makeNode, makeReport } from '../tui/fixtures.js';
-import { logOf } from '../tui/panel-fixtures.js';
+} from '../../../src/core/control/index.ts';
+import { exampleClusterEvent } from '../../core/control/example-events.ts';
+import { healthy, makeNode, makeReport } from '../tui/fixtures.ts';
+import { logOf } from '../tui/panel-fixtures.ts';
 
 export type Happening = Parameters<typeof exampleClusterEvent>;
 

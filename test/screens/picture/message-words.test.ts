@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fieldRows, messageWords } from '../../../src/screens/picture/index.js';
-import { noteOf } from '../tui/panel-fixtures.js';
+import { fieldRows, messageWords } from '../../../src/screens/picture/index.ts';
+import { noteOf } from '../tui/panel-fixtures.ts';
 
 test('a request names its sender as a leader or candidate, and counts the entries whose terms it does not know', () => {
   for (const [type, fields, rows] of [

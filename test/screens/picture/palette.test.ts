@@ -6,8 +6,8 @@ import {
   termColour,
   termFills,
   termStyle,
-} from '../../../src/screens/picture/index.js';
-import { assertDistinct, contrast, type Rgb, rgbOf } from './colour-vision.js';
+} from '../../../src/screens/picture/index.ts';
+import { assertDistinct, contrast, type Rgb, rgbOf } from './colour-vision.ts';
 
 /** The fraction of a term's colour that is mixed into the background of a log cell on the page. */
 const tintShare = 0.14;

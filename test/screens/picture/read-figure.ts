@@ -1,6 +1,6 @@
 /** Reads a figure as a person would: by where its parts are, and by the names of its rows. */
 
-import type { Figure, SvgPart } from '../../../src/screens/picture/index.js';
+import type { Figure, SvgPart } from '../../../src/screens/picture/index.ts';
 
 export function partsOf({ drawing }: Figure, kind: RegExp): SvgPart[] {
   return drawing.parts.filter((part) => kind.test(part.kind));

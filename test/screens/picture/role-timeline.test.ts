@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Figure, roleHistoryOf, roleTimeline } from '../../../src/screens/picture/index.js';
-import { textWidth } from '../../../src/screens/picture/svg-part.js';
-import { eventsOf, type Happening, nodeWith, viewOf } from './made-up.js';
-import { baseline, partsOf, pathOf, rowAt } from './read-figure.js';
+import { type Figure, roleHistoryOf, roleTimeline } from '../../../src/screens/picture/index.ts';
+import { textWidth } from '../../../src/screens/picture/svg-part.ts';
+import { eventsOf, type Happening, nodeWith, viewOf } from './made-up.ts';
+import { baseline, partsOf, pathOf, rowAt } from './read-figure.ts';
 
 const run: Happening[] = [
   [1000, 'n1', 'becameLeader', { term: 1 }],

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, noArmedFaults, nodeId } from '../../../src/core/control/index.js';
-import type { Term } from '../../../src/core/raft/index.js';
+import { type ClusterView, noArmedFaults, nodeId } from '../../../src/core/control/index.ts';
+import type { Term } from '../../../src/core/raft/index.ts';
 import {
   type Direction,
   momentOf,
@@ -11,10 +11,10 @@ import {
   pastAfter,
   slideOf,
   stepStartOf,
-} from '../../../src/screens/picture/index.js';
-import { droppedHistory } from '../../core/control/example-history.js';
-import { cutLink, noteOf } from '../tui/panel-fixtures.js';
-import { eventsOf, type Happening, heldOf, nodeWith, viewOf } from './made-up.js';
+} from '../../../src/screens/picture/index.ts';
+import { droppedHistory } from '../../core/control/example-history.ts';
+import { cutLink, noteOf } from '../tui/panel-fixtures.ts';
+import { eventsOf, type Happening, heldOf, nodeWith, viewOf } from './made-up.ts';
 
 const [n1, n2, n3] = [nodeId('n1'), nodeId('n2'), nodeId('n3')];
 const nodesWith = (...logs: string[]) => logs.map((log, at) => nodeWith(at + 1, log));

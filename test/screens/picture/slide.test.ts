@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { type Slide, slideOf } from '../../../src/screens/picture/index.js';
-import { runLessonAsClass } from '../../engines/world/simulated-class.js';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { type Slide, slideOf } from '../../../src/screens/picture/index.ts';
+import { runLessonAsClass } from '../../engines/world/simulated-class.ts';
 
 const head = '# T\n\nT.\n\n- version: 3\n- cluster: --no-pre-vote --no-check-quorum\n';
 

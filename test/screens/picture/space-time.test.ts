@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Figure, spaceTimeFigure } from '../../../src/screens/picture/index.js';
-import { textWidth } from '../../../src/screens/picture/svg-part.js';
-import { eventsOf, type Happening } from './made-up.js';
-import { partsOf, pathOf, rowAt } from './read-figure.js';
+import { type Figure, spaceTimeFigure } from '../../../src/screens/picture/index.ts';
+import { textWidth } from '../../../src/screens/picture/svg-part.ts';
+import { eventsOf, type Happening } from './made-up.ts';
+import { partsOf, pathOf, rowAt } from './read-figure.ts';
 
 const run: Happening[] = [
   [1, 'n1', 'becamePreCandidate'],

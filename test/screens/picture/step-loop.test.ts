@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
 import {
   type Direction,
   messagesInFlight,
   momentOf,
   StepLoop,
   stepStartOf,
-} from '../../../src/screens/picture/index.js';
-import { nodeWith, viewOf } from './made-up.js';
+} from '../../../src/screens/picture/index.ts';
+import { nodeWith, viewOf } from './made-up.ts';
 
 type World = ReturnType<typeof createWorld>;
 

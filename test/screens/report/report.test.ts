@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
-import { nodeId, type Telemetry } from '../../../src/core/control/index.js';
-import type { LogIndex, Term } from '../../../src/core/raft/index.js';
-import type { RecordingLine } from '../../../src/engines/recording/format.js';
-import { reportOf } from '../../../src/programs/cli/cluster/show/report-verb.js';
-import { reportPage, summarize } from '../../../src/screens/report/index.js';
-import { runStatisticsOf } from '../../../src/screens/report/run-statistics.js';
-import { droppedHistory } from '../../core/control/example-history.js';
-import { leaderReport, report } from '../../core/control/fixtures.js';
+import { nodeId, type Telemetry } from '../../../src/core/control/index.ts';
+import type { LogIndex, Term } from '../../../src/core/raft/index.ts';
+import type { RecordingLine } from '../../../src/engines/recording/format.ts';
+import { reportOf } from '../../../src/programs/cli/cluster/show/report-verb.ts';
+import { reportPage, summarize } from '../../../src/screens/report/index.ts';
+import { runStatisticsOf } from '../../../src/screens/report/run-statistics.ts';
+import { droppedHistory } from '../../core/control/example-history.ts';
+import { leaderReport, report } from '../../core/control/fixtures.ts';
 import {
   commitOf,
   eventAt,
@@ -18,7 +18,7 @@ import {
   recordingOf,
   startedAt,
   textOf,
-} from '../../engines/recording/fixtures.js';
+} from '../../engines/recording/fixtures.ts';
 
 function change(t: number, node: string, of: Extract<Telemetry, { type: 'node' }>['change']) {
   return { t, telemetry: { type: 'node', id: nodeId(node), change: of } } as const;

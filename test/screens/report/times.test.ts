@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clockText } from '../../../src/core/control/index.js';
-import { preciseText } from '../../../src/screens/report/report-page.js';
+import { clockText } from '../../../src/core/control/index.ts';
+import { preciseText } from '../../../src/screens/report/report-page.ts';
 
 test('clockText formats a time as h:mm:ss, and preciseText includes milliseconds', () => {
   assert.deepEqual([0, 34_999, 725_000, 3_723_000].map(clockText), [

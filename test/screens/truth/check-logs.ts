@@ -1,7 +1,7 @@
 /** Compares the table of logs with the nodes' logs. As for a reader, a cell's index is the heading of its column. */
 
 import type { Element } from 'happy-dom';
-import { lastIndexOf, leaderOf, type NodeView } from '../../../src/core/control/index.js';
+import { lastIndexOf, leaderOf, type NodeView } from '../../../src/core/control/index.ts';
 import {
   all,
   checkMembers,
@@ -17,8 +17,8 @@ import {
   textOf,
   wordFor,
   wordIn,
-} from './reading.js';
-import { termAt } from './witness.js';
+} from './reading.ts';
+import { termAt } from './witness.ts';
 
 interface Indexes {
   readonly from: number;

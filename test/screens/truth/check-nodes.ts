@@ -1,6 +1,6 @@
 /** Compares what the picture says about each node, and about the client, with the cluster. */
 
-import { isCutFrom, leaderOf, type NodeView } from '../../../src/core/control/index.js';
+import { isCutFrom, leaderOf, type NodeView } from '../../../src/core/control/index.ts';
 import {
   all,
   checkMembers,
@@ -14,7 +14,7 @@ import {
   textOf,
   wordFor,
   wordIn,
-} from './reading.js';
+} from './reading.ts';
 
 export function checkNodes(reading: Reading): void {
   const { body, view, direction } = reading;

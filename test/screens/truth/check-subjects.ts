@@ -1,8 +1,8 @@
 /** Compares the figures that take the place of the logs with the cluster: memory and disks, and leases. */
 
 import type { Element } from 'happy-dom';
-import { lastIndexOf, type NodeView } from '../../../src/core/control/index.js';
-import { checkCell, commitmentOf } from './check-logs.js';
+import { lastIndexOf, type NodeView } from '../../../src/core/control/index.ts';
+import { checkCell, commitmentOf } from './check-logs.ts';
 import {
   all,
   besideName,
@@ -15,8 +15,8 @@ import {
   styleOf,
   textOf,
   wordFor,
-} from './reading.js';
-import { termAt } from './witness.js';
+} from './reading.ts';
+import { termAt } from './witness.ts';
 
 export function checkDisks(reading: Reading): void {
   const { body, view, same } = reading;

@@ -1,6 +1,6 @@
 /** Compares the votes, verdicts and majorities of the picture with the cluster. */
 
-import { leaderOf, type NodeView } from '../../../src/core/control/index.js';
+import { leaderOf, type NodeView } from '../../../src/core/control/index.ts';
 import {
   all,
   dataOf,
@@ -10,8 +10,8 @@ import {
   type Reading,
   roleOf,
   textOf,
-} from './reading.js';
-import { termAt } from './witness.js';
+} from './reading.ts';
+import { termAt } from './witness.ts';
 
 export function checkVotes(reading: Reading): void {
   for (const node of reading.view.nodes) {

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { droppedHistory } from '../../core/control/example-history.js';
-import { heldOf, nodeWith, viewOf } from '../picture/made-up.js';
-import { change, makeEvent, withEvents } from '../tui/fixtures.js';
-import { cutLink, linkOf, noteOf, timerOf } from '../tui/panel-fixtures.js';
-import { withLivePage } from './live-page.js';
-import { styleOf } from './reading.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { droppedHistory } from '../../core/control/example-history.ts';
+import { heldOf, nodeWith, viewOf } from '../picture/made-up.ts';
+import { change, makeEvent, withEvents } from '../tui/fixtures.ts';
+import { cutLink, linkOf, noteOf, timerOf } from '../tui/panel-fixtures.ts';
+import { withLivePage } from './live-page.ts';
+import { styleOf } from './reading.ts';
 
 const peers = [{ id: 'n2', nextIndex: 5, matchIndex: 1, mode: 'probe' }];
 const cluster = viewOf([

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodeId } from '../../../src/core/control/index.js';
-import type { DeskState, LessonCard } from '../../../src/screens/lesson/index.js';
-import { type Direction, momentOf, stepStartOf } from '../../../src/screens/picture/index.js';
-import { nodeWith, viewOf } from '../picture/made-up.js';
-import { withLivePage } from './live-page.js';
-import { all, styleOf } from './reading.js';
+import { nodeId } from '../../../src/core/control/index.ts';
+import type { DeskState, LessonCard } from '../../../src/screens/lesson/index.ts';
+import { type Direction, momentOf, stepStartOf } from '../../../src/screens/picture/index.ts';
+import { nodeWith, viewOf } from '../picture/made-up.ts';
+import { withLivePage } from './live-page.ts';
+import { all, styleOf } from './reading.ts';
 
 const cluster = viewOf([nodeWith(1, '2|', { role: 'leader' })]);
 const choices = ['Yes', 'No', 'Maybe'].map((text) => ({

@@ -2,15 +2,19 @@
 
 import assert from 'node:assert/strict';
 import type { Element } from 'happy-dom';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import type { Greeting, PageRequest, ServerMessage } from '../../../src/screens/web/protocol.js';
-import { nowMs } from '../tui/panel-fixtures.js';
-import { importFromPage, type Tab, withTab } from './page-in-node.js';
-import { all, textOf } from './reading.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import type { Greeting, PageRequest, ServerMessage } from '../../../src/screens/web/protocol.ts';
+import { nowMs } from '../tui/panel-fixtures.ts';
+import { importFromPage, type Tab, withTab } from './page-in-node.ts';
+import { all, textOf } from './reading.ts';
 
 /** Works a page with the mouse and the keyboard, and reads it. No time passes meanwhile. */
 export class User {
-  constructor(readonly tab: Tab) {}
+  readonly tab: Tab;
+
+  constructor(tab: Tab) {
+    this.tab = tab;
+  }
 
   find(selector: string): Element {
     return this.tab.body.querySelector(selector) ?? assert.fail(`the page has no ${selector}`);
@@ -63,10 +67,13 @@ export class User {
 
 /** The server's end of the page's WebSockets. */
 class FakeServer {
+  readonly user: User;
   readonly received: (Greeting | PageRequest)[] = [];
   readonly sockets: FakeSocket[] = [];
 
-  constructor(readonly user: User) {}
+  constructor(user: User) {
+    this.user = user;
+  }
 
   get socket(): FakeSocket {
     return this.sockets.at(-1) ?? assert.fail('the page has not connected');
@@ -104,13 +111,16 @@ class FakeServer {
 }
 
 class FakeSocket {
+  readonly url: string;
   static readonly OPEN = 1;
   readyState = FakeSocket.OPEN;
   onopen = () => {};
   onmessage = (_: { data: string }) => {};
   onclose = (_: { code: number }) => {};
 
-  constructor(readonly url: string) {}
+  constructor(url: string) {
+    this.url = url;
+  }
 }
 
 export function withLivePage(
@@ -132,9 +142,9 @@ export function withLivePage(
     // The browser's date is decades from the server's. Its clock is not at 0, which would hide a wrong sign.
     tab.clock.jump(1000);
     tab.window.location.hash = '#secret';
-    const { LiveCluster } = await importFromPage('sources/live-cluster');
-    const { tokenOfTab } = await importFromPage('sources/tab-token');
-    await tab.render('page-root', 'PageRoot', { live: new LiveCluster(tokenOfTab()) });
+    const { LiveCluster } = await importFromPage('sources/live-cluster.ts');
+    const { tokenOfTab } = await importFromPage('sources/tab-token.ts');
+    await tab.render('page-root.tsx', 'PageRoot', { live: new LiveCluster(tokenOfTab()) });
     server.socket.onopen();
     await server.say({ type: 'welcome', mayAct });
     await server.show(view);

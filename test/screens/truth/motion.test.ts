@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { Element } from 'happy-dom';
-import { askedWith, nodeWith, requestOf, viewOf } from '../picture/made-up.js';
-import { change } from '../tui/fixtures.js';
-import { cutLink, noteOf } from '../tui/panel-fixtures.js';
-import { type User, withLivePage } from './live-page.js';
-import { all, dataOf, styleOf, textOf } from './reading.js';
+import { askedWith, nodeWith, requestOf, viewOf } from '../picture/made-up.ts';
+import { change } from '../tui/fixtures.ts';
+import { cutLink, noteOf } from '../tui/panel-fixtures.ts';
+import { type User, withLivePage } from './live-page.ts';
+import { all, dataOf, styleOf, textOf } from './reading.ts';
 
 const clusterWith = (log: string, matchIndex: number) =>
   viewOf([

@@ -6,15 +6,16 @@
 import { setImmediate } from 'node:timers/promises';
 import { createClock } from '@sinonjs/fake-timers';
 import { type Element, Window } from 'happy-dom';
-import { Listeners } from '../../../src/core/base/index.js';
-import type { SimulatedCluster } from '../../../src/screens/web/page/sources/simulated-cluster.js';
+import { Listeners } from '../../../src/core/base/index.ts';
+import type { SimulatedCluster } from '../../../src/screens/web/page/sources/simulated-cluster.ts';
+import '../../helpers/load-tsx.ts';
 
 /** What every element measures. It is generous, so that the picture leaves nothing out for lack of room. */
 export const pictureSize = { width: 1880, height: 800 };
 
 /** Imports a module of the page. This hides it from the type check of the tests, which lacks the browser's types. */
 export function importFromPage(name: string) {
-  return import(`../../../src/screens/web/page/${name}.js`);
+  return import(`../../../src/screens/web/page/${name}`);
 }
 
 /** Longer than any pause of a lesson, and than any one motion. */
@@ -92,7 +93,7 @@ export function withPage(
       announce();
       await pass(frames);
     };
-    await render('panels/simulation', 'SimulatedPage', { cluster, problem: null });
+    await render('panels/simulation.tsx', 'SimulatedPage', { cluster, problem: null });
     await use({ body, pass, draw, subscribe }).finally(() => cluster.teach({ type: 'leave' }));
   });
 }

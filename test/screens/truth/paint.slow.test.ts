@@ -5,15 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Palette, palettes, termFills } from '../../../src/screens/picture/palette.js';
-import { pageParts } from '../../../src/screens/web/page-html.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { newPage, openBrowser, type Page } from '../web/browser.js';
-import { pictureSize } from './page-in-node.js';
-import { type Colour, coloursOf, misplacedParts, type Paint, paintsOf } from './read-paint.js';
-import { all, dataOf } from './reading.js';
-import { lessons, playLesson, playStory, type Scene, stories } from './scenes.js';
+import { type Palette, palettes, termFills } from '../../../src/screens/picture/palette.ts';
+import { pageParts } from '../../../src/screens/web/page-html.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { newPage, openBrowser, type Page } from '../web/browser.ts';
+import { pictureSize } from './page-in-node.ts';
+import { type Colour, coloursOf, misplacedParts, type Paint, paintsOf } from './read-paint.ts';
+import { all, dataOf } from './reading.ts';
+import { lessons, playLesson, playStory, type Scene, stories } from './scenes.ts';
 
 interface Look extends Paint {
   /** How much of its term's colour the fill has, from 0 to 1. NaN if the fill has another hue. */

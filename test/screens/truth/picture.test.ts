@@ -6,12 +6,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
-import { checkLegend, checkLogs } from './check-logs.js';
-import { checkClient, checkNodes } from './check-nodes.js';
-import { checkDisks, checkLeases } from './check-subjects.js';
-import { checkVotes } from './check-votes.js';
-import type { Reading } from './reading.js';
-import { lessons, playLesson, playStory, type Scene, stories } from './scenes.js';
+import { checkLegend, checkLogs } from './check-logs.ts';
+import { checkClient, checkNodes } from './check-nodes.ts';
+import { checkDisks, checkLeases } from './check-subjects.ts';
+import { checkVotes } from './check-votes.ts';
+import type { Reading } from './reading.ts';
+import { lessons, playLesson, playStory, type Scene, stories } from './scenes.ts';
 
 class Findings {
   readonly faults: string[] = [];

@@ -1,6 +1,6 @@
 /** Asks a browser how it paints the parts of the picture. */
 
-import type { Page } from '../web/browser.js';
+import type { Page } from '../web/browser.ts';
 
 /** Red, green and blue, from 0 to 255, as seen on the picture's background. */
 export type Colour = readonly number[];

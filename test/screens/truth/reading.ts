@@ -1,8 +1,8 @@
 /** What all checks of a picture share: finding its parts, and comparing them with what is true. */
 
 import type { Element } from 'happy-dom';
-import type { NodeView } from '../../../src/core/control/index.js';
-import type { Scene } from './scenes.js';
+import type { NodeView } from '../../../src/core/control/index.ts';
+import type { Scene } from './scenes.ts';
 
 export interface Reading extends Scene {
   /** Records a fault if the two differ. `kind` names the check, and `where` the node or entry. */

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import type { Element } from 'happy-dom';
-import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
-import { createWorld, type World } from '../../../src/engines/world/index.js';
-import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { type Lesson, parseLesson } from '../../../src/screens/lesson/index.js';
-import type { Direction, Layer } from '../../../src/screens/picture/index.js';
-import { SimulatedCluster } from '../../../src/screens/web/page/sources/simulated-cluster.js';
-import { type PageInNode, withPage } from './page-in-node.js';
-import { Witness } from './witness.js';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.ts';
+import { createWorld, type World } from '../../../src/engines/world/index.ts';
+import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { type Lesson, parseLesson } from '../../../src/screens/lesson/index.ts';
+import type { Direction, Layer } from '../../../src/screens/picture/index.ts';
+import { SimulatedCluster } from '../../../src/screens/web/page/sources/simulated-cluster.ts';
+import { type PageInNode, withPage } from './page-in-node.ts';
+import { Witness } from './witness.ts';
 
 /** The page at rest, with the cluster that it should show. */
 export interface Scene {

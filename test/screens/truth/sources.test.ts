@@ -3,17 +3,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { nodeId } from '../../../src/core/control/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { fromWorldLink, toWorldLink } from '../../../src/screens/web/page/sources/world-link.js';
-import { badTokenCode } from '../../../src/screens/web/protocol.js';
-import { eventLine, firstView, textOf } from '../../engines/recording/fixtures.js';
-import { nodeWith, viewOf } from '../picture/made-up.js';
-import { makeEvent, withEvents } from '../tui/fixtures.js';
-import { nowMs } from '../tui/panel-fixtures.js';
-import { User, withLivePage } from './live-page.js';
-import { importFromPage, withTab } from './page-in-node.js';
-import { all, styleOf } from './reading.js';
+import { nodeId } from '../../../src/core/control/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { fromWorldLink, toWorldLink } from '../../../src/screens/web/page/sources/world-link.ts';
+import { badTokenCode } from '../../../src/screens/web/protocol.ts';
+import { eventLine, firstView, textOf } from '../../engines/recording/fixtures.ts';
+import { nodeWith, viewOf } from '../picture/made-up.ts';
+import { makeEvent, withEvents } from '../tui/fixtures.ts';
+import { nowMs } from '../tui/panel-fixtures.ts';
+import { User, withLivePage } from './live-page.ts';
+import { importFromPage, withTab } from './page-in-node.ts';
+import { all, styleOf } from './reading.ts';
 
 const cluster = withEvents(
   viewOf([nodeWith(1, '2|', { role: 'leader' }), nodeWith(2, '2|')]),
@@ -33,7 +33,7 @@ async function until(user: User, isDone: () => unknown): Promise<void> {
 
 test("the page hides the presenter's token, connects again a second after a loss, and gives up when it is refused", () =>
   withLivePage(cluster, async (user, server) => {
-    const { tokenOfTab } = await importFromPage('sources/tab-token');
+    const { tokenOfTab } = await importFromPage('sources/tab-token.ts');
     assert.deepEqual(server.received[0], { type: 'hello', version: 1, token: 'secret' });
     assert.deepEqual(
       [server.socket.url, user.tab.window.location.hash, tokenOfTab()],
@@ -132,7 +132,7 @@ test('a report gives way to the player of its recording, with its own style shee
     const { head } = tab.window.document;
     head.innerHTML = '<style data-for="report"></style><style data-for="page"></style>';
     const media = () => all(head, 'style').map((one) => one.getAttribute('media'));
-    await tab.render('recorded-page', 'RecordedPage', {
+    await tab.render('recorded-page.tsx', 'RecordedPage', {
       recording: { textContent: gzipSync(recording).toString('base64') },
     });
     await user.wait();
@@ -149,7 +149,7 @@ test('a link opens a simulation at its moment, and after an action both the addr
     const world = createWorld({ nodes: 1, seed: 1 });
     world.advance(1000);
     world.act({ type: 'kill', target: 'n1' });
-    await tab.render('linked-page', 'LinkedPage', {
+    await tab.render('linked-page.tsx', 'LinkedPage', {
       fragment: `${toWorldLink(world.recipe)}&at=800`,
       lessons: [],
     });
@@ -188,7 +188,7 @@ test('a damaged link gives a new world with a welcome, which goes once the user 
   withTab('reduced', async (tab) => {
     t.mock.method(crypto, 'getRandomValues', (numbers: Uint32Array) => numbers.fill(1));
     const user = new User(tab);
-    await tab.render('linked-page', 'LinkedPage', { fragment: '#wor', lessons: [] });
+    await tab.render('linked-page.tsx', 'LinkedPage', { fragment: '#wor', lessons: [] });
     await until(user, () => roles(user).length);
     assert.match(
       String(user.texts('.trouble')),
@@ -205,7 +205,7 @@ test('a damaged link gives a new world with a welcome, which goes once the user 
 
 test('the page spells out a character that would reverse the direction of a text', () =>
   withTab('reduced', async ({ window, pass }) => {
-    const { showControlsIn } = await importFromPage('visible-controls');
+    const { showControlsIn } = await importFromPage('visible-controls.ts');
     const place = window.document.createElement('div');
     showControlsIn(place);
     place.innerHTML = '<p><b>a\u202eb\nc</b></p>';
@@ -230,7 +230,7 @@ test('a link comes with advice exactly if it is local, too long for mail, or cou
         ClipboardItem: class {},
       });
       const fragment = async () => '#'.padEnd(length - address.length, 'x');
-      await tab.render('panels/copy-link', 'CopyLink', { fragment, onProblem: assert.fail });
+      await tab.render('panels/copy-link.tsx', 'CopyLink', { fragment, onProblem: assert.fail });
       await user.wait();
       await user.click('Copy link');
       assert.deepEqual(user.texts('dialog[open] h2, dialog[open] b'), advice);

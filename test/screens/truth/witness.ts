@@ -4,8 +4,8 @@
  */
 
 import assert from 'node:assert/strict';
-import type { NodeReport, NodeView } from '../../../src/core/control/index.js';
-import type { World } from '../../../src/engines/world/index.js';
+import type { NodeReport, NodeView } from '../../../src/core/control/index.ts';
+import type { World } from '../../../src/engines/world/index.ts';
 
 /** Returns the term of an entry, or null if the log does not hold it. */
 export function termAt(report: NodeReport | null | undefined, index: number): number | null {

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
-import { keyBindings, lessonActionOf } from '../../../src/core/control/index.js';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { type Lesson, workshopIn } from '../../../src/screens/lesson/index.js';
-import { SimulatedCluster } from '../../../src/screens/web/page/sources/simulated-cluster.js';
-import { User } from './live-page.js';
-import { withTab } from './page-in-node.js';
-import { lessons } from './scenes.js';
+import { Prng } from '../../../src/core/base/index.ts';
+import { keyBindings, lessonActionOf } from '../../../src/core/control/index.ts';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { type Lesson, workshopIn } from '../../../src/screens/lesson/index.ts';
+import { SimulatedCluster } from '../../../src/screens/web/page/sources/simulated-cluster.ts';
+import { User } from './live-page.ts';
+import { withTab } from './page-in-node.ts';
+import { lessons } from './scenes.ts';
 
 const pollsMax = 5000;
 const keysPerPlace = 2;
@@ -22,10 +22,13 @@ const wrongKeys = keyBindings('cluster', 'page')
   .concat('q');
 
 class Presenter {
-  constructor(
-    readonly user: User,
-    readonly cluster: SimulatedCluster,
-  ) {}
+  readonly user: User;
+  readonly cluster: SimulatedCluster;
+
+  constructor(user: User, cluster: SimulatedCluster) {
+    this.user = user;
+    this.cluster = cluster;
+  }
 
   get place(): string {
     const card = this.cluster.state().lessons?.card;
@@ -83,7 +86,7 @@ class Presenter {
 function present(lesson: Lesson, talk: (presenter: Presenter) => Promise<void>): Promise<void> {
   const cluster = new SimulatedCluster(createWorld(), [lesson]);
   return withTab('reduced', async (tab) => {
-    await tab.render('panels/simulation', 'SimulatedPage', { cluster, problem: null });
+    await tab.render('panels/simulation.tsx', 'SimulatedPage', { cluster, problem: null });
     cluster.teach({ type: 'begin', name: lesson.name });
     await talk(new Presenter(new User(tab), cluster)).finally(() =>
       cluster.teach({ type: 'leave' }),

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { LetoError } from '../../../src/core/base/errors.js';
-import type { ClusterView, Question } from '../../../src/core/control/index.js';
-import { Controls } from '../../../src/screens/tui/input/controls.js';
-import { columnsMin, rowsMin } from '../../../src/screens/tui/layout/layout.js';
-import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { LetoError } from '../../../src/core/base/errors.ts';
+import type { ClusterView, Question } from '../../../src/core/control/index.ts';
+import { Controls } from '../../../src/screens/tui/input/controls.ts';
+import { columnsMin, rowsMin } from '../../../src/screens/tui/layout/layout.ts';
+import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
 import {
   change,
   crash,
@@ -15,9 +15,9 @@ import {
   makeEvent,
   makeReport,
   withEvents,
-} from './fixtures.js';
-import { type RenderedUi, show } from './harness.js';
-import { until } from './until.js';
+} from './fixtures.ts';
+import { type RenderedUi, show } from './harness.ts';
+import { until } from './until.ts';
 
 const usual = { columns: 80, rows: 24 };
 const up = '\x1b[A';

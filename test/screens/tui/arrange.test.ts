@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { decide } from '../../../src/screens/tui/input/decide.js';
-import { compose } from '../../../src/screens/tui/layout/compose.js';
-import type { Size } from '../../../src/screens/tui/layout/layout.js';
-import { initialUi, panelNames, type Scene } from '../../../src/screens/tui/scene.js';
-import { frameRows } from '../../../src/screens/tui/text/frame.js';
-import { crash, healthy } from './fixtures.js';
-import { sceneOf } from './panel-fixtures.js';
+import { decide } from '../../../src/screens/tui/input/decide.ts';
+import { compose } from '../../../src/screens/tui/layout/compose.ts';
+import type { Size } from '../../../src/screens/tui/layout/layout.ts';
+import { initialUi, panelNames, type Scene } from '../../../src/screens/tui/scene.ts';
+import { frameRows } from '../../../src/screens/tui/text/frame.ts';
+import { crash, healthy } from './fixtures.ts';
+import { sceneOf } from './panel-fixtures.ts';
 
 const small = { columns: 80, rows: 24 };
 const wide = { columns: 120, rows: 40 };

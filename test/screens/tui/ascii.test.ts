@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { packageFile } from '../../../src/node/platform/index.js';
-import { phaseGlyphs } from '../../../src/screens/picture/index.js';
-import { hasUnicode, inAscii } from '../../../src/screens/tui/terminal/ascii.js';
-import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { packageFile } from '../../../src/node/platform/index.ts';
+import { phaseGlyphs } from '../../../src/screens/picture/index.ts';
+import { hasUnicode, inAscii } from '../../../src/screens/tui/terminal/ascii.ts';
+import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
 
 const asAscii = (text: string) => inAscii(paintPlain)([{ text }]);
 

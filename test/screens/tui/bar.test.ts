@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { bar } from '../../../src/screens/tui/text/bar.js';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { bar } from '../../../src/screens/tui/text/bar.ts';
 
 test('a countdown bar is filled in proportion to the remaining amount, and is empty only at zero', () => {
   assert.equal(paintPlain(bar(400, 400, 4)), '━━━━');

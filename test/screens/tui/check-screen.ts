@@ -1,8 +1,8 @@
 /** Checks the geometry of a whole screen. */
 
 import assert from 'node:assert/strict';
-import { widthOf } from '../../../src/screens/picture/index.js';
-import type { Size } from '../../../src/screens/tui/layout/layout.js';
+import { widthOf } from '../../../src/screens/picture/index.ts';
+import type { Size } from '../../../src/screens/tui/layout/layout.ts';
 
 /**
  * Asserts that an uncoloured screen fills the terminal, ends with the line of key hints, and has no

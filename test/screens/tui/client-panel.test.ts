@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clientPanel } from '../../../src/screens/tui/panels/client-panel.js';
-import type { ClientExchange } from '../../../src/screens/tui/scene.js';
-import { healthy } from './fixtures.js';
-import { checkPanelGolden, linesOf, sceneOf, textOf } from './panel-fixtures.js';
+import { clientPanel } from '../../../src/screens/tui/panels/client-panel.ts';
+import type { ClientExchange } from '../../../src/screens/tui/scene.ts';
+import { healthy } from './fixtures.ts';
+import { checkPanelGolden, linesOf, sceneOf, textOf } from './panel-fixtures.ts';
 
 function exchange(
   node: string,

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { verbs } from '../../../src/core/control/index.js';
+import { verbs } from '../../../src/core/control/index.ts';
 import {
   complete,
   completionsOf,
   isForNode,
-} from '../../../src/screens/tui/input/decide-command.js';
-import { healthy } from './fixtures.js';
+} from '../../../src/screens/tui/input/decide-command.ts';
+import { healthy } from './fixtures.ts';
 
 const view = healthy();
 

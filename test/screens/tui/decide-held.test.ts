@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView, HeldEvent } from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { decide } from '../../../src/screens/tui/input/decide.js';
-import { initialUi, type UiState } from '../../../src/screens/tui/scene.js';
-import { healthy } from './fixtures.js';
-import { noteOf, timerOf } from './panel-fixtures.js';
+import type { ClusterView, HeldEvent } from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { decide } from '../../../src/screens/tui/input/decide.ts';
+import { initialUi, type UiState } from '../../../src/screens/tui/scene.ts';
+import { healthy } from './fixtures.ts';
+import { noteOf, timerOf } from './panel-fixtures.ts';
 
 const held: readonly HeldEvent[] = [
   { type: 'message', node: nodeId('n2'), number: 7, message: noteOf('n1', 'n2', 'PreVote', '') },

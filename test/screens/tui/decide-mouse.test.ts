@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { decideMouse } from '../../../src/screens/tui/input/decide-mouse.js';
-import { arrange } from '../../../src/screens/tui/layout/arrange.js';
-import type { Size } from '../../../src/screens/tui/layout/layout.js';
-import { initialUi, type UiState } from '../../../src/screens/tui/scene.js';
-import type { MouseInput } from '../../../src/screens/tui/terminal/input-parser.js';
-import { healthy } from './fixtures.js';
-import { type RenderedUi, show } from './harness.js';
-import { noteOf, sceneOf, timerOf } from './panel-fixtures.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { decideMouse } from '../../../src/screens/tui/input/decide-mouse.ts';
+import { arrange } from '../../../src/screens/tui/layout/arrange.ts';
+import type { Size } from '../../../src/screens/tui/layout/layout.ts';
+import { initialUi, type UiState } from '../../../src/screens/tui/scene.ts';
+import type { MouseInput } from '../../../src/screens/tui/terminal/input-parser.ts';
+import { healthy } from './fixtures.ts';
+import { type RenderedUi, show } from './harness.ts';
+import { noteOf, sceneOf, timerOf } from './panel-fixtures.ts';
 
 const small = { columns: 80, rows: 24 };
 const wide = { columns: 120, rows: 40 };

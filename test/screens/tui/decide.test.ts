@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView, Intent } from '../../../src/core/control/index.js';
-import { keyBindings } from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { noWrites } from '../../../src/screens/picture/index.js';
-import { decide } from '../../../src/screens/tui/input/decide.js';
-import type { UiDecision } from '../../../src/screens/tui/input/ui-decision.js';
+import type { ClusterView, Intent } from '../../../src/core/control/index.ts';
+import { keyBindings } from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { noWrites } from '../../../src/screens/picture/index.ts';
+import { decide } from '../../../src/screens/tui/input/decide.ts';
+import type { UiDecision } from '../../../src/screens/tui/input/ui-decision.ts';
 import {
   initialUi,
   type PanelName,
   panelNames,
   type UiState,
-} from '../../../src/screens/tui/scene.js';
-import { droppedHistory } from '../../core/control/example-history.js';
-import { change, healthy, makeNode, makeReport } from './fixtures.js';
+} from '../../../src/screens/tui/scene.ts';
+import { droppedHistory } from '../../core/control/example-history.ts';
+import { change, healthy, makeNode, makeReport } from './fixtures.ts';
 
 const [n1, n2, n3] = ['n1', 'n2', 'n3'].map(nodeId) as [UiState['selected'], never, never];
 const empty = { ...healthy(), nodes: [] };

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { healthy, makeEvent } from './fixtures.js';
+import { healthy, makeEvent } from './fixtures.ts';
 
 // Use React's production build, as the real programs do. The development build keeps a record of
 // every render.
 process.env.NODE_ENV = 'production';
-const { show } = await import('./harness.js');
+const { show } = await import('./harness.ts');
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;

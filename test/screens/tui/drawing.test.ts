@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stripVTControlCharacters } from 'node:util';
-import { widthOf } from '../../../src/screens/picture/fit-text.js';
-import { paintFor } from '../../../src/screens/tui/terminal/paint.js';
-import { checkScreen } from './check-screen.js';
-import { deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.js';
-import { show } from './harness.js';
+import { widthOf } from '../../../src/screens/picture/fit-text.ts';
+import { paintFor } from '../../../src/screens/tui/terminal/paint.ts';
+import { checkScreen } from './check-screen.ts';
+import { deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.ts';
+import { show } from './harness.ts';
 
 const wide = { columns: 120, rows: 40 };
 

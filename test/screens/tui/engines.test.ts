@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, toStatus, verbCompletions } from '../../../src/core/control/index.js';
-import { withExactNames } from '../../../src/core/control/planner/targets.js';
-import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
-import { keyLine } from '../../../src/screens/tui/bars/key-line.js';
-import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
-import { arrange } from '../../../src/screens/tui/layout/arrange.js';
-import { helpPanel } from '../../../src/screens/tui/panels/help.js';
-import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.js';
-import { nodeCard } from '../../../src/screens/tui/panels/node-card.js';
-import { nodeTable } from '../../../src/screens/tui/panels/node-table.js';
-import { change, healthy, makeReport } from './fixtures.js';
-import { cutLink, linesOf, nowMs, sceneOf, textOf } from './panel-fixtures.js';
+import { type ClusterView, toStatus, verbCompletions } from '../../../src/core/control/index.ts';
+import { withExactNames } from '../../../src/core/control/planner/targets.ts';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.ts';
+import { keyLine } from '../../../src/screens/tui/bars/key-line.ts';
+import { titleLines } from '../../../src/screens/tui/bars/title-line.ts';
+import { arrange } from '../../../src/screens/tui/layout/arrange.ts';
+import { helpPanel } from '../../../src/screens/tui/panels/help.ts';
+import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.ts';
+import { nodeCard } from '../../../src/screens/tui/panels/node-card.ts';
+import { nodeTable } from '../../../src/screens/tui/panels/node-table.ts';
+import { change, healthy, makeReport } from './fixtures.ts';
+import { cutLink, linesOf, nowMs, sceneOf, textOf } from './panel-fixtures.ts';
 
 const redis: ClusterView = {
   ...healthy(),

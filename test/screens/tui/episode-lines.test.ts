@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { episodeLines } from '../../../src/screens/tui/panels/episode-lines.js';
-import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.js';
-import type { Scene } from '../../../src/screens/tui/scene.js';
-import { checkFits, frameText, sceneOf, textOf } from './panel-fixtures.js';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { episodeLines } from '../../../src/screens/tui/panels/episode-lines.ts';
+import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.ts';
+import type { Scene } from '../../../src/screens/tui/scene.ts';
+import { checkFits, frameText, sceneOf, textOf } from './panel-fixtures.ts';
 
 function afterFailover(): Scene {
   const world = createWorld({ nodes: 3, seed: 1 });

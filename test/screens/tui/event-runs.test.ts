@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterEvent } from '../../../src/core/control/index.js';
-import { eventRuns } from '../../../src/screens/picture/index.js';
-import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.js';
-import { healthy, makeEvent } from './fixtures.js';
-import { cutLink, linesOf, sceneOf, textOf } from './panel-fixtures.js';
+import type { ClusterEvent } from '../../../src/core/control/index.ts';
+import { eventRuns } from '../../../src/screens/picture/index.ts';
+import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.ts';
+import { healthy, makeEvent } from './fixtures.ts';
+import { cutLink, linesOf, sceneOf, textOf } from './panel-fixtures.ts';
 
 const asks = (second: number, node: string) =>
   makeEvent(second, node, 'becamePreCandidate', { term: 2 });

@@ -1,7 +1,7 @@
 /** A stdin and a stdout that behave like those of a terminal. */
 
 import { PassThrough } from 'node:stream';
-import { attributesQuery } from '../../../src/screens/tui/terminal/input-parser.js';
+import { attributesQuery } from '../../../src/screens/tui/terminal/input-parser.ts';
 
 export class FakeTerminal {
   readonly stdin: NodeJS.ReadStream;

@@ -13,11 +13,11 @@ import {
   type Question,
   type Telemetry,
   verbLineOf,
-} from '../../../src/core/control/index.js';
-import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
-import type { TuiOptions } from '../../../src/screens/tui/index.js';
-import { exampleClusterEvent } from '../../core/control/example-events.js';
-import { droppedHistory } from '../../core/control/example-history.js';
+} from '../../../src/core/control/index.ts';
+import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.ts';
+import type { TuiOptions } from '../../../src/screens/tui/index.ts';
+import { exampleClusterEvent } from '../../core/control/example-events.ts';
+import { droppedHistory } from '../../core/control/example-history.ts';
 
 const index = (value: number) => value as LogIndex;
 

@@ -6,8 +6,8 @@ import {
   widthOf,
   wrap,
   wrapIndented,
-} from '../../../src/screens/picture/fit-text.js';
-import { phaseText, timeOfDay } from '../../../src/screens/picture/index.js';
+} from '../../../src/screens/picture/fit-text.ts';
+import { phaseText, timeOfDay } from '../../../src/screens/picture/index.ts';
 import {
   addressOf,
   cutLine,
@@ -17,8 +17,8 @@ import {
   portOf,
   stateWord,
   tintTerms,
-} from '../../../src/screens/tui/text/format.js';
-import { makeNode } from './fixtures.js';
+} from '../../../src/screens/tui/text/format.ts';
+import { makeNode } from './fixtures.ts';
 
 test('each role has a distinct symbol, and a dead node is marked with ✗', () => {
   const roles = ['leader', 'follower', 'candidate', 'preCandidate', 'learner'] as const;

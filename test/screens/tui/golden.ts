@@ -1,11 +1,11 @@
 /** Compares screens with the files in test/screens/tui/goldens. */
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { acceptWith, assertGolden } from '../../helpers/golden.js';
+import { acceptWith, assertGolden } from '../../helpers/golden.ts';
 
 const isUpdating = process.env.UPDATE_GOLDENS === '1';
 
-const folder = new URL('../../../../test/screens/tui/goldens/', import.meta.url);
+const folder = new URL('goldens/', import.meta.url);
 
 /** Asserts that `screen` equals the golden file with the given name. */
 export function checkGolden(name: string, screen: string): void {

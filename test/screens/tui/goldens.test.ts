@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stripVTControlCharacters } from 'node:util';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import type { Size } from '../../../src/screens/tui/layout/layout.js';
-import { inAscii } from '../../../src/screens/tui/terminal/ascii.js';
-import { type Paint, paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { droppedHistory } from '../../core/control/example-history.js';
-import { checkScreen } from './check-screen.js';
-import { crash, deadLeader, election, healthy } from './fixtures.js';
-import { checkGolden } from './golden.js';
-import { show } from './harness.js';
-import { noteOf, partitioned, timerOf } from './panel-fixtures.js';
-import { until } from './until.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import type { Size } from '../../../src/screens/tui/layout/layout.ts';
+import { inAscii } from '../../../src/screens/tui/terminal/ascii.ts';
+import { type Paint, paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { droppedHistory } from '../../core/control/example-history.ts';
+import { checkScreen } from './check-screen.ts';
+import { crash, deadLeader, election, healthy } from './fixtures.ts';
+import { checkGolden } from './golden.ts';
+import { show } from './harness.ts';
+import { noteOf, partitioned, timerOf } from './panel-fixtures.ts';
+import { until } from './until.ts';
 
 const sizes: readonly Size[] = [
   { columns: 60, rows: 15 },

@@ -4,16 +4,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Controls } from '../../../src/screens/tui/input/controls.js';
+import { Controls } from '../../../src/screens/tui/input/controls.ts';
 import {
   type Guide,
   type GuideText,
   guidePage,
   noGuide,
-} from '../../../src/screens/tui/panels/guide.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { clusterView } from '../../core/control/fixtures.js';
-import { FakeCluster } from './fixtures.js';
+} from '../../../src/screens/tui/panels/guide.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { clusterView } from '../../core/control/fixtures.ts';
+import { FakeCluster } from './fixtures.ts';
 
 const text: GuideText = {
   heading: 'A lesson  1/5',

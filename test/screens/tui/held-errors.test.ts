@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Console } from 'node:console';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
-import { holdErrors } from '../../../src/screens/tui/terminal/held-errors.js';
+import { holdErrors } from '../../../src/screens/tui/terminal/held-errors.ts';
 
 test('stderr output is buffered while the UI is running and written afterwards, up to 64 KiB', () => {
   const stderr = Object.assign(new PassThrough(), { isTTY: true });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { constants } from 'node:buffer';
 import { test } from 'node:test';
-import { InputParser, type TerminalInput } from '../../../src/screens/tui/terminal/input-parser.js';
+import { InputParser, type TerminalInput } from '../../../src/screens/tui/terminal/input-parser.ts';
 
 /** Feeds the given chunks of input to one parser, in order. */
 function inputsOf(...reads: readonly string[]): TerminalInput[] {

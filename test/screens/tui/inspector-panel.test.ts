@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { Controls } from '../../../src/screens/tui/input/controls.js';
-import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.js';
-import type { Inspection } from '../../../src/screens/tui/scene.js';
-import { change, crash, FakeCluster, healthy, makeReport } from './fixtures.js';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { Controls } from '../../../src/screens/tui/input/controls.ts';
+import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.ts';
+import type { Inspection } from '../../../src/screens/tui/scene.ts';
+import { change, crash, FakeCluster, healthy, makeReport } from './fixtures.ts';
 import {
   checkFits,
   checkPanelGolden,
@@ -14,7 +14,7 @@ import {
   partitioned,
   sceneOf,
   textOf,
-} from './panel-fixtures.js';
+} from './panel-fixtures.ts';
 
 const inspection: Inspection = {
   node: nodeId('n2'),

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
-import { decideAsWatcher } from '../../../src/screens/tui/input/read-only.js';
-import { compose } from '../../../src/screens/tui/layout/compose.js';
-import { panels } from '../../../src/screens/tui/panels/panels.js';
-import { panelNames, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { change, deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.js';
-import { cutLink, frameText, partitioned, sceneOf, textOf, timerOf } from './panel-fixtures.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { decideAsWatcher } from '../../../src/screens/tui/input/read-only.ts';
+import { compose } from '../../../src/screens/tui/layout/compose.ts';
+import { panels } from '../../../src/screens/tui/panels/panels.ts';
+import { panelNames, type Scene, type UiState } from '../../../src/screens/tui/scene.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { change, deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.ts';
+import { cutLink, frameText, partitioned, sceneOf, textOf, timerOf } from './panel-fixtures.ts';
 
 const stopped = { ...healthy(), speed: 0, held: [timerOf('n2', 5)] };
 const paused = change(healthy(), 'n2', { state: 'paused' });

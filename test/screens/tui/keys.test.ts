@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isChar, keyNames, keyOfSequence } from '../../../src/screens/tui/terminal/keys.js';
+import { isChar, keyNames, keyOfSequence } from '../../../src/screens/tui/terminal/keys.ts';
 
 for (const [sequences, name] of [
   [['\x1b[A', '\x1bOA', '\x1b[1;5A'], '↑'],

@@ -6,7 +6,7 @@ import {
   evenShares,
   isTooSmall,
   rowsMin,
-} from '../../../src/screens/tui/layout/layout.js';
+} from '../../../src/screens/tui/layout/layout.ts';
 
 test('the minimum terminal size is exactly 60x15', () => {
   assert.equal(isTooSmall({ columns: columnsMin, rows: rowsMin }), false);

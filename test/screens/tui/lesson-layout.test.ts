@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView, HeldEvent, RequestNote } from '../../../src/core/control/index.js';
-import type { Term } from '../../../src/core/raft/index.js';
-import { compose } from '../../../src/screens/tui/layout/compose.js';
-import { type GuideText, noGuide } from '../../../src/screens/tui/panels/guide.js';
-import type { GuideLook } from '../../../src/screens/tui/scene.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { healthy } from './fixtures.js';
-import { show } from './harness.js';
-import { sceneOf, timerOf } from './panel-fixtures.js';
+import type { ClusterView, HeldEvent, RequestNote } from '../../../src/core/control/index.ts';
+import type { Term } from '../../../src/core/raft/index.ts';
+import { compose } from '../../../src/screens/tui/layout/compose.ts';
+import { type GuideText, noGuide } from '../../../src/screens/tui/panels/guide.ts';
+import type { GuideLook } from '../../../src/screens/tui/scene.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { healthy } from './fixtures.ts';
+import { show } from './harness.ts';
+import { sceneOf, timerOf } from './panel-fixtures.ts';
 
 const looks = ['logs', 'messages', 'events', 'keys'] as const;
 

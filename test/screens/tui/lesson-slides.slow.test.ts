@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { needsRedis } from '../../../src/screens/lesson/index.js';
-import { slideOf, widthOf } from '../../../src/screens/picture/index.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { type Still, slideScreen, stillsOf } from './lesson-stills.js';
+import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { needsRedis } from '../../../src/screens/lesson/index.ts';
+import { slideOf, widthOf } from '../../../src/screens/picture/index.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { type Still, slideScreen, stillsOf } from './lesson-stills.ts';
 
 function checkFit(still: Still, columns: number, rows: number): void {
   assert.ok(still.card.direction, still.card.step);

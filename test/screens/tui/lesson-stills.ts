@@ -4,21 +4,21 @@
  */
 
 import assert from 'node:assert/strict';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.js';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.ts';
 import {
   type Lesson,
   type LessonCard,
   LessonPace,
   runLesson,
-} from '../../../src/screens/lesson/index.js';
-import { compose } from '../../../src/screens/tui/layout/compose.js';
-import type { Size } from '../../../src/screens/tui/layout/layout.js';
-import type { GuideText } from '../../../src/screens/tui/panels/guide.js';
-import type { Scene } from '../../../src/screens/tui/scene.js';
-import type { Line } from '../../../src/screens/tui/terminal/paint.js';
-import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
-import { sceneOf } from './panel-fixtures.js';
+} from '../../../src/screens/lesson/index.ts';
+import { compose } from '../../../src/screens/tui/layout/compose.ts';
+import type { Size } from '../../../src/screens/tui/layout/layout.ts';
+import type { GuideText } from '../../../src/screens/tui/panels/guide.ts';
+import type { Scene } from '../../../src/screens/tui/scene.ts';
+import type { Line } from '../../../src/screens/tui/terminal/paint.ts';
+import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.ts';
+import { sceneOf } from './panel-fixtures.ts';
 
 export interface Still {
   readonly card: LessonCard;

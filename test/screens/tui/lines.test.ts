@@ -2,19 +2,19 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodeId } from '../../../src/core/control/index.js';
-import { noWrites } from '../../../src/screens/picture/index.js';
-import { requestLine } from '../../../src/screens/tui/bars/request-line.js';
-import { statusLines } from '../../../src/screens/tui/bars/status-line.js';
-import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
-import { pairSpans } from '../../../src/screens/tui/panels/keys-panel.js';
-import { faultLine } from '../../../src/screens/tui/panels/node-faults.js';
-import { timelinePanel } from '../../../src/screens/tui/panels/timeline-panel.js';
-import type { Prompt } from '../../../src/screens/tui/scene.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { askedWith, heldOf, requestOf, storeOf } from '../picture/made-up.js';
-import { change, healthy, makeNode } from './fixtures.js';
-import { cutLink, linkOf, noteOf, sceneOf, textOf } from './panel-fixtures.js';
+import { nodeId } from '../../../src/core/control/index.ts';
+import { noWrites } from '../../../src/screens/picture/index.ts';
+import { requestLine } from '../../../src/screens/tui/bars/request-line.ts';
+import { statusLines } from '../../../src/screens/tui/bars/status-line.ts';
+import { titleLines } from '../../../src/screens/tui/bars/title-line.ts';
+import { pairSpans } from '../../../src/screens/tui/panels/keys-panel.ts';
+import { faultLine } from '../../../src/screens/tui/panels/node-faults.ts';
+import { timelinePanel } from '../../../src/screens/tui/panels/timeline-panel.ts';
+import type { Prompt } from '../../../src/screens/tui/scene.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { askedWith, heldOf, requestOf, storeOf } from '../picture/made-up.ts';
+import { change, healthy, makeNode } from './fixtures.ts';
+import { cutLink, linkOf, noteOf, sceneOf, textOf } from './panel-fixtures.ts';
 
 test('a prompt shows where its text will go, the groups that a partition would make, and the keys that quitting would lose', () => {
   const typing = (type: 'command' | 'partition', text: string) => ({

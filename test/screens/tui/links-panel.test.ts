@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { linksPanel } from '../../../src/screens/tui/panels/links-panel.js';
-import { change, healthy } from './fixtures.js';
+import { linksPanel } from '../../../src/screens/tui/panels/links-panel.ts';
+import { change, healthy } from './fixtures.ts';
 import {
   checkPanelGolden,
   cutLink,
@@ -11,7 +11,7 @@ import {
   rateOf,
   sceneOf,
   textOf,
-} from './panel-fixtures.js';
+} from './panel-fixtures.ts';
 
 const rates = [
   rateOf('n1', 'n2', 22),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
-import { createWorld, type World } from '../../../src/engines/world/index.js';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.ts';
+import { createWorld, type World } from '../../../src/engines/world/index.ts';
 import {
   commandsIn,
   EntryCommands,
@@ -10,11 +10,11 @@ import {
   type LogRow,
   logGrid,
   logLabels,
-} from '../../../src/screens/picture/index.js';
-import { LogReader } from '../../../src/screens/tui/input/log-reader.js';
-import { findImpossible } from '../../helpers/frames.js';
-import { change, healthy, makeEvent, makeReport, withEvents } from './fixtures.js';
-import { logOf, partitioned } from './panel-fixtures.js';
+} from '../../../src/screens/picture/index.ts';
+import { LogReader } from '../../../src/screens/tui/input/log-reader.ts';
+import { findImpossible } from '../../helpers/frames.ts';
+import { change, healthy, makeEvent, makeReport, withEvents } from './fixtures.ts';
+import { logOf, partitioned } from './panel-fixtures.ts';
 
 const gridOf = (view: ClusterView, columns = 20, focus: number | null = null) =>
   logGrid(view, { narrow: columns, wide: columns }, focus);

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { logPanel } from '../../../src/screens/tui/panels/log-panel.js';
-import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { change, healthy, makeEvent, makeReport, withEvents } from './fixtures.js';
+import { logPanel } from '../../../src/screens/tui/panels/log-panel.ts';
+import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { change, healthy, makeEvent, makeReport, withEvents } from './fixtures.ts';
 import {
   checkFits,
   checkPanelGolden,
@@ -11,7 +11,7 @@ import {
   logOf,
   partitioned,
   sceneOf,
-} from './panel-fixtures.js';
+} from './panel-fixtures.ts';
 
 const rowsForAll = 12;
 

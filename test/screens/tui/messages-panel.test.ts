@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.js';
-import { noteRuns } from '../../../src/screens/tui/panels/note-runs.js';
-import { healthy } from './fixtures.js';
+import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.ts';
+import { noteRuns } from '../../../src/screens/tui/panels/note-runs.ts';
+import { healthy } from './fixtures.ts';
 import {
   checkPanelGolden,
   cutLink,
@@ -12,7 +12,7 @@ import {
   sceneOf,
   textOf,
   timerOf,
-} from './panel-fixtures.js';
+} from './panel-fixtures.ts';
 
 const append = noteOf('n1', 'n2', 'AppendEntries', 'prev 12 (term 3), 2 entries, commit 11');
 const notes = [

@@ -2,8 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { renderToString } from 'ink';
 import { createElement } from 'react';
-import { type Line, paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { Lines, PaintContext } from '../../../src/screens/tui/text/lines.js';
+import { type Line, paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import '../../helpers/load-tsx.ts';
+
+const { Lines, PaintContext } = await import('../../../src/screens/tui/text/lines.tsx');
 
 test('unstyled text gets no escape sequences at any colour depth', () => {
   for (const depth of [1, 4, 8, 24]) assert.equal(paintFor(depth, 'dark')([{ text: 'a' }]), 'a');

@@ -10,16 +10,16 @@ import {
   type NodeReport,
   noArmedFaults,
   type PeerReport,
-} from '../../../src/core/control/index.js';
-import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
-import { noteWithFacts } from '../../../src/engines/recording/old-sentences.js';
-import type { Panel } from '../../../src/screens/tui/panels/panel.js';
-import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
-import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { cutLine, lengthOf } from '../../../src/screens/tui/text/format.js';
-import type { Frame } from '../../../src/screens/tui/text/frame.js';
-import { makeNode, makeReport } from './fixtures.js';
-import { checkGolden } from './golden.js';
+} from '../../../src/core/control/index.ts';
+import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.ts';
+import { noteWithFacts } from '../../../src/engines/recording/old-sentences.ts';
+import type { Panel } from '../../../src/screens/tui/panels/panel.ts';
+import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.ts';
+import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { cutLine, lengthOf } from '../../../src/screens/tui/text/format.ts';
+import type { Frame } from '../../../src/screens/tui/text/frame.ts';
+import { makeNode, makeReport } from './fixtures.ts';
+import { checkGolden } from './golden.ts';
 
 /** Nine seconds after the cluster of these fixtures started. */
 export const nowMs = Date.UTC(2026, 0, 2, 3, 4, 10);

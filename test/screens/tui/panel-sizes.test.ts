@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView, MessageNote, NodeReport } from '../../../src/core/control/index.js';
-import { type NodeId, nodeId } from '../../../src/core/raft/index.js';
-import { type GuideText, noGuide } from '../../../src/screens/tui/panels/guide.js';
-import { panels } from '../../../src/screens/tui/panels/panels.js';
-import { panelNames, type Scene } from '../../../src/screens/tui/scene.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { fc } from '../../helpers/fast-check.js';
-import { checkScreen } from './check-screen.js';
-import { makeEvent, makeNode, makeReport } from './fixtures.js';
-import { show } from './harness.js';
-import { checkFits, linkOf, noteOf, sceneOf, timerOf } from './panel-fixtures.js';
+import type { ClusterView, MessageNote, NodeReport } from '../../../src/core/control/index.ts';
+import { type NodeId, nodeId } from '../../../src/core/raft/index.ts';
+import { type GuideText, noGuide } from '../../../src/screens/tui/panels/guide.ts';
+import { panels } from '../../../src/screens/tui/panels/panels.ts';
+import { panelNames, type Scene } from '../../../src/screens/tui/scene.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { checkScreen } from './check-screen.ts';
+import { makeEvent, makeNode, makeReport } from './fixtures.ts';
+import { show } from './harness.ts';
+import { checkFits, linkOf, noteOf, sceneOf, timerOf } from './panel-fixtures.ts';
 
 const ids = Array.from({ length: 9 }, (_, at) => nodeId(`n${at + 1}`));
 const someId: fc.Arbitrary<NodeId> = fc.constantFrom(...ids);

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keyBindings } from '../../../src/core/control/index.js';
-import { statusLines } from '../../../src/screens/tui/bars/status-line.js';
-import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
-import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.js';
-import { helpPanel, isKeyOfPanel } from '../../../src/screens/tui/panels/help.js';
-import { initialUi, panelNames, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
-import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { change, healthy, makeEvent } from './fixtures.js';
-import { frameText, linesOf, sceneOf } from './panel-fixtures.js';
+import { keyBindings } from '../../../src/core/control/index.ts';
+import { statusLines } from '../../../src/screens/tui/bars/status-line.ts';
+import { titleLines } from '../../../src/screens/tui/bars/title-line.ts';
+import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.ts';
+import { helpPanel, isKeyOfPanel } from '../../../src/screens/tui/panels/help.ts';
+import { initialUi, panelNames, type Scene, type UiState } from '../../../src/screens/tui/scene.ts';
+import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { change, healthy, makeEvent } from './fixtures.ts';
+import { frameText, linesOf, sceneOf } from './panel-fixtures.ts';
 
 process.env.TZ = 'UTC';
 

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keyBindings } from '../../../src/core/control/index.js';
-import { keyLine } from '../../../src/screens/tui/bars/key-line.js';
-import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
-import { decideInPlayback, isViewOnly } from '../../../src/screens/tui/input/read-only.js';
-import { helpPanel } from '../../../src/screens/tui/panels/help.js';
-import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
-import type { Line } from '../../../src/screens/tui/terminal/paint.js';
-import type { Playback } from '../../../src/screens/tui/tui-options.js';
-import { healthy } from './fixtures.js';
-import { linesOf, sceneOf } from './panel-fixtures.js';
+import { keyBindings } from '../../../src/core/control/index.ts';
+import { keyLine } from '../../../src/screens/tui/bars/key-line.ts';
+import { titleLines } from '../../../src/screens/tui/bars/title-line.ts';
+import { decideInPlayback, isViewOnly } from '../../../src/screens/tui/input/read-only.ts';
+import { helpPanel } from '../../../src/screens/tui/panels/help.ts';
+import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.ts';
+import type { Line } from '../../../src/screens/tui/terminal/paint.ts';
+import type { Playback } from '../../../src/screens/tui/tui-options.ts';
+import { healthy } from './fixtures.ts';
+import { linesOf, sceneOf } from './panel-fixtures.ts';
 
 /** Records the calls that it gets. */
 class FakePlayback implements Playback {

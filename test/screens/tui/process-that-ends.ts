@@ -1,9 +1,11 @@
 /** A program that shows the UI on stdout and then throws. */
 
 import { writeSync } from 'node:fs';
-import { runTui } from '../../../src/screens/tui/index.js';
-import { FakeTerminal } from './fake-terminal.js';
-import { FakeCluster, healthy } from './fixtures.js';
+import { FakeTerminal } from './fake-terminal.ts';
+import { FakeCluster, healthy } from './fixtures.ts';
+import '../../helpers/load-tsx.ts';
+
+const { runTui } = await import('../../../src/screens/tui/run-tui.tsx');
 
 const terminal = new FakeTerminal((text) => {
   writeSync(1, text);

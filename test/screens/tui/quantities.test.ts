@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pluralize } from '../../../src/screens/picture/index.js';
-import { bytesText, durationText, shortNumber } from '../../../src/screens/tui/text/quantities.js';
+import { pluralize } from '../../../src/screens/picture/index.ts';
+import { bytesText, durationText, shortNumber } from '../../../src/screens/tui/text/quantities.ts';
 
 test('shortNumber abbreviates a number to at most four characters', () => {
   const numbers = [0, 999, 1000, 1249, 9949, 9950, 34_500, 999_499, 999_500, 1_234_567, 99_000_000];

@@ -3,11 +3,14 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { runTui, type TuiOptions } from '../../../src/screens/tui/index.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { FakeTerminal } from './fake-terminal.js';
-import { FakeCluster, healthy, makeEvent, withEvents } from './fixtures.js';
-import { until } from './until.js';
+import type { TuiOptions } from '../../../src/screens/tui/index.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { FakeTerminal } from './fake-terminal.ts';
+import { FakeCluster, healthy, makeEvent, withEvents } from './fixtures.ts';
+import { until } from './until.ts';
+import '../../helpers/load-tsx.ts';
+
+const { runTui } = await import('../../../src/screens/tui/run-tui.tsx');
 
 const enterAltScreen = '\x1b[?1049h';
 const plainOptions = {
@@ -171,7 +174,7 @@ test('the terminal is restored when process.exit() ends the process', async () =
 });
 
 test('the terminal is restored when an uncaught exception ends the process', async (t) => {
-  const script = fileURLToPath(new URL('./process-that-ends.js', import.meta.url));
+  const script = fileURLToPath(new URL('./process-that-ends.ts', import.meta.url));
   const child = endWithTest(t, spawn(process.execPath, [script]));
   const written: string[] = [];
   child.stdout.on('data', (data: Buffer) => written.push(data.toString()));

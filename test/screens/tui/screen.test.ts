@@ -5,8 +5,8 @@ import {
   changesBetween,
   FrameStream,
   restoreScreen,
-} from '../../../src/screens/tui/terminal/screen.js';
-import { FakeTerminal } from './fake-terminal.js';
+} from '../../../src/screens/tui/terminal/screen.ts';
+import { FakeTerminal } from './fake-terminal.ts';
 
 const acquire = ({ stdin, stdout }: FakeTerminal, hasMouse = false) =>
   acquireScreen({ stdin, stdout, hasMouse });

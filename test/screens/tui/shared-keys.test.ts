@@ -5,12 +5,12 @@ import {
   type ClusterView,
   type KeyMode,
   keyBindings,
-} from '../../../src/core/control/index.js';
-import { decide } from '../../../src/screens/tui/input/decide.js';
-import { initialUi } from '../../../src/screens/tui/scene.js';
-import { decideKey } from '../../../src/screens/web/page/input/decide-key.js';
-import { deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.js';
-import { partitioned } from './panel-fixtures.js';
+} from '../../../src/core/control/index.ts';
+import { decide } from '../../../src/screens/tui/input/decide.ts';
+import { initialUi } from '../../../src/screens/tui/scene.ts';
+import { decideKey } from '../../../src/screens/web/page/input/decide-key.ts';
+import { deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.ts';
+import { partitioned } from './panel-fixtures.ts';
 
 const modes: readonly KeyMode[] = ['cluster', 'replay', 'held', 'lesson'];
 

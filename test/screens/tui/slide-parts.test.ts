@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, noArmedFaults, nodeId } from '../../../src/core/control/index.js';
+import { type ClusterView, noArmedFaults, nodeId } from '../../../src/core/control/index.ts';
 import {
   type Direction,
   momentOf,
@@ -10,13 +10,13 @@ import {
   pastAfter,
   slideOf,
   stepStartOf,
-} from '../../../src/screens/picture/index.js';
-import { figureLines } from '../../../src/screens/tui/slide/figure.js';
-import { notesOf } from '../../../src/screens/tui/slide/notes.js';
-import { timerColumn } from '../../../src/screens/tui/slide/status.js';
-import { diskColumn, leaseColumn } from '../../../src/screens/tui/slide/subject-columns.js';
-import { titleSlideLines } from '../../../src/screens/tui/slide/title.js';
-import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+} from '../../../src/screens/picture/index.ts';
+import { figureLines } from '../../../src/screens/tui/slide/figure.ts';
+import { notesOf } from '../../../src/screens/tui/slide/notes.ts';
+import { timerColumn } from '../../../src/screens/tui/slide/status.ts';
+import { diskColumn, leaseColumn } from '../../../src/screens/tui/slide/subject-columns.ts';
+import { titleSlideLines } from '../../../src/screens/tui/slide/title.ts';
+import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
 import {
   askedWith,
   eventsOf,
@@ -25,8 +25,8 @@ import {
   requestOf,
   storeOf,
   viewOf,
-} from '../picture/made-up.js';
-import { cutLink, linkOf, noteOf, sceneOf } from './panel-fixtures.js';
+} from '../picture/made-up.ts';
+import { cutLink, linkOf, noteOf, sceneOf } from './panel-fixtures.ts';
 
 const [n1, n2, n3] = [nodeId('n1'), nodeId('n2'), nodeId('n3')];
 const textsOf = (lines: readonly Line[]) => lines.map((line) => paintPlain(line).trimEnd());

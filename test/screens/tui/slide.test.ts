@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import type { Direction } from '../../../src/screens/picture/index.js';
-import { noGuide } from '../../../src/screens/tui/panels/guide.js';
-import { inAscii } from '../../../src/screens/tui/terminal/ascii.js';
-import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { healthy } from './fixtures.js';
-import { checkGolden } from './golden.js';
-import { show } from './harness.js';
-import { type Still, slideScreen, stillsOf } from './lesson-stills.js';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import type { Direction } from '../../../src/screens/picture/index.ts';
+import { noGuide } from '../../../src/screens/tui/panels/guide.ts';
+import { inAscii } from '../../../src/screens/tui/terminal/ascii.ts';
+import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { healthy } from './fixtures.ts';
+import { checkGolden } from './golden.ts';
+import { show } from './harness.ts';
+import { type Still, slideScreen, stillsOf } from './lesson-stills.ts';
 
 const prose = (length: number) =>
   `${'The leader sends entries. '.repeat(10).slice(0, length - 1)}.`;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { palettes, termFills } from '../../../src/screens/picture/index.js';
-import { coloursFor, type Theme, themeFor } from '../../../src/screens/tui/terminal/theme.js';
-import { assertDistinct, contrast, type Rgb, rgbOf } from '../picture/colour-vision.js';
+import { palettes, termFills } from '../../../src/screens/picture/index.ts';
+import { coloursFor, type Theme, themeFor } from '../../../src/screens/tui/terminal/theme.ts';
+import { assertDistinct, contrast, type Rgb, rgbOf } from '../picture/colour-vision.ts';
 
 /** The first 16 colours as xterm defines them. No standard specifies their values. */
 const xterm16 = [

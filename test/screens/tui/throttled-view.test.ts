@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
-import { frameMs, restFrameMs, ThrottledView } from '../../../src/screens/tui/throttled-view.js';
-import { change, FakeCluster, healthy, makeEvent, makeReport, withEvents } from './fixtures.js';
+import { frameMs, restFrameMs, ThrottledView } from '../../../src/screens/tui/throttled-view.ts';
+import { change, FakeCluster, healthy, makeEvent, makeReport, withEvents } from './fixtures.ts';
 
 /** Replaces the global timers. At most one timer may be pending at a time, and `elapse` fires it. */
 class FakeTimer {

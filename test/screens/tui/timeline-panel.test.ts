@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodeId, type Term } from '../../../src/core/raft/index.js';
+import { nodeId, type Term } from '../../../src/core/raft/index.ts';
 import {
   type LeaderTimeline,
   noWrites,
   type WriteTally,
-} from '../../../src/screens/picture/index.js';
-import { tallyLine, timelinePanel } from '../../../src/screens/tui/panels/timeline-panel.js';
-import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { healthy } from './fixtures.js';
-import { frameText, sceneOf } from './panel-fixtures.js';
+} from '../../../src/screens/picture/index.ts';
+import { tallyLine, timelinePanel } from '../../../src/screens/tui/panels/timeline-panel.ts';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
+import { healthy } from './fixtures.ts';
+import { frameText, sceneOf } from './panel-fixtures.ts';
 
 const led = (id: string, term: number, columns: number) => ({
   columns,

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Controls } from '../../../src/screens/tui/input/controls.js';
-import { noGuide } from '../../../src/screens/tui/panels/guide.js';
-import { keyNames } from '../../../src/screens/tui/terminal/keys.js';
-import { fc } from '../../helpers/fast-check.js';
-import { FakeCluster, healthy } from './fixtures.js';
+import { Controls } from '../../../src/screens/tui/input/controls.ts';
+import { noGuide } from '../../../src/screens/tui/panels/guide.ts';
+import { keyNames } from '../../../src/screens/tui/terminal/keys.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import { FakeCluster, healthy } from './fixtures.ts';
 
 /** Returns the actions that the input caused, and the text left in the prompt. */
 function outcomeOf(reads: readonly string[], isGuided = false) {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keyBindings } from '../../../src/core/control/index.js';
-import { decideAsWatcher } from '../../../src/screens/tui/input/read-only.js';
-import { initialUi } from '../../../src/screens/tui/scene.js';
-import { healthy } from './fixtures.js';
+import { keyBindings } from '../../../src/core/control/index.ts';
+import { decideAsWatcher } from '../../../src/screens/tui/input/read-only.ts';
+import { initialUi } from '../../../src/screens/tui/scene.ts';
+import { healthy } from './fixtures.ts';
 
 const changing =
   /kill|restart|pause|leadership|snapshot|add a|promote|remove|cut|partition|\blose|isolate|heal|undo|disk|time|timer|recording|writes|verb|command|event/;

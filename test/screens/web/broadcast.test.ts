@@ -8,12 +8,12 @@ import { EventEmitter, once } from 'node:events';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import type { WebSocket } from 'ws';
-import { Broadcast } from '../../../src/screens/web/broadcast.js';
-import { Classroom } from '../../../src/screens/web/classroom.js';
-import { PageConnection } from '../../../src/screens/web/page-connection.js';
-import type { ServerMessage } from '../../../src/screens/web/protocol.js';
-import { WebTokens } from '../../../src/screens/web/web-tokens.js';
-import { FakeSource } from './fake-source.js';
+import { Broadcast } from '../../../src/screens/web/broadcast.ts';
+import { Classroom } from '../../../src/screens/web/classroom.ts';
+import { PageConnection } from '../../../src/screens/web/page-connection.ts';
+import type { ServerMessage } from '../../../src/screens/web/protocol.ts';
+import { WebTokens } from '../../../src/screens/web/web-tokens.ts';
+import { FakeSource } from './fake-source.ts';
 
 class FakeSocket extends EventEmitter {
   bufferedAmount = 0;

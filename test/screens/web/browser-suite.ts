@@ -6,16 +6,16 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { createWorld, type World } from '../../../src/engines/world/index.js';
-import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { eventRuns, runWords } from '../../../src/screens/picture/index.js';
-import { pageDocument } from '../../../src/screens/web/index.js';
-import { linkToShare } from '../../../src/screens/web/page/sources/world-link.js';
-import { until } from '../../helpers/leto.js';
-import { type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
-import type { BrowserOpener, DrivenBrowser } from './driven-browser.js';
-import { illegibleTexts } from './legible-text.js';
+import { createWorld, type World } from '../../../src/engines/world/index.ts';
+import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { eventRuns, runWords } from '../../../src/screens/picture/index.ts';
+import { pageDocument } from '../../../src/screens/web/index.ts';
+import { linkToShare } from '../../../src/screens/web/page/sources/world-link.ts';
+import { until } from '../../helpers/leto.ts';
+import { type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
+import type { BrowserOpener, DrivenBrowser } from './driven-browser.ts';
+import { illegibleTexts } from './legible-text.ts';
 
 const lessons = readWorldLessonTexts();
 

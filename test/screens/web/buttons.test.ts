@@ -2,16 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClusterView, noArmedFaults, nodeId } from '../../../src/core/control/index.js';
+import { type ClusterView, noArmedFaults, nodeId } from '../../../src/core/control/index.ts';
 import {
   nodeButtons,
   quickButtons,
   rareButtons,
-} from '../../../src/screens/web/page/input/buttons.js';
-import { decideKey, decideSuggestion } from '../../../src/screens/web/page/input/decide-key.js';
-import { nodeWith, viewOf } from '../picture/made-up.js';
-import { change, deadLeader, healthy, makeReport } from '../tui/fixtures.js';
-import { cutLink } from '../tui/panel-fixtures.js';
+} from '../../../src/screens/web/page/input/buttons.ts';
+import { decideKey, decideSuggestion } from '../../../src/screens/web/page/input/decide-key.ts';
+import { nodeWith, viewOf } from '../picture/made-up.ts';
+import { change, deadLeader, healthy, makeReport } from '../tui/fixtures.ts';
+import { cutLink } from '../tui/panel-fixtures.ts';
 
 const paused = change(healthy(), 'n2', { state: 'paused' });
 const learning = change(healthy(), 'n2', { report: makeReport({ role: 'learner' }) });

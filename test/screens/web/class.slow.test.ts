@@ -7,14 +7,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
-import { LessonDesk } from '../../../src/screens/lesson/index.js';
-import { WebServer } from '../../../src/screens/web/index.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { FakeCluster } from '../lesson/fake-cluster.js';
-import { quiz } from '../lesson/quiz.js';
-import { newPage, openBrowser } from './browser.js';
-import { FakeSource } from './fake-source.js';
+import { LessonDesk } from '../../../src/screens/lesson/index.ts';
+import { WebServer } from '../../../src/screens/web/index.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { FakeCluster } from '../lesson/fake-cluster.ts';
+import { quiz } from '../lesson/quiz.ts';
+import { newPage, openBrowser } from './browser.ts';
+import { FakeSource } from './fake-source.ts';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 

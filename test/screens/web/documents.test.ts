@@ -6,8 +6,8 @@ import { once } from 'node:events';
 import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { DocumentServer, documentOf } from '../../../src/screens/web/index.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { DocumentServer, documentOf } from '../../../src/screens/web/index.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 
 const parts = { script: 'run()', style: 'p {}' };
 const document = documentOf(parts, {

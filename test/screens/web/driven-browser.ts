@@ -4,8 +4,8 @@
  */
 
 import { spawn } from 'node:child_process';
-import { until } from '../../helpers/leto.js';
-import { atEnd, type CleanupScope, temporaryFolder } from '../../helpers/resources.js';
+import { until } from '../../helpers/leto.ts';
+import { atEnd, type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
 
 export const viewport = { width: 1280, height: 720 };
 

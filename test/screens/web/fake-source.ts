@@ -1,10 +1,10 @@
 /** A fake cluster that changes only when a test changes it, and records the actions it receives. */
 
-import { LetoError } from '../../../src/core/base/index.js';
-import type { Intent, Telemetry } from '../../../src/core/control/index.js';
-import type { DeskRequest, DeskState } from '../../../src/screens/lesson/index.js';
-import type { PageBackend } from '../../../src/screens/web/index.js';
-import { healthy } from '../tui/fixtures.js';
+import { LetoError } from '../../../src/core/base/index.ts';
+import type { Intent, Telemetry } from '../../../src/core/control/index.ts';
+import type { DeskRequest, DeskState } from '../../../src/screens/lesson/index.ts';
+import type { PageBackend } from '../../../src/screens/web/index.ts';
+import { healthy } from '../tui/fixtures.ts';
 
 const lessonState: DeskState = {
   lessons: [{ name: 'election', title: 'Who leads?', track: 'core' }],

@@ -1,7 +1,7 @@
 /** Tests lessons and simulation links in Firefox. */
 
-import { missing } from '../../helpers/tools.js';
-import { testBrowser } from './browser-suite.js';
-import { openFirefox } from './firefox.js';
+import { missing } from '../../helpers/tools.ts';
+import { testBrowser } from './browser-suite.ts';
+import { openFirefox } from './firefox.ts';
 
 testBrowser('Firefox', openFirefox, missing('firefox-esr') || missing('convert'));

@@ -4,8 +4,8 @@ import { on, once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
-import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
-import { BrowserPrograms, type DrivenBrowser, type Motion, viewport } from './driven-browser.js';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.ts';
+import { BrowserPrograms, type DrivenBrowser, type Motion, viewport } from './driven-browser.ts';
 
 /** Keep Firefox's background services off the network. */
 const offlinePreferences = {

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { MessageNote } from '../../../src/core/control/index.js';
-import type { Term } from '../../../src/core/raft/index.js';
-import { carriedCells } from '../../../src/screens/web/page/stage/carried-cells.js';
+import type { MessageNote } from '../../../src/core/control/index.ts';
+import type { Term } from '../../../src/core/raft/index.ts';
+import { carriedCells } from '../../../src/screens/web/page/stage/carried-cells.ts';
 import {
   flightsFor,
   isLeftToTransitions,
   newNotes,
-} from '../../../src/screens/web/page/stage/flights.js';
-import { noteOf } from '../tui/panel-fixtures.js';
+} from '../../../src/screens/web/page/stage/flights.ts';
+import { noteOf } from '../tui/panel-fixtures.ts';
 
 const beat = noteOf('n1', 'n2', 'AppendEntries', 'heartbeat');
 const otherBeat = noteOf('n1', 'n3', 'AppendEntries', 'heartbeat');

@@ -14,7 +14,7 @@ import {
   sharesIn,
   shifted,
   towards,
-} from '../../../src/screens/web/page/motion/geometry.js';
+} from '../../../src/screens/web/page/motion/geometry.ts';
 
 const at = (x: number, y: number) => ({ x, y });
 const line = (x: number, y: number, toX: number, toY: number) => ({

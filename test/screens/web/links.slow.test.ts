@@ -6,11 +6,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
-import { type CleanupScope, endWithTest } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { newPage, openBrowser } from './browser.js';
-import { quizText } from './quiz-lesson.js';
+import { DocumentServer, pageDocument } from '../../../src/screens/web/index.ts';
+import { type CleanupScope, endWithTest } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { newPage, openBrowser } from './browser.ts';
+import { quizText } from './quiz-lesson.ts';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 

@@ -5,17 +5,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
-import { createWorld, type WorldRecipe } from '../../../src/engines/world/index.js';
-import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { linkLimits } from '../../../src/screens/picture/index.js';
-import { fromLessonLink, toLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
-import { linkBaseOf } from '../../../src/screens/web/page/sources/link-base.js';
+import { createWorld, type WorldRecipe } from '../../../src/engines/world/index.ts';
+import { parseLesson } from '../../../src/screens/lesson/index.ts';
+import { linkLimits } from '../../../src/screens/picture/index.ts';
+import { fromLessonLink, toLessonLink } from '../../../src/screens/web/page/sources/lesson-link.ts';
+import { linkBaseOf } from '../../../src/screens/web/page/sources/link-base.ts';
 import {
   fromWorldLink,
   linkToShare,
   toWorldLink,
-} from '../../../src/screens/web/page/sources/world-link.js';
-import { quizText } from './quiz-lesson.js';
+} from '../../../src/screens/web/page/sources/world-link.ts';
+import { quizText } from './quiz-lesson.ts';
 
 const lessons = ['quiz', 'wähle-2'].map((name) => parseLesson(quizText, name, name));
 

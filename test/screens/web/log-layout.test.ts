@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Layer, slideOf, stepStartOf } from '../../../src/screens/picture/index.js';
-import { dashboardFont, type WantedFont } from '../../../src/screens/web/page/font-size.js';
-import { fitCommand } from '../../../src/screens/web/page/logs/fit-command.js';
-import { logLayout, smallLogsHeights } from '../../../src/screens/web/page/logs/log-layout.js';
-import { nodeWith, viewOf } from '../picture/made-up.js';
+import { type Layer, slideOf, stepStartOf } from '../../../src/screens/picture/index.ts';
+import { dashboardFont, type WantedFont } from '../../../src/screens/web/page/font-size.ts';
+import { fitCommand } from '../../../src/screens/web/page/logs/fit-command.ts';
+import { logLayout, smallLogsHeights } from '../../../src/screens/web/page/logs/log-layout.ts';
+import { nodeWith, viewOf } from '../picture/made-up.ts';
 
 function logsOf(length: number, subject: 'stage' | 'logs', ...layers: Layer[]) {
   const view = viewOf([1, 2, 3, 4, 5].map((number) => nodeWith(number, `|${'1'.repeat(length)}`)));

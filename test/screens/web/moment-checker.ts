@@ -1,10 +1,10 @@
 /** Checks, frame by frame, that the events and the timeline of the page describe the nodes that it draws. */
 
 import assert from 'node:assert/strict';
-import { type ClusterView, leaderOf, type NodeView } from '../../../src/core/control/index.js';
-import { reportedTerm, TimelineSampler } from '../../../src/screens/picture/index.js';
-import type { PacedView } from '../../../src/screens/web/page/motion/pacer.js';
-import { historyUntil } from '../../../src/screens/web/page/time/shown-history.js';
+import { type ClusterView, leaderOf, type NodeView } from '../../../src/core/control/index.ts';
+import { reportedTerm, TimelineSampler } from '../../../src/screens/picture/index.ts';
+import type { PacedView } from '../../../src/screens/web/page/motion/pacer.ts';
+import { historyUntil } from '../../../src/screens/web/page/time/shown-history.ts';
 
 export class MomentChecker {
   readonly #name: string;

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keyOutcomeOf, leaderOf, parseVerbLine } from '../../../src/core/control/index.js';
-import { createWorld, type World, type WorldRequest } from '../../../src/engines/world/index.js';
-import { episodesOf, noWrites } from '../../../src/screens/picture/index.js';
-import { aimedAtShown } from '../../../src/screens/web/page/input/decide-key.js';
-import { type PacedView, Pacer } from '../../../src/screens/web/page/motion/pacer.js';
-import { MomentChecker } from './moment-checker.js';
+import { keyOutcomeOf, leaderOf, parseVerbLine } from '../../../src/core/control/index.ts';
+import { createWorld, type World, type WorldRequest } from '../../../src/engines/world/index.ts';
+import { episodesOf, noWrites } from '../../../src/screens/picture/index.ts';
+import { aimedAtShown } from '../../../src/screens/web/page/input/decide-key.ts';
+import { type PacedView, Pacer } from '../../../src/screens/web/page/motion/pacer.ts';
+import { MomentChecker } from './moment-checker.ts';
 
 const frameMs = 40;
 const writeEveryMs = 200;

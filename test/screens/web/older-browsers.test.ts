@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { termStyle } from '../../../src/screens/picture/index.js';
-import { reportStyle } from '../../../src/screens/report/report-style.js';
-import { pageParts } from '../../../src/screens/web/page-html.js';
+import { termStyle } from '../../../src/screens/picture/index.ts';
+import { reportStyle } from '../../../src/screens/report/report-style.ts';
+import { pageParts } from '../../../src/screens/web/page-html.ts';
 
 const styles = {
   page: pageParts('page').style,

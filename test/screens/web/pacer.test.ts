@@ -5,17 +5,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.js';
+import { Prng } from '../../../src/core/base/index.ts';
 import {
   type ClusterView,
   type Intent,
   leaderOf,
   parseVerbLine,
-} from '../../../src/core/control/index.js';
-import { createWorld, passStoppedTime, type World } from '../../../src/engines/world/index.js';
-import { messageWords, reportedTerm } from '../../../src/screens/picture/index.js';
-import { Pacer } from '../../../src/screens/web/page/motion/pacer.js';
-import type { Transition } from '../../../src/screens/web/page/motion/transition.js';
+} from '../../../src/core/control/index.ts';
+import { createWorld, passStoppedTime, type World } from '../../../src/engines/world/index.ts';
+import { messageWords, reportedTerm } from '../../../src/screens/picture/index.ts';
+import { Pacer } from '../../../src/screens/web/page/motion/pacer.ts';
+import type { Transition } from '../../../src/screens/web/page/motion/transition.ts';
 
 const frameMs = 40;
 const everything = { client: true, messages: true, logs: true };

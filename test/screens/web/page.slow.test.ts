@@ -7,15 +7,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import axe from 'axe-core';
 import type { Locator, Page } from 'playwright-core';
-import type { NodeStatus, Status } from '../../../src/core/control/index.js';
-import { LocalCluster } from '../../../src/engines/cluster/index.js';
-import { withClient } from '../../../src/programs/cli/cluster/show/web-page.js';
-import { WebServer } from '../../../src/screens/web/index.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { steadyTiming } from '../../helpers/timing.js';
-import { missing } from '../../helpers/tools.js';
-import { newPage, openBrowser } from './browser.js';
-import { checkAccessible } from './measure-page.js';
+import type { NodeStatus, Status } from '../../../src/core/control/index.ts';
+import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { withClient } from '../../../src/programs/cli/cluster/show/web-page.ts';
+import { WebServer } from '../../../src/screens/web/index.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { missing } from '../../helpers/tools.ts';
+import { newPage, openBrowser } from './browser.ts';
+import { checkAccessible } from './measure-page.ts';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { predictEvent } from '../../../src/core/control/index.js';
-import { createWorld, type World } from '../../../src/engines/world/index.js';
-import { Predictor } from '../../../src/screens/web/page/sources/predictor.js';
+import { predictEvent } from '../../../src/core/control/index.ts';
+import { createWorld, type World } from '../../../src/engines/world/index.ts';
+import { Predictor } from '../../../src/screens/web/page/sources/predictor.ts';
 
 function settledWorld(): World {
   const world = createWorld({ seed: 7 });

@@ -1,7 +1,7 @@
 /** Takes a browser through a lesson, and reads its screen from the last row of a class. */
 
-import type { Page } from './browser.js';
-import { illegibleTexts } from './legible-text.js';
+import type { Page } from './browser.ts';
+import { illegibleTexts } from './legible-text.ts';
 
 /** What the last row needs at 1280x720. Only a picture of up to three nodes has room for it everywhere. */
 const lastRow = { picture: 20, rest: 18 };

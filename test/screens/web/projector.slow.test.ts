@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
-import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { newPage, openBrowser } from './browser.js';
-import { illegibleTexts } from './legible-text.js';
-import { checkAccessible, faultsOf, untilFitted } from './measure-page.js';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { DocumentServer, pageDocument } from '../../../src/screens/web/index.ts';
+import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { newPage, openBrowser } from './browser.ts';
+import { illegibleTexts } from './legible-text.ts';
+import { checkAccessible, faultsOf, untilFitted } from './measure-page.ts';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 const scope = fileScope();

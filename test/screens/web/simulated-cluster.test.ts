@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { createWorld } from '../../../src/engines/world/index.js';
-import { SimulatedCluster } from '../../../src/screens/web/page/sources/simulated-cluster.js';
+import { createWorld } from '../../../src/engines/world/index.ts';
+import { SimulatedCluster } from '../../../src/screens/web/page/sources/simulated-cluster.ts';
 
 /** Opens a shared run of one node, which has led for part of its one second. */
 function open(t: TestContext) {

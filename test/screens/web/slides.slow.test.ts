@@ -6,12 +6,12 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
-import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
-import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
-import { endWithTest, fileScope } from '../../helpers/resources.js';
-import { missing } from '../../helpers/tools.js';
-import { newPage, openBrowser } from './browser.js';
-import { checkAccessible } from './measure-page.js';
+import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
+import { DocumentServer, pageDocument } from '../../../src/screens/web/index.ts';
+import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { missing } from '../../helpers/tools.ts';
+import { newPage, openBrowser } from './browser.ts';
+import { checkAccessible } from './measure-page.ts';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 const scope = fileScope();

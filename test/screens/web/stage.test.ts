@@ -5,18 +5,18 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { leaderOf, nodeId } from '../../../src/core/control/index.js';
-import { toMessageNote } from '../../../src/core/telemetry/index.js';
-import { withoutClients } from '../../../src/engines/recording/index.js';
-import { createWorld, type World, type WorldOptions } from '../../../src/engines/world/index.js';
+import { leaderOf, nodeId } from '../../../src/core/control/index.ts';
+import { toMessageNote } from '../../../src/core/telemetry/index.ts';
+import { withoutClients } from '../../../src/engines/recording/index.ts';
+import { createWorld, type World, type WorldOptions } from '../../../src/engines/world/index.ts';
 import {
   fieldRows,
   type Layer,
   messageWords,
   slideOf,
   stepStartOf,
-} from '../../../src/screens/picture/index.js';
-import { blocksOf } from '../../../src/screens/web/page/logs/log-layout.js';
+} from '../../../src/screens/picture/index.ts';
+import { blocksOf } from '../../../src/screens/web/page/logs/log-layout.ts';
 import {
   boxesMeet,
   crossingShare,
@@ -25,39 +25,39 @@ import {
   grown,
   isInside,
   sharesIn,
-} from '../../../src/screens/web/page/motion/geometry.js';
-import { requestsOf } from '../../../src/screens/web/page/motion/requests.js';
+} from '../../../src/screens/web/page/motion/geometry.ts';
+import { requestsOf } from '../../../src/screens/web/page/motion/requests.ts';
 import {
   chooseLines,
   latestLines,
   slideLines,
-} from '../../../src/screens/web/page/stage/client-lines.js';
-import { type Flight, flightsFor } from '../../../src/screens/web/page/stage/flights.js';
-import { spotsOf } from '../../../src/screens/web/page/stage/message-spots.js';
-import { seatsAfter } from '../../../src/screens/web/page/stage/seats.js';
-import { shownKeys } from '../../../src/screens/web/page/stage/shown-keys.js';
+} from '../../../src/screens/web/page/stage/client-lines.ts';
+import { type Flight, flightsFor } from '../../../src/screens/web/page/stage/flights.ts';
+import { spotsOf } from '../../../src/screens/web/page/stage/message-spots.ts';
+import { seatsAfter } from '../../../src/screens/web/page/stage/seats.ts';
+import { shownKeys } from '../../../src/screens/web/page/stage/shown-keys.ts';
 import {
   clientWayTo,
   laneBetween,
   layoutStage,
   type StageLayout,
-} from '../../../src/screens/web/page/stage/stage-layout.js';
+} from '../../../src/screens/web/page/stage/stage-layout.ts';
 import {
   hasPair,
   reconnectIntents,
   separatedPairs,
   wallPieces,
-} from '../../../src/screens/web/page/stage/walls.js';
+} from '../../../src/screens/web/page/stage/walls.ts';
 import {
   appendEntries,
   appendEntriesReply,
   rejection,
   requestVote,
   requestVoteReply,
-} from '../../core/raft/messages.js';
-import { entriesOf, n1, n2 } from '../../core/raft/node.js';
-import { recordingOf } from '../../engines/recording/fixtures.js';
-import { askedWith, nodeWith, requestOf, storeOf, viewOf } from '../picture/made-up.js';
+} from '../../core/raft/messages.ts';
+import { entriesOf, n1, n2 } from '../../core/raft/node.ts';
+import { recordingOf } from '../../engines/recording/fixtures.ts';
+import { askedWith, nodeWith, requestOf, storeOf, viewOf } from '../picture/made-up.ts';
 
 const plain = { hasClient: true, labelLines: 1 };
 const onSlide = { hasClient: true, labelLines: 5 };

@@ -2,20 +2,20 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { arrive } from '../../../src/screens/web/page/motion/arrival.js';
-import { departure } from '../../../src/screens/web/page/motion/departure.js';
-import { matchingIndex, upTo } from '../../../src/screens/web/page/motion/earlier-state.js';
-import { campaign, votes } from '../../../src/screens/web/page/motion/election.js';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { arrive } from '../../../src/screens/web/page/motion/arrival.ts';
+import { departure } from '../../../src/screens/web/page/motion/departure.ts';
+import { matchingIndex, upTo } from '../../../src/screens/web/page/motion/earlier-state.ts';
+import { campaign, votes } from '../../../src/screens/web/page/motion/election.ts';
 import {
   acknowledge,
   announceCommit,
   deliver,
-} from '../../../src/screens/web/page/motion/replication.js';
-import type { Transition } from '../../../src/screens/web/page/motion/transition.js';
-import { eventsOf, heldOf, nodeWith, storeOf, viewOf } from '../picture/made-up.js';
-import { change } from '../tui/fixtures.js';
-import { cutLink, noteOf } from '../tui/panel-fixtures.js';
+} from '../../../src/screens/web/page/motion/replication.ts';
+import type { Transition } from '../../../src/screens/web/page/motion/transition.ts';
+import { eventsOf, heldOf, nodeWith, storeOf, viewOf } from '../picture/made-up.ts';
+import { change } from '../tui/fixtures.ts';
+import { cutLink, noteOf } from '../tui/panel-fixtures.ts';
 
 const leading = (nextIndex: number, matchIndex: number) => ({
   role: 'leader',

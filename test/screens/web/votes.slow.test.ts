@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
-import { workshop } from '../../../src/screens/lesson/index.js';
-import { Program } from '../../helpers/program.js';
-import { missing } from '../../helpers/tools.js';
-import { newPage, openBrowser, type Page } from './browser.js';
-import { untilFitted } from './measure-page.js';
-import { illegibleInLastRow, nextRest } from './presenting.js';
+import { workshop } from '../../../src/screens/lesson/index.ts';
+import { Program } from '../../helpers/program.ts';
+import { missing } from '../../helpers/tools.ts';
+import { newPage, openBrowser, type Page } from './browser.ts';
+import { untilFitted } from './measure-page.ts';
+import { illegibleInLastRow, nextRest } from './presenting.ts';
 
 const options = { skip: missing('chromium'), timeout: 600_000 };
 const phoneCount = 3;

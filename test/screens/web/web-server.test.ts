@@ -8,21 +8,21 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
 import { WebSocket } from 'ws';
-import { type DeskState, LessonDesk } from '../../../src/screens/lesson/index.js';
-import { viewerRequestsMax } from '../../../src/screens/web/classroom.js';
-import { WebServer } from '../../../src/screens/web/index.js';
-import { greetingMsMax } from '../../../src/screens/web/page-connection.js';
+import { type DeskState, LessonDesk } from '../../../src/screens/lesson/index.ts';
+import { viewerRequestsMax } from '../../../src/screens/web/classroom.ts';
+import { WebServer } from '../../../src/screens/web/index.ts';
+import { greetingMsMax } from '../../../src/screens/web/page-connection.ts';
 import {
   badTokenCode,
   otherVersionCode,
   type ServerMessage,
-} from '../../../src/screens/web/protocol.js';
-import { viewerAddresses } from '../../../src/screens/web/viewer-addresses.js';
-import { endWithTest } from '../../helpers/resources.js';
-import { watchTimers } from '../../node/runtime/stopped-time.js';
-import { FakeCluster } from '../lesson/fake-cluster.js';
-import { quiz } from '../lesson/quiz.js';
-import { FakeSource } from './fake-source.js';
+} from '../../../src/screens/web/protocol.ts';
+import { viewerAddresses } from '../../../src/screens/web/viewer-addresses.ts';
+import { endWithTest } from '../../helpers/resources.ts';
+import { watchTimers } from '../../node/runtime/stopped-time.ts';
+import { FakeCluster } from '../lesson/fake-cluster.ts';
+import { quiz } from '../lesson/quiz.ts';
+import { FakeSource } from './fake-source.ts';
 
 interface Served {
   readonly source: FakeSource;

@@ -1,8 +1,8 @@
 /** Tests lessons and simulation links in WebKit, the engine of Safari. */
 
-import { missing } from '../../helpers/tools.js';
-import { testBrowser } from './browser-suite.js';
-import { openWebKit } from './webkit.js';
+import { missing } from '../../helpers/tools.ts';
+import { testBrowser } from './browser-suite.ts';
+import { openWebKit } from './webkit.ts';
 
 testBrowser(
   'WebKit',

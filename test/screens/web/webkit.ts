@@ -3,10 +3,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../../helpers/leto.js';
-import { reservePorts } from '../../helpers/ports.js';
-import type { CleanupScope } from '../../helpers/resources.js';
-import { BrowserPrograms, type DrivenBrowser, type Motion, viewport } from './driven-browser.js';
+import { until } from '../../helpers/leto.ts';
+import { reservePorts } from '../../helpers/ports.ts';
+import type { CleanupScope } from '../../helpers/resources.ts';
+import { BrowserPrograms, type DrivenBrowser, type Motion, viewport } from './driven-browser.ts';
 
 export async function openWebKit(t: CleanupScope, motion: Motion): Promise<DrivenBrowser> {
   const programs = new BrowserPrograms(t);

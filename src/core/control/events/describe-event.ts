@@ -1,8 +1,8 @@
 /** Builds the sentence that describes each event. describe-reason.ts supplies the reasons for Raft's decisions. */
 
-import { unreachable } from '../../base/index.js';
-import type { NodeId, RaftEvent } from '../../raft/index.js';
-import { speedText } from '../values/speeds.js';
+import { unreachable } from '../../base/index.ts';
+import type { NodeId, RaftEvent } from '../../raft/index.ts';
+import { speedText } from '../values/speeds.ts';
 import {
   campaignText,
   conflictText,
@@ -13,10 +13,10 @@ import {
   storedText,
   uncertainText,
   victoryText,
-} from './describe-reason.js';
-import { describeDisk } from './disk-fault.js';
-import type { ClusterEvent, EventPlace, EventReason, RawEvent } from './events.js';
-import { describeLink } from './link-fault.js';
+} from './describe-reason.ts';
+import { describeDisk } from './disk-fault.ts';
+import type { ClusterEvent, EventPlace, EventReason, RawEvent } from './events.ts';
+import { describeLink } from './link-fault.ts';
 
 type RaftEventOf<Type> = Extract<RaftEvent, { readonly type: Type }>;
 

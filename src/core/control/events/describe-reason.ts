@@ -3,7 +3,7 @@
  * describe-event.ts combines each reason with a description of the event.
  */
 
-import { joinNames, unreachable } from '../../base/index.js';
+import { joinNames, unreachable } from '../../base/index.ts';
 import type {
   CampaignReason,
   ConflictReason,
@@ -11,8 +11,8 @@ import type {
   LogEnds,
   VoteRefusal,
   VoteTally,
-} from '../../raft/index.js';
-import type { EventReason, UncertainReason } from './events.js';
+} from '../../raft/index.ts';
+import type { EventReason, UncertainReason } from './events.ts';
 
 /** Says why `node` campaigns. */
 export function campaignText(node: string, reason: CampaignReason): string {

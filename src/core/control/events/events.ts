@@ -4,10 +4,10 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { ErrorCode } from '../../base/index.js';
-import type { LogIndex, NodeId, RaftEvent, Term } from '../../raft/index.js';
-import type { DiskFault } from './disk-fault.js';
-import type { LinkChange, LinkFault } from './link-fault.js';
+import type { ErrorCode } from '../../base/index.ts';
+import type { LogIndex, NodeId, RaftEvent, Term } from '../../raft/index.ts';
+import type { DiskFault } from './disk-fault.ts';
+import type { LinkChange, LinkFault } from './link-fault.ts';
 
 /** Why a node cannot tell whether a write will be committed. */
 export type UncertainReason =

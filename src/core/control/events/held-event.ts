@@ -1,5 +1,5 @@
-import type { NodeId } from '../../raft/index.js';
-import type { MessageNote } from './message-note.js';
+import type { NodeId } from '../../raft/index.ts';
+import type { MessageNote } from './message-note.ts';
 
 /** A message or timer that waits while the cluster's time is stopped. `leto-cluster step` releases the next one. */
 export type HeldEvent =

@@ -3,7 +3,7 @@
  * planner/link-changes.ts works out how an intent changes them.
  */
 
-import type { NodeId } from '../../raft/index.js';
+import type { NodeId } from '../../raft/index.ts';
 
 /** The fault of the link from one node to another. The sender's transport applies it. */
 export interface LinkFault {

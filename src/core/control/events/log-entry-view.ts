@@ -1,6 +1,6 @@
 /** A log entry formatted for display: one element of `log --json`. */
 
-import type { LogIndex, Term } from '../../raft/index.js';
+import type { LogIndex, Term } from '../../raft/index.ts';
 
 export interface LogEntryView {
   readonly index: LogIndex;

@@ -3,7 +3,7 @@
  * summarized by core/telemetry/message-note.ts.
  */
 
-import type { Message, NodeId, Term } from '../../raft/index.js';
+import type { Message, NodeId, Term } from '../../raft/index.ts';
 
 /** A summary of one Raft message, for display. */
 export interface MessageNote {

@@ -1,6 +1,6 @@
 /** The warnings that an ACL rule conflicts with the configured password. Nodes emit them, and the programs that start nodes repeat them. */
 
-import type { ClusterEvent } from './events.js';
+import type { ClusterEvent } from './events.ts';
 
 const start = 'an ACL rule overrides the configured password';
 

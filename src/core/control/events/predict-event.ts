@@ -1,6 +1,6 @@
 /** Rewrites the description of a cluster event in the future tense, for UIs that look ahead in simulated time. */
 
-import type { ClusterEvent } from './events.js';
+import type { ClusterEvent } from './events.ts';
 
 /** The events that can be predicted, each with the verb in its description and that verb's future tense. */
 const eventVerbs: Readonly<

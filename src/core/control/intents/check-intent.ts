@@ -1,9 +1,9 @@
 /** Validates user actions on links, disks and time, as far as that is possible without the cluster's state. */
 
-import { badOption, isWithin, unreachable } from '../../base/index.js';
-import { diskFaultTypes } from '../events/disk-fault.js';
-import type { LinkFault } from '../events/link-fault.js';
-import type { DiskIntent, LinkIntent, TimeIntent } from './intents.js';
+import { badOption, isWithin, unreachable } from '../../base/index.ts';
+import { diskFaultTypes } from '../events/disk-fault.ts';
+import type { LinkFault } from '../events/link-fault.ts';
+import type { DiskIntent, LinkIntent, TimeIntent } from './intents.ts';
 
 /** The longest message delay that a user can inject between two nodes. It equals the maximum election timeout. */
 const linkDelayMsMax = 60_000;

@@ -3,8 +3,8 @@
  * planner/planner.ts validates them and works out the steps to execute.
  */
 
-import { badOption, type LetoError } from '../../base/index.js';
-import type { DiskFault } from '../events/disk-fault.js';
+import { badOption, type LetoError } from '../../base/index.ts';
+import type { DiskFault } from '../events/disk-fault.ts';
 
 /** Starts, ends, pauses or resumes nodes. */
 export type NodeIntent =

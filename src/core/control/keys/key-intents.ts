@@ -1,10 +1,10 @@
 /** Maps keyboard shortcuts (key-table.ts) to actions on the cluster, for both the terminal UI and the web page. */
 
-import type { Intent } from '../intents/intents.js';
-import { fasterThan, slowerThan, speedText } from '../values/speeds.js';
-import { isIsolated } from '../view/cut-links.js';
-import { type ClusterView, leaderOf, type NodeView } from '../view/view.js';
-import { type KeyAction, keyOf, keyRefusal } from './key-table.js';
+import type { Intent } from '../intents/intents.ts';
+import { fasterThan, slowerThan, speedText } from '../values/speeds.ts';
+import { isIsolated } from '../view/cut-links.ts';
+import { type ClusterView, leaderOf, type NodeView } from '../view/view.ts';
+import { type KeyAction, keyOf, keyRefusal } from './key-table.ts';
 
 /** The state of the UI at the moment a key is pressed. */
 export interface KeyContext {

@@ -6,14 +6,14 @@
  * other.
  */
 
-import { assert } from '../../base/index.js';
+import { assert } from '../../base/index.ts';
 import {
   type Capability,
   inEngineWords,
   isSupported,
   type Supporting,
   unsupportedText,
-} from '../view/support.js';
+} from '../view/support.ts';
 
 export type KeyScreen = 'terminal' | 'page';
 

@@ -1,9 +1,9 @@
 /** Decides when a pending `align` (a forced split vote) fires: as soon as the current leader is lost. */
 
-import type { NodeId } from '../../raft/index.js';
-import { isCutFrom } from '../view/cut-links.js';
-import { type ClusterView, leaderOf } from '../view/view.js';
-import type { EngineBoard } from './engine-board.js';
+import type { NodeId } from '../../raft/index.ts';
+import { isCutFrom } from '../view/cut-links.ts';
+import { type ClusterView, leaderOf } from '../view/view.ts';
+import type { EngineBoard } from './engine-board.ts';
 
 /** The leader being watched. When it is lost, a split vote is forced among its followers. */
 interface ArmedFor {

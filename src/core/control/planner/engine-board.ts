@@ -3,12 +3,12 @@
  * the changes that are common to all backends.
  */
 
-import type { NodeId } from '../../raft/index.js';
-import type { LifeEvent, RawEvent } from '../events/events.js';
-import { diffLinks, type FaultyLink } from '../events/link-fault.js';
-import { disksWith } from '../view/armed-faults.js';
-import type { ClusterView, Telemetry } from '../view/view.js';
-import type { DiskOrder } from './order.js';
+import type { NodeId } from '../../raft/index.ts';
+import type { LifeEvent, RawEvent } from '../events/events.ts';
+import { diffLinks, type FaultyLink } from '../events/link-fault.ts';
+import { disksWith } from '../view/armed-faults.ts';
+import type { ClusterView, Telemetry } from '../view/view.ts';
+import type { DiskOrder } from './order.ts';
 
 export interface EngineBoard {
   readonly view: ClusterView;

@@ -1,10 +1,10 @@
 /** Remembers the faults that users have injected, and works out how to undo the latest one or a given one. */
 
-import { LetoError } from '../../base/index.js';
-import { diffLinks } from '../events/link-fault.js';
-import type { ClusterView } from '../view/view.js';
-import { currentSetting, faultyLinksWith, type LinkSetting } from './link-changes.js';
-import type { DiskOrder, Order } from './order.js';
+import { LetoError } from '../../base/index.ts';
+import { diffLinks } from '../events/link-fault.ts';
+import type { ClusterView } from '../view/view.ts';
+import { currentSetting, faultyLinksWith, type LinkSetting } from './link-changes.ts';
+import type { DiskOrder, Order } from './order.ts';
 
 /** A setting that an injected fault can overwrite: a link property such as delay, or a node's disk fault. */
 type Setting = LinkSetting | DiskOrder;

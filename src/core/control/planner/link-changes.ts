@@ -1,19 +1,19 @@
 /** Translates user actions such as `cut` and `partition` into faults on the network links between nodes. */
 
-import { badOption, unreachable } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
+import { badOption, unreachable } from '../../base/index.ts';
+import type { NodeId } from '../../raft/index.ts';
 import {
   type FaultyLink,
   findLink,
   isSameFault,
   type LinkFault,
   noFault,
-} from '../events/link-fault.js';
-import { checkLinkIntent } from '../intents/check-intent.js';
-import type { LinkIntent } from '../intents/intents.js';
-import { resolveNode } from '../view/node-names.js';
-import type { ClusterView } from '../view/view.js';
-import { resolveTarget } from './targets.js';
+} from '../events/link-fault.ts';
+import { checkLinkIntent } from '../intents/check-intent.ts';
+import type { LinkIntent } from '../intents/intents.ts';
+import { resolveNode } from '../view/node-names.ts';
+import type { ClusterView } from '../view/view.ts';
+import { resolveTarget } from './targets.ts';
 
 /** One fault property, such as `cut`, with its value on the network link from one node to another. */
 export interface LinkSetting {

@@ -1,9 +1,9 @@
 /** An order is an operation for a cluster backend: a user's action, validated and with its target nodes resolved. */
 
-import type { NodeId } from '../../raft/index.js';
-import type { DiskFault } from '../events/disk-fault.js';
-import type { MemberIntent, NodeIntent, RecordIntent, TimeIntent } from '../intents/intents.js';
-import type { LinkSetting } from './link-changes.js';
+import type { NodeId } from '../../raft/index.ts';
+import type { DiskFault } from '../events/disk-fault.ts';
+import type { MemberIntent, NodeIntent, RecordIntent, TimeIntent } from '../intents/intents.ts';
+import type { LinkSetting } from './link-changes.ts';
 
 export interface NodeOrder {
   readonly type: NodeIntent['type'];

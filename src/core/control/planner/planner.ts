@@ -8,23 +8,23 @@
  * engines with generators.
  */
 
-import type { NodeId } from '../../raft/index.js';
-import { checkDiskIntent, checkTimeIntent } from '../intents/check-intent.js';
-import { type Intent, unknownIntent } from '../intents/intents.js';
-import { verbLineOf } from '../verbs/write-verb.js';
-import { checkSupported } from '../view/support.js';
-import type { ClusterView } from '../view/view.js';
-import type { EngineBoard } from './engine-board.js';
-import { type Fault, FaultHistory, type Undo } from './fault-history.js';
-import { linkSettingsOf } from './link-changes.js';
-import type { Order } from './order.js';
+import type { NodeId } from '../../raft/index.ts';
+import { checkDiskIntent, checkTimeIntent } from '../intents/check-intent.ts';
+import { type Intent, unknownIntent } from '../intents/intents.ts';
+import { verbLineOf } from '../verbs/write-verb.ts';
+import { checkSupported } from '../view/support.ts';
+import type { ClusterView } from '../view/view.ts';
+import type { EngineBoard } from './engine-board.ts';
+import { type Fault, FaultHistory, type Undo } from './fault-history.ts';
+import { linkSettingsOf } from './link-changes.ts';
+import type { Order } from './order.ts';
 import {
   mayLeaveNodesOpen,
   nodesToChange,
   resolveTarget,
   type StateLookup,
   withExactNames,
-} from './targets.js';
+} from './targets.ts';
 
 export interface IntentPlan {
   /** The action that the user requested, with node names normalized (`N1` becomes `n1`). */

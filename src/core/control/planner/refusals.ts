@@ -1,11 +1,11 @@
 /** The errors with which every engine refuses a user action, worded in terms of the verb that the user typed. */
 
-import { badOption, joinNames, LetoError } from '../../base/index.js';
-import type { AdminCommand, AdminOutcome, NodeId } from '../../raft/index.js';
-import type { NodeIntent } from '../intents/intents.js';
-import { commandLineFor } from '../verbs/write-verb.js';
-import { inEngineWords } from '../view/support.js';
-import type { ClusterView, NodeState } from '../view/view.js';
+import { badOption, joinNames, LetoError } from '../../base/index.ts';
+import type { AdminCommand, AdminOutcome, NodeId } from '../../raft/index.ts';
+import type { NodeIntent } from '../intents/intents.ts';
+import { commandLineFor } from '../verbs/write-verb.ts';
+import { inEngineWords } from '../view/support.ts';
+import type { ClusterView, NodeState } from '../view/view.ts';
 
 /** A node's state, as far as kill, restart and pause are concerned. A starting node counts as `running`. */
 export type LifeState = 'running' | 'paused' | 'dead';

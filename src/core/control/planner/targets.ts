@@ -1,12 +1,12 @@
 /** Resolves the target of a user action, such as `leader` in `kill leader`, to node ids. */
 
-import type { NodeId } from '../../raft/index.js';
-import type { Intent, NodeIntent, TargetIntent } from '../intents/intents.js';
-import { verbOfIntent } from '../verbs/verb-table.js';
-import { isLinkCut } from '../view/cut-links.js';
-import { exactName, idsIn, resolveLeader, resolveNode } from '../view/node-names.js';
-import { type ClusterView, leaderOf, type NodeView } from '../view/view.js';
-import { type LifeState, lifeError, stateError } from './refusals.js';
+import type { NodeId } from '../../raft/index.ts';
+import type { Intent, NodeIntent, TargetIntent } from '../intents/intents.ts';
+import { verbOfIntent } from '../verbs/verb-table.ts';
+import { isLinkCut } from '../view/cut-links.ts';
+import { exactName, idsIn, resolveLeader, resolveNode } from '../view/node-names.ts';
+import { type ClusterView, leaderOf, type NodeView } from '../view/view.ts';
+import { type LifeState, lifeError, stateError } from './refusals.ts';
 
 /** Returns the targets that a user action accepts besides a node id, such as `leader` and `all`. */
 function groupTargetsOf(intent: Intent): readonly string[] {

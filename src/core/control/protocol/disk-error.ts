@@ -1,6 +1,6 @@
 /** The error that a running node reports when its disk fails. */
 
-import { LetoError } from '../../base/index.js';
+import { LetoError } from '../../base/index.ts';
 
 /** The operating system's error messages, so that a simulated fault reads like a real one. */
 export const diskErrorTexts = {

@@ -3,12 +3,12 @@
  * the Redis servers and their Sentinels.
  */
 
-import type { ErrorData } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
-import type { RawEvent } from '../events/events.js';
-import type { FaultyLink } from '../events/link-fault.js';
-import type { KeysAnswer } from '../view/questions.js';
-import type { NodeView } from '../view/view.js';
+import type { ErrorData } from '../../base/index.ts';
+import type { NodeId } from '../../raft/index.ts';
+import type { RawEvent } from '../events/events.ts';
+import type { FaultyLink } from '../events/link-fault.ts';
+import type { KeysAnswer } from '../view/questions.ts';
+import type { NodeView } from '../view/view.ts';
 
 /** The Unix socket in a node's folder on which its Redis server listens. */
 export const redisSocketName = 'server.sock';

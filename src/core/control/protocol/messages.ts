@@ -3,17 +3,17 @@
  * Raft's own messages are in core/raft/messages.ts.
  */
 
-import type { ErrorData } from '../../base/index.js';
-import type { AdminCommand, AdminOutcome, NodeId } from '../../raft/index.js';
-import type { NodeEvent } from '../events/events.js';
-import type { FaultyLink } from '../events/link-fault.js';
-import type { TrafficReport } from '../events/message-note.js';
-import type { Address } from '../setup/node-settings.js';
-import type { NodeReport } from '../shared/node-report.js';
-import type { ClientSide } from '../view/client-side.js';
-import type { WatchLevel } from '../view/cluster-handle.js';
-import type { NodeAnswer, NodeQuestion } from '../view/questions.js';
-import type { ForcedEvent, StepReport } from './step-report.js';
+import type { ErrorData } from '../../base/index.ts';
+import type { AdminCommand, AdminOutcome, NodeId } from '../../raft/index.ts';
+import type { NodeEvent } from '../events/events.ts';
+import type { FaultyLink } from '../events/link-fault.ts';
+import type { TrafficReport } from '../events/message-note.ts';
+import type { Address } from '../setup/node-settings.ts';
+import type { NodeReport } from '../shared/node-report.ts';
+import type { ClientSide } from '../view/client-side.ts';
+import type { WatchLevel } from '../view/cluster-handle.ts';
+import type { NodeAnswer, NodeQuestion } from '../view/questions.ts';
+import type { ForcedEvent, StepReport } from './step-report.ts';
 
 /** A message from the supervisor to a node's thread. `Port` is MessagePort, a type that src/core cannot import. */
 export type ToNode<Port> =

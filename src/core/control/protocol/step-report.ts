@@ -3,8 +3,8 @@
  * let one event happen at a time.
  */
 
-import type { NodeId, Role, Term } from '../../raft/index.js';
-import type { MessageNote } from '../events/message-note.js';
+import type { NodeId, Role, Term } from '../../raft/index.ts';
+import type { MessageNote } from '../events/message-note.ts';
 
 /** What single-stepping can make a node do while time is stopped, such as receive a message or fire a timer. */
 export type ForcedEvent =

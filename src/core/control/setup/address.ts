@@ -1,6 +1,6 @@
 /** Parses network addresses from text such as `host:port`, and formats them. */
 
-import type { Address } from './node-settings.js';
+import type { Address } from './node-settings.ts';
 
 export const portMax = 65_535;
 /** The longest host name that DNS allows. */

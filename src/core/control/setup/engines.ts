@@ -1,6 +1,6 @@
 /** Lists the options that each cluster backend (engine) accepts. The backends are our Raft and Redis Sentinel. */
 
-import { badOption } from '../../base/index.js';
+import { badOption } from '../../base/index.ts';
 
 export const engineNames = ['raft', 'sentinel'] as const;
 

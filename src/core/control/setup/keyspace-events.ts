@@ -1,6 +1,6 @@
 /** Checks values of Redis's parameter `notify-keyspace-events`, which has a letter for each class of event. */
 
-import { badOption } from '../../base/index.js';
+import { badOption } from '../../base/index.ts';
 
 /** All letters, in the order of Redis's error message. K and E choose channels, and the others choose events. */
 export const keyspaceEventLetters = 'Ag$lshzxeKEtmdn';

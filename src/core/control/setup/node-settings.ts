@@ -3,7 +3,7 @@
  * user-facing options of a whole cluster are in options.ts.
  */
 
-import type { NodeId, ReadMode } from '../../raft/index.js';
+import type { NodeId, ReadMode } from '../../raft/index.ts';
 
 /**
  * How a follower answers a write: `error` names the leader, `readonly` replies like a Redis replica, `moved` redirects

@@ -3,13 +3,13 @@
  * ones as NodeSettings (node-settings.ts).
  */
 
-import { badOption } from '../../base/index.js';
-import { type NodeId, nodeId, type ReadMode } from '../../raft/index.js';
-import { checkSpeed } from '../intents/check-intent.js';
-import { defaultClusterName } from '../intents/intents.js';
-import { portMax } from './address.js';
-import { checkSentinelOptions, type EngineName, engineNames } from './engines.js';
-import { checkKeyspaceEvents } from './keyspace-events.js';
+import { badOption } from '../../base/index.ts';
+import { type NodeId, nodeId, type ReadMode } from '../../raft/index.ts';
+import { checkSpeed } from '../intents/check-intent.ts';
+import { defaultClusterName } from '../intents/intents.ts';
+import { portMax } from './address.ts';
+import { checkSentinelOptions, type EngineName, engineNames } from './engines.ts';
+import { checkKeyspaceEvents } from './keyspace-events.ts';
 import {
   type FollowerMode,
   followerModes,
@@ -17,8 +17,8 @@ import {
   type TlsSettings,
   type TransportKind,
   transportKinds,
-} from './node-settings.js';
-import { expandPreset, type PresetName, presetNames } from './presets.js';
+} from './node-settings.ts';
+import { expandPreset, type PresetName, presetNames } from './presets.ts';
 
 /** The options of `up` and `startCluster`. Each has a default. */
 export interface ClusterOptions {

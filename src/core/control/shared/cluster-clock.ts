@@ -12,8 +12,8 @@
  * timers expired, and hold an election. It counts that time separately, because keys go on expiring.
  */
 
-import { newSharedMemory, type SharedMemory } from '../../base/index.js';
-import { SharedNumbers } from './shared-numbers.js';
+import { newSharedMemory, type SharedMemory } from '../../base/index.ts';
+import { SharedNumbers } from './shared-numbers.ts';
 
 /** The shared memory that holds a ClusterClock's state. Post it to another thread to read the same clock there. */
 export type ClockMemory = SharedMemory;

@@ -5,7 +5,7 @@
  * Events are ordered by a shared counter instead of timestamps, because the threads' clocks differ slightly.
  */
 
-import { newSharedMemory, type SharedMemory } from '../../base/index.js';
+import { newSharedMemory, type SharedMemory } from '../../base/index.ts';
 
 /** The shared memory behind `ClusterCounters`. Post it to another thread to use the same counters there. */
 export type CountersMemory = SharedMemory;

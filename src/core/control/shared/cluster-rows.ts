@@ -4,9 +4,9 @@
  * therefore never appears to be ahead of its leader.
  */
 
-import { assertPresent, newSharedMemory, type SharedMemory } from '../../base/index.js';
-import { type NodeId, nodeId } from '../../raft/index.js';
-import { nodesMax } from '../setup/options.js';
+import { assertPresent, newSharedMemory, type SharedMemory } from '../../base/index.ts';
+import { type NodeId, nodeId } from '../../raft/index.ts';
+import { nodesMax } from '../setup/options.ts';
 import {
   decodeRow,
   encodeRow,
@@ -14,8 +14,8 @@ import {
   type NumberedRow,
   rowLengthOf,
   rowNumbersMax,
-} from './node-row.js';
-import { SharedNumbers } from './shared-numbers.js';
+} from './node-row.ts';
+import { SharedNumbers } from './shared-numbers.ts';
 
 /** The shared memory that holds every node's Raft state. It can be posted to other threads. */
 export type RowsMemory = SharedMemory;

@@ -3,9 +3,9 @@
  * leading leaves them open. The port cannot say so on the connection itself, which may be encrypted.
  */
 
-import { newSharedMemory, type SharedMemory } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
-import { portMax } from '../setup/address.js';
+import { newSharedMemory, type SharedMemory } from '../../base/index.ts';
+import type { NodeId } from '../../raft/index.ts';
+import { portMax } from '../setup/address.ts';
 
 export class ConnectionMarks {
   readonly memory: SharedMemory;

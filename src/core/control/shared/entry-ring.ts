@@ -3,7 +3,7 @@
  * dropped from the log, and one for the latest entries that the node appended as leader.
  */
 
-import type { SharedMemory } from '../../base/index.js';
+import type { SharedMemory } from '../../base/index.ts';
 
 export const ringEntriesMax = 1000;
 /** The entry counter wraps around at this value, well before it would overflow an Int32. */

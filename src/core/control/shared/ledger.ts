@@ -6,9 +6,9 @@
  * Sending an event for each entry, or keeping these notes on disk, would slow down every write.
  */
 
-import { newSharedMemory, type SharedMemory } from '../../base/index.js';
-import { EntryRing, entryRingBytes } from './entry-ring.js';
-import { isArrival, type Mark, type MarkKind, MarkRing, markRingBytes } from './mark-ring.js';
+import { newSharedMemory, type SharedMemory } from '../../base/index.ts';
+import { EntryRing, entryRingBytes } from './entry-ring.ts';
+import { isArrival, type Mark, type MarkKind, MarkRing, markRingBytes } from './mark-ring.ts';
 
 /** The RESP reply types. */
 const replyKinds = ['simple', 'error', 'integer', 'bulk', 'null', 'array', 'map'] as const;

@@ -4,7 +4,7 @@
  * load. why/entry-trace.ts interprets the marks for a single entry.
  */
 
-import type { SharedMemory } from '../../base/index.js';
+import type { SharedMemory } from '../../base/index.ts';
 
 /** A node keeps the history of at least this many of its latest log entries. */
 export const ledgerEntriesMin = 10_000;

@@ -1,6 +1,6 @@
 /** Encodes a set of the nodes n1 to n9 as a bit mask, so that it fits in one number in shared memory. */
 
-import { type NodeId, nodeId } from '../../raft/index.js';
+import { type NodeId, nodeId } from '../../raft/index.ts';
 
 const codeOfOne = '1'.charCodeAt(0);
 

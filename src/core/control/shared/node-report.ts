@@ -3,8 +3,8 @@
  * report for the UIs. Core fields such as role and term (`NodeRow`) also have a fresher copy in shared memory.
  */
 
-import type { HealthProblem, LogIndex, NodeId, ProgressMode } from '../../raft/index.js';
-import type { NodeRow } from './node-row.js';
+import type { HealthProblem, LogIndex, NodeId, ProgressMode } from '../../raft/index.ts';
+import type { NodeRow } from './node-row.ts';
 
 /** The state of a node, reported a few times a second and whenever its role changes. */
 export interface NodeReport extends NodeRow {

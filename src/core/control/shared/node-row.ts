@@ -3,7 +3,7 @@
  * node-report.ts has the rest of what a node reports.
  */
 
-import { type LogIndex, type NodeId, nodeId, type Role, type Term } from '../../raft/index.js';
+import { type LogIndex, type NodeId, nodeId, type Role, type Term } from '../../raft/index.ts';
 
 export interface NodeRow {
   readonly role: Role | 'learner';

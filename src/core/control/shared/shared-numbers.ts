@@ -5,7 +5,7 @@
  * The shared memory is double-buffered instead of locked, because a thread that was killed would hold its lock forever.
  */
 
-import type { SharedMemory } from '../../base/index.js';
+import type { SharedMemory } from '../../base/index.ts';
 
 /**
  * An array of numbers that one thread writes and others read. It is stored twice: the writer fills the inactive copy

@@ -1,6 +1,6 @@
 /** Recognises a flag whose hyphens a slide or a word processor has turned into typographic dashes. */
 
-import { badOption } from '../../base/index.js';
+import { badOption } from '../../base/index.ts';
 
 /** Matches Unicode look-alikes of the ASCII hyphen, such as the en dash, the em dash and the minus sign. */
 const dashes = /[\u2010-\u2015\u2212]/g;

@@ -3,7 +3,7 @@
  * checked later, where a value is used, because library callers pass plain numbers and bypass these parsers.
  */
 
-import type { ValueKind } from './value-kind.js';
+import type { ValueKind } from './value-kind.ts';
 
 type Units = ReadonlyMap<string, number>;
 

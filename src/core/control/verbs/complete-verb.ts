@@ -1,11 +1,11 @@
 /** Autocompletes commands such as `kill leader` at the prompt of the terminal UI and of the web page. */
 
-import { inEngineWords, isSupported } from '../view/support.js';
-import type { ClusterView } from '../view/view.js';
-import { isOption, type VerbField } from './fields.js';
-import type { IntentVerb } from './verb-forms.js';
-import { intentVerbs } from './verb-table.js';
-import { isOptionWord } from './write-verb.js';
+import { inEngineWords, isSupported } from '../view/support.ts';
+import type { ClusterView } from '../view/view.ts';
+import { isOption, type VerbField } from './fields.ts';
+import type { IntentVerb } from './verb-forms.ts';
+import { intentVerbs } from './verb-table.ts';
+import { isOptionWord } from './write-verb.ts';
 
 /**
  * Returns the completions for the last word of `text`: verbs, nodes, options or fixed values. `moreVerbs` are extra

@@ -1,7 +1,7 @@
 /** Builders for the arguments and options of subcommands (verb-table.ts). Parsers for quantities are in ../values. */
 
-import { matchName } from '../values/names.js';
-import type { ValueKind } from '../values/value-kind.js';
+import { matchName } from '../values/names.ts';
+import type { ValueKind } from '../values/value-kind.ts';
 
 /** An argument or option whose value has the type `T`. */
 export interface VerbField<T = unknown> {

@@ -3,7 +3,7 @@
  * is an ordinary character here, unlike in a shell or a Redis command (core/base/split-words.ts).
  */
 
-import { badOption } from '../../base/index.js';
+import { badOption } from '../../base/index.ts';
 
 const quotedPart = /'[^']*'|"[^"]*"/g;
 const wordPattern = /(?:'[^']*'|"[^"]*"|\S)+/g;

@@ -3,17 +3,17 @@
  * and lessons pass a whole line. Syntax and errors follow the commander package, which parses the other subcommands.
  */
 
-import { badOption, type LetoError } from '../../base/index.js';
-import type { Intent } from '../intents/intents.js';
-import { checkDashes } from '../values/dashes.js';
-import { withUnitsJoined } from '../values/quantities.js';
-import { refusalOf } from '../values/value-kind.js';
-import { didYouMean } from './did-you-mean.js';
-import { isOption, type VerbField } from './fields.js';
-import { quoteWord, splitVerbLine } from './quoting.js';
-import type { IntentVerb } from './verb-forms.js';
-import { findVerb, sharedOptions, verbs } from './verb-table.js';
-import { isOptionWord, usageOfVerb } from './write-verb.js';
+import { badOption, type LetoError } from '../../base/index.ts';
+import type { Intent } from '../intents/intents.ts';
+import { checkDashes } from '../values/dashes.ts';
+import { withUnitsJoined } from '../values/quantities.ts';
+import { refusalOf } from '../values/value-kind.ts';
+import { didYouMean } from './did-you-mean.ts';
+import { isOption, type VerbField } from './fields.ts';
+import { quoteWord, splitVerbLine } from './quoting.ts';
+import type { IntentVerb } from './verb-forms.ts';
+import { findVerb, sharedOptions, verbs } from './verb-table.ts';
+import { isOptionWord, usageOfVerb } from './write-verb.ts';
 
 /** True if a typed line starts with a leto-cluster subcommand such as `kill`, rather than a Redis command. */
 export function isVerbLine(line: string): boolean {

@@ -3,8 +3,8 @@
  * double quotes, a formatted line is safe in sh, PowerShell and cmd: none of them expands or runs any part of it.
  */
 
-import { type ByteString, badOption, splitWords, toUtf8 } from '../../base/index.js';
-import { hiddenText, publicWordCount } from '../values/secrets.js';
+import { type ByteString, badOption, splitWords, toUtf8 } from '../../base/index.ts';
+import { hiddenText, publicWordCount } from '../values/secrets.ts';
 
 type Commands = readonly (readonly string[])[];
 

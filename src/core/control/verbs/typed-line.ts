@@ -3,13 +3,13 @@
  * `kill n1`, or Redis commands such as `set a 1`, `n2> raft reads local; get a` and `5 x leader> incr a`.
  */
 
-import { type ByteString, badOption } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
-import { resolveNodeOrLeader } from '../view/node-names.js';
-import { checkSupported } from '../view/support.js';
-import type { ClusterView } from '../view/view.js';
-import { isVerbLine } from './read-verb.js';
-import { readSendLine, shownSendLine } from './send-line.js';
+import { type ByteString, badOption } from '../../base/index.ts';
+import type { NodeId } from '../../raft/index.ts';
+import { resolveNodeOrLeader } from '../view/node-names.ts';
+import { checkSupported } from '../view/support.ts';
+import type { ClusterView } from '../view/view.ts';
+import { isVerbLine } from './read-verb.ts';
+import { readSendLine, shownSendLine } from './send-line.ts';
 
 /** A parsed line of Redis commands, to be sent to one node over one connection. */
 export interface ClientLine {

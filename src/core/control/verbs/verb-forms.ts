@@ -1,7 +1,7 @@
 /** Types and constructors for defining the subcommands (verbs) of `leto-cluster`, which verb-table.ts lists. */
 
-import type { Intent } from '../intents/intents.js';
-import type { VerbField } from './fields.js';
+import type { Intent } from '../intents/intents.ts';
+import type { VerbField } from './fields.ts';
 
 /** The headings under which `--help` and the reference page list the subcommands, in display order. */
 export const verbGroups = {

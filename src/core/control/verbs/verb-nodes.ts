@@ -1,9 +1,9 @@
 /** Finds and replaces node names in a user action (`Intent`). Lessons resolve aliases such as `follower` this way. */
 
-import type { Intent } from '../intents/intents.js';
-import type { VerbField } from './fields.js';
-import type { VerbValues } from './verb-forms.js';
-import { verbOfIntent } from './verb-table.js';
+import type { Intent } from '../intents/intents.ts';
+import type { VerbField } from './fields.ts';
+import type { VerbValues } from './verb-forms.ts';
+import { verbOfIntent } from './verb-table.ts';
 
 /** Returns the node names that appear in an intent, including `leader` but not `all` or `any`. */
 export function nodeNamesOf(intent: Intent): string[] {

@@ -7,11 +7,11 @@
  * `shellVerb` they lead to src/programs/cli/cluster/program.ts.
  */
 
-import { assertPresent, badOption } from '../../base/index.js';
-import { type DiskFault, diskFaultTypes } from '../events/disk-fault.js';
-import { checkDiskIntent, checkLinkIntent, checkTimeIntent } from '../intents/check-intent.js';
-import { defaultClusterName, type Intent } from '../intents/intents.js';
-import { anyNumber, durationInMs, ratio, share } from '../values/quantities.js';
+import { assertPresent, badOption } from '../../base/index.ts';
+import { type DiskFault, diskFaultTypes } from '../events/disk-fault.ts';
+import { checkDiskIntent, checkLinkIntent, checkTimeIntent } from '../intents/check-intent.ts';
+import { defaultClusterName, type Intent } from '../intents/intents.ts';
+import { anyNumber, durationInMs, ratio, share } from '../values/quantities.ts';
 import {
   anyWord,
   fileName,
@@ -24,8 +24,8 @@ import {
   optional,
   repeated,
   required,
-} from './fields.js';
-import { type IntentVerb, intentVerb, mappedVerb, shellVerb, type Verb } from './verb-forms.js';
+} from './fields.ts';
+import { type IntentVerb, intentVerb, mappedVerb, shellVerb, type Verb } from './verb-forms.ts';
 
 /** Options that every verb takes in a shell, before or after its name. */
 export const sharedOptions = {

@@ -1,12 +1,12 @@
 /** Formats cluster actions as command lines, the reverse of read-verb.ts, and builds subcommands' usage text. */
 
-import { defaultClusterName, type Intent } from '../intents/intents.js';
-import { isSupported } from '../view/support.js';
-import type { ClusterView } from '../view/view.js';
-import { isOption, type VerbField } from './fields.js';
-import { quoteWord } from './quoting.js';
-import type { IntentVerb } from './verb-forms.js';
-import { verbOfIntent } from './verb-table.js';
+import { defaultClusterName, type Intent } from '../intents/intents.ts';
+import { isSupported } from '../view/support.ts';
+import type { ClusterView } from '../view/view.ts';
+import { isOption, type VerbField } from './fields.ts';
+import { quoteWord } from './quoting.ts';
+import type { IntentVerb } from './verb-forms.ts';
+import { verbOfIntent } from './verb-table.ts';
 
 /** True for `--drop` and `-x`. A negative number and a lone `-` are values. */
 export function isOptionWord(word: string): boolean {

@@ -1,7 +1,7 @@
 /** The part of a cluster's displayed state that covers disk faults, a scheduled split vote and an active recording. */
 
-import type { NodeId } from '../../raft/index.js';
-import type { DiskFault } from '../events/disk-fault.js';
+import type { NodeId } from '../../raft/index.ts';
+import type { DiskFault } from '../events/disk-fault.ts';
 
 export interface ArmedFaults {
   /** The injected disk faults, at most one per node. */

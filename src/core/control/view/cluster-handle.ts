@@ -3,11 +3,11 @@
  * whether it is local, remote or simulated. Code that needs only some of the methods selects them with `Pick`.
  */
 
-import type { ClusterEvent } from '../events/events.js';
-import type { Intent } from '../intents/intents.js';
-import type { AnswerTo, Question } from './questions.js';
-import type { Status } from './status.js';
-import type { ClusterView, Telemetry } from './view.js';
+import type { ClusterEvent } from '../events/events.ts';
+import type { Intent } from '../intents/intents.ts';
+import type { AnswerTo, Question } from './questions.ts';
+import type { Status } from './status.ts';
+import type { ClusterView, Telemetry } from './view.ts';
 
 /**
  * What watchers need to see promptly. With `changes`, nodes that only exchange heartbeats may report just once a second.

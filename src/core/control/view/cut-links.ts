@@ -1,6 +1,6 @@
 /** Predicates on cut links, which the UIs use to decide whether to offer "cut" or "heal". */
 
-import type { ClusterView } from './view.js';
+import type { ClusterView } from './view.ts';
 
 type Linked = Pick<ClusterView, 'links'>;
 

@@ -1,6 +1,6 @@
-import { diffLinks } from '../events/link-fault.js';
-import { clockText } from './clock-text.js';
-import type { ClusterView } from './view.js';
+import { diffLinks } from '../events/link-fault.ts';
+import { clockText } from './clock-text.ts';
+import type { ClusterView } from './view.ts';
 
 /**
  * Returns a short label for each kind of active fault, such as "6 links cut". A fault in both directions of a link

@@ -3,11 +3,11 @@
  * only of truncated entries. For any other entry it shows just which nodes currently have it.
  */
 
-import { isWithin } from '../../base/index.js';
-import { type Biography, entryHistoryOf } from '../why/entry-history.js';
-import type { LogEntry } from '../why/entry-trace.js';
-import { nodeAccountOf } from '../why/node-account.js';
-import type { ClusterView, NodeView } from './view.js';
+import { isWithin } from '../../base/index.ts';
+import { type Biography, entryHistoryOf } from '../why/entry-history.ts';
+import type { LogEntry } from '../why/entry-trace.ts';
+import { nodeAccountOf } from '../why/node-account.ts';
+import type { ClusterView, NodeView } from './view.ts';
 
 const emptyExcerpt = {
   firstIndex: Number.POSITIVE_INFINITY,

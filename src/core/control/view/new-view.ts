@@ -1,8 +1,8 @@
 /** Builds the state that the UIs display for a cluster or a node that is just starting. */
 
-import type { NodeId } from '../../raft/index.js';
-import { noArmedFaults } from './armed-faults.js';
-import type { ClusterView, NodeView } from './view.js';
+import type { NodeId } from '../../raft/index.ts';
+import { noArmedFaults } from './armed-faults.ts';
+import type { ClusterView, NodeView } from './view.ts';
 
 export function newClusterView(
   cluster: string,

@@ -1,10 +1,10 @@
 /** Finds the node that a user has named, by its id in any letter case or as `leader`. */
 
-import { LetoError } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
-import { matchName } from '../values/names.js';
-import { inEngineWords } from './support.js';
-import { type ClusterView, leaderOf } from './view.js';
+import { LetoError } from '../../base/index.ts';
+import type { NodeId } from '../../raft/index.ts';
+import { matchName } from '../values/names.ts';
+import { inEngineWords } from './support.ts';
+import { type ClusterView, leaderOf } from './view.ts';
 
 /**
  * Returns the id of the node that is called `name`, in any letter case.

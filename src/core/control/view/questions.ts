@@ -3,10 +3,10 @@
  * bypass Raft, so a node answers from its local state, which may be stale.
  */
 
-import { badOption } from '../../base/index.js';
-import type { LogIndex, NodeId } from '../../raft/index.js';
-import type { LogEntryView } from '../events/log-entry-view.js';
-import type { Biography } from '../why/entry-history.js';
+import { badOption } from '../../base/index.ts';
+import type { LogIndex, NodeId } from '../../raft/index.ts';
+import type { LogEntryView } from '../events/log-entry-view.ts';
+import type { Biography } from '../why/entry-history.ts';
 
 /** A query for a node's Raft log, text log or keys, or for the history of a log entry. */
 export type Question =

@@ -1,9 +1,9 @@
 /** Describes in words which node leads in which term, and whether the cluster can serve clients. */
 
-import { type HealthProblem, majority } from '../../raft/index.js';
-import { isLinkCut } from './cut-links.js';
-import type { NodeStatus, Status } from './status.js';
-import { inEngineWords, isSupported, type Supporting } from './support.js';
+import { type HealthProblem, majority } from '../../raft/index.ts';
+import { isLinkCut } from './cut-links.ts';
+import type { NodeStatus, Status } from './status.ts';
+import { inEngineWords, isSupported, type Supporting } from './support.ts';
 
 type Seen = Pick<Status, 'nodes' | 'links' | 'leader' | 'speed'>;
 

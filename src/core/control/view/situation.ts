@@ -1,7 +1,7 @@
 /** Tells a screen when the reason for a refusal may have passed, so that it stops showing the refusal. */
 
-import type { ErrorData } from '../../base/index.js';
-import { type ClusterView, leaderOf } from './view.js';
+import type { ErrorData } from '../../base/index.ts';
+import { type ClusterView, leaderOf } from './view.ts';
 
 /**
  * Returns a text that changes with anything for which an action is refused. It leaves out terms, candidates and logs,

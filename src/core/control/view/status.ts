@@ -1,10 +1,10 @@
 /** Converts the observed cluster state to the public JSON of `status --json`, which holds a subset of it. */
 
-import { beforeLog, type HealthProblem, type LogIndex, noTerm } from '../../raft/index.js';
-import type { FaultyLink } from '../events/link-fault.js';
-import type { NodeReport, PeerReport } from '../shared/node-report.js';
-import type { ArmedFaults } from './armed-faults.js';
-import { isSupported, type Supporting } from './support.js';
+import { beforeLog, type HealthProblem, type LogIndex, noTerm } from '../../raft/index.ts';
+import type { FaultyLink } from '../events/link-fault.ts';
+import type { NodeReport, PeerReport } from '../shared/node-report.ts';
+import type { ArmedFaults } from './armed-faults.ts';
+import { isSupported, type Supporting } from './support.ts';
 import {
   type ClusterView,
   healthProblemOf,
@@ -13,7 +13,7 @@ import {
   type NodeState,
   type NodeView,
   termOf,
-} from './view.js';
+} from './view.ts';
 
 /** The document of `status --json`. Its field names and their order are a public contract. */
 export interface Status {

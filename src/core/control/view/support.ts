@@ -5,9 +5,9 @@
  * Code that depends on a feature asks whether the engine supports that feature, and never asks for the engine's name.
  */
 
-import { badOption } from '../../base/index.js';
-import type { Intent } from '../intents/intents.js';
-import type { Question } from './questions.js';
+import { badOption } from '../../base/index.ts';
+import type { Intent } from '../intents/intents.ts';
+import type { Question } from './questions.ts';
 
 /** Features that a cluster may lack, each mapped to its wording in a "does not support" error. */
 const features = {

@@ -3,23 +3,23 @@
  * come from this process, another process or a recording. The public JSON form is in status.ts.
  */
 
-import { unreachable } from '../../base/index.js';
-import { type HealthProblem, majority, type NodeId } from '../../raft/index.js';
-import { type ClusterEvent, eventsKeptMax, repeatsKeptMax } from '../events/events.js';
-import type { HeldEvent } from '../events/held-event.js';
-import type { FaultyLink } from '../events/link-fault.js';
+import { unreachable } from '../../base/index.ts';
+import { type HealthProblem, majority, type NodeId } from '../../raft/index.ts';
+import { type ClusterEvent, eventsKeptMax, repeatsKeptMax } from '../events/events.ts';
+import type { HeldEvent } from '../events/held-event.ts';
+import type { FaultyLink } from '../events/link-fault.ts';
 import {
   type LinkRate,
   type MessageNote,
   notesKeptMax,
   type TrafficReport,
-} from '../events/message-note.js';
-import { type NodeReport, withRow } from '../shared/node-report.js';
-import { decodeRow, type NumberedRow } from '../shared/node-row.js';
-import type { Biography } from '../why/entry-history.js';
-import type { ArmedFaults } from './armed-faults.js';
-import { type ClientSide, withConnectionsLost } from './client-side.js';
-import { type Capability, isSupported } from './support.js';
+} from '../events/message-note.ts';
+import { type NodeReport, withRow } from '../shared/node-report.ts';
+import { decodeRow, type NumberedRow } from '../shared/node-row.ts';
+import type { Biography } from '../why/entry-history.ts';
+import type { ArmedFaults } from './armed-faults.ts';
+import { type ClientSide, withConnectionsLost } from './client-side.ts';
+import { type Capability, isSupported } from './support.ts';
 
 /** Only a node on another machine is `unreachable`: it does not answer, and may well be running. */
 export type NodeState = 'starting' | 'running' | 'paused' | 'dead' | 'unreachable';

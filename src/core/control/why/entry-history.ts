@@ -3,11 +3,11 @@
  * one log index. The sentences come from history-steps.ts and history-reasons.ts.
  */
 
-import type { NodeId } from '../../raft/index.js';
-import { type EntryTrace, leaderCommitOf } from './entry-trace.js';
-import { type Fate, reasonFor } from './history-reasons.js';
-import { type Replacement, type StoryStep, stepsOf } from './history-steps.js';
-import type { NodeAccount } from './node-account.js';
+import type { NodeId } from '../../raft/index.ts';
+import { type EntryTrace, leaderCommitOf } from './entry-trace.ts';
+import { type Fate, reasonFor } from './history-reasons.ts';
+import { type Replacement, type StoryStep, stepsOf } from './history-steps.ts';
+import type { NodeAccount } from './node-account.ts';
 
 /** The history of one log index, as returned by `why`. Times are ISO 8601. */
 export interface Biography {

@@ -3,13 +3,13 @@
  * Traces are built from the node's ledger and log. entry-history.ts merges those of all nodes.
  */
 
-import { unreachable } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
-import type { LogEntryView } from '../events/log-entry-view.js';
-import { formatAddress } from '../setup/address.js';
-import type { EntryClient, LedgerExcerpt, ReplyKind } from '../shared/ledger.js';
-import { isArrival, type Mark } from '../shared/mark-ring.js';
-import { nodesOfBits } from '../shared/node-bits.js';
+import { unreachable } from '../../base/index.ts';
+import type { NodeId } from '../../raft/index.ts';
+import type { LogEntryView } from '../events/log-entry-view.ts';
+import { formatAddress } from '../setup/address.ts';
+import type { EntryClient, LedgerExcerpt, ReplyKind } from '../shared/ledger.ts';
+import { isArrival, type Mark } from '../shared/mark-ring.ts';
+import { nodesOfBits } from '../shared/node-bits.ts';
 
 /** What a write's client got: a reply, an UNCERTAIN error (`timedOut`, `deposed`), or `nothing` if the node died. */
 export type ClientAnswer = ReplyKind | 'timedOut' | 'deposed' | 'nothing';

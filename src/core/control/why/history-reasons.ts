@@ -3,8 +3,8 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { joinNames, unreachable } from '../../base/index.js';
-import { majority, type NodeId } from '../../raft/index.js';
+import { joinNames, unreachable } from '../../base/index.ts';
+import { majority, type NodeId } from '../../raft/index.ts';
 
 /**
  * An entry's outcome. `committed`: permanent. `dropped`: replaced by another leader's entry, or bound to be. `lost`: no

@@ -3,9 +3,9 @@
  * history-reasons.ts explains why the entry was committed or not.
  */
 
-import { joinNames } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
-import { type ClientAnswer, type EntryTrace, leaderCommitOf, type Moment } from './entry-trace.js';
+import { joinNames } from '../../base/index.ts';
+import type { NodeId } from '../../raft/index.ts';
+import { type ClientAnswer, type EntryTrace, leaderCommitOf, type Moment } from './entry-trace.ts';
 
 /** What can happen to a log entry. This order breaks ties between steps of its history that have equal times. */
 const stepTypes = [

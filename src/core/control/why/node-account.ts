@@ -1,10 +1,10 @@
 /** Collects what one node knows about the entries that it has held at one log index, for `leto-cluster why`. */
 
-import type { NodeId } from '../../raft/index.js';
-import type { LedgerExcerpt } from '../shared/ledger.js';
-import type { NodeReport } from '../shared/node-report.js';
-import { type EntryTrace, type LogEntry, tracesInLedger, withLogEntry } from './entry-trace.js';
-import type { CoveringSnapshot } from './history-steps.js';
+import type { NodeId } from '../../raft/index.ts';
+import type { LedgerExcerpt } from '../shared/ledger.ts';
+import type { NodeReport } from '../shared/node-report.ts';
+import { type EntryTrace, type LogEntry, tracesInLedger, withLogEntry } from './entry-trace.ts';
+import type { CoveringSnapshot } from './history-steps.ts';
 
 interface KnownNode {
   readonly id: NodeId;

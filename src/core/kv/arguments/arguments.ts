@@ -1,9 +1,9 @@
 /** Parsers for arguments that many commands share. On invalid input, each aborts the command with an error reply. */
 
-import type { ByteString, Reply } from '../../base/index.js';
-import { parseInt64 } from '../numbers/integers.js';
-import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
-import { latestRuleSet, type RuleSet } from '../rule-sets.js';
+import type { ByteString, Reply } from '../../base/index.ts';
+import { parseInt64 } from '../numbers/integers.ts';
+import { refuseCommand, refuseSyntax } from '../replies/refusal.ts';
+import { latestRuleSet, type RuleSet } from '../rule-sets.ts';
 
 /** The arguments of a command, without its name. */
 export type Args = readonly ByteString[];

@@ -1,8 +1,8 @@
 /** Parses the database number in commands such as SELECT and MOVE. */
 
-import type { ByteString, Reply } from '../../base/index.js';
-import { refuseCommand, replyOfRefusal } from '../replies/refusal.js';
-import { numberOf } from './arguments.js';
+import type { ByteString, Reply } from '../../base/index.ts';
+import { refuseCommand, replyOfRefusal } from '../replies/refusal.ts';
+import { numberOf } from './arguments.ts';
 
 export const databaseCount = 16;
 

@@ -1,11 +1,11 @@
 /** Ranges of sorted sets by rank, by score or by member, as ZRANGE and its relatives read them. */
 
-import type { ByteString } from '../../base/index.js';
-import { toDouble } from '../numbers/doubles.js';
-import { refuseCommand } from '../replies/refusal.js';
-import type { RuleSet } from '../rule-sets.js';
-import type { Scored, SortedSet } from '../values/sorted-set.js';
-import { numberOf } from './arguments.js';
+import type { ByteString } from '../../base/index.ts';
+import { toDouble } from '../numbers/doubles.ts';
+import { refuseCommand } from '../replies/refusal.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import type { Scored, SortedSet } from '../values/sorted-set.ts';
+import { numberOf } from './arguments.ts';
 
 export type RangeKind = 'rank' | 'score' | 'member';
 

@@ -6,8 +6,8 @@
  * would silently count as free.
  */
 
-import type { Args } from '../arguments/arguments.js';
-import type { Store } from '../store/store.js';
+import type { Args } from '../arguments/arguments.ts';
+import type { Store } from '../store/store.ts';
 
 /** Estimates a command's cost before it runs, in visits. A visit touches one element, in about a microsecond. */
 export type Estimate = (store: Store, args: Args) => number;

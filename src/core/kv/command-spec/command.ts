@@ -3,12 +3,12 @@
  * RAFT) are in src/node/server/commands instead.
  */
 
-import type { ByteString, Reply } from '../../base/index.js';
-import type { RuleSet } from '../rule-sets.js';
-import type { EventName } from '../store/key-events.js';
-import type { ScriptCache } from '../store/script-cache.js';
-import type { Store } from '../store/store.js';
-import type { CommandCost } from './command-cost.js';
+import type { ByteString, Reply } from '../../base/index.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import type { EventName } from '../store/key-events.ts';
+import type { ScriptCache } from '../store/script-cache.ts';
+import type { Store } from '../store/store.ts';
+import type { CommandCost } from './command-cost.ts';
 
 /** The categories that ACL rules name, such as `+@read`, in the order of ACL CAT. */
 export const categories = [

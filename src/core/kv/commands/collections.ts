@@ -1,9 +1,9 @@
 /** What the commands on different types of collections have in common. For popping see popping.ts. */
 
-import { type ByteString, integerReply } from '../../base/index.js';
-import type { CommandSpec } from '../command-spec/command.js';
-import type { Store } from '../store/store.js';
-import type { Collection } from '../values/collection.js';
+import { type ByteString, integerReply } from '../../base/index.ts';
+import type { CommandSpec } from '../command-spec/command.ts';
+import type { Store } from '../store/store.ts';
+import type { Collection } from '../values/collection.ts';
 
 /** Announces that a command took elements from a key, and that the key is gone if none are left. */
 export function announceRemoval(

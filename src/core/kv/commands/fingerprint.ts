@@ -3,12 +3,12 @@
  * unwatched keys cost nothing.
  */
 
-import { arrayReply, type ByteString, bulkReply, errorReply } from '../../base/index.js';
-import { findDatabase } from '../arguments/database-number.js';
-import { basesOf, type CommandSpec } from '../command-spec/command.js';
-import { ofKeys, scannedBytes } from '../costs/size-estimates.js';
-import type { Store } from '../store/store.js';
-import { textLengthOf } from '../values/chunked-string.js';
+import { arrayReply, type ByteString, bulkReply, errorReply } from '../../base/index.ts';
+import { findDatabase } from '../arguments/database-number.ts';
+import { basesOf, type CommandSpec } from '../command-spec/command.ts';
+import { ofKeys, scannedBytes } from '../costs/size-estimates.ts';
+import type { Store } from '../store/store.ts';
+import { textLengthOf } from '../values/chunked-string.ts';
 
 /** The maximum total size of watched strings, so that hashing them does not block the event loop for long. */
 export const watchedBytesMax = 1024 * 1024;

@@ -4,8 +4,8 @@
  * call that is invalid, and that therefore uses none of them.
  */
 
-import type { ByteString } from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
+import type { ByteString } from '../../base/index.ts';
+import type { Args } from '../arguments/arguments.ts';
 
 type Search = (args: Args) => readonly ByteString[];
 

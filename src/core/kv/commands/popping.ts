@@ -6,14 +6,14 @@ import {
   bulkReply,
   nullArrayReply,
   type Reply,
-} from '../../base/index.js';
-import { type Args, checkBy, positiveOf, readOptions } from '../arguments/arguments.js';
-import { type CommandSpec, keysAfterCount } from '../command-spec/command.js';
-import { poppedCount } from '../costs/element-estimates.js';
-import { refuseSyntax } from '../replies/refusal.js';
-import type { Store } from '../store/store.js';
-import type { Collection, CollectionType } from '../values/collection.js';
-import { timeoutOf, waitReply, withLastTimeout } from './waiting.js';
+} from '../../base/index.ts';
+import { type Args, checkBy, positiveOf, readOptions } from '../arguments/arguments.ts';
+import { type CommandSpec, keysAfterCount } from '../command-spec/command.ts';
+import { poppedCount } from '../costs/element-estimates.ts';
+import { refuseSyntax } from '../replies/refusal.ts';
+import type { Store } from '../store/store.ts';
+import type { Collection, CollectionType } from '../values/collection.ts';
+import { timeoutOf, waitReply, withLastTimeout } from './waiting.ts';
 
 /** How to pop from one type of collection. */
 export interface Popping<End extends string> {

@@ -1,18 +1,18 @@
 /** Reads the arguments of SCAN, HSCAN, SSCAN and ZSCAN, and makes their replies. */
 
-import { arrayReply, type ByteString, bulkReply, type Reply } from '../../base/index.js';
-import { type Args, numberOf, readOptions } from '../arguments/arguments.js';
-import type { CommandCost } from '../command-spec/command-cost.js';
-import { upToOption } from '../costs/element-estimates.js';
-import { repeatedOptions } from '../costs/size-estimates.js';
-import { beforeNul } from '../numbers/c-text.js';
-import { parseUint64 } from '../numbers/integers.js';
-import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
-import type { RuleSet } from '../rule-sets.js';
-import { globMatcher } from '../store/glob.js';
-import type { Store } from '../store/store.js';
-import { WorkMeter } from '../store/work-meter.js';
-import { elementScanSteps } from './scripts/command-steps.js';
+import { arrayReply, type ByteString, bulkReply, type Reply } from '../../base/index.ts';
+import { type Args, numberOf, readOptions } from '../arguments/arguments.ts';
+import type { CommandCost } from '../command-spec/command-cost.ts';
+import { upToOption } from '../costs/element-estimates.ts';
+import { repeatedOptions } from '../costs/size-estimates.ts';
+import { beforeNul } from '../numbers/c-text.ts';
+import { parseUint64 } from '../numbers/integers.ts';
+import { refuseCommand, refuseSyntax } from '../replies/refusal.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import { globMatcher } from '../store/glob.ts';
+import type { Store } from '../store/store.ts';
+import { WorkMeter } from '../store/work-meter.ts';
+import { elementScanSteps } from './scripts/command-steps.ts';
 
 const countDefault = 10;
 /** The cap on COUNT, so that one call does not block the event loop for long. */

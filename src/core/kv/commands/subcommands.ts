@@ -3,12 +3,12 @@
  * what COMMAND reports. The check is separate from execution, because MULTI must not queue a command that can never run.
  */
 
-import { errorReply, type Reply } from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
-import type { CommandSpec, SubcommandSpec, SubcommandSpecs } from '../command-spec/command.js';
-import { wrongArity } from '../replies/command-errors.js';
-import { helpReply } from '../replies/reply-forms.js';
-import { releasedHelp } from './released-help.js';
+import { errorReply, type Reply } from '../../base/index.ts';
+import type { Args } from '../arguments/arguments.ts';
+import type { CommandSpec, SubcommandSpec, SubcommandSpecs } from '../command-spec/command.ts';
+import { wrongArity } from '../replies/command-errors.ts';
+import { helpReply } from '../replies/reply-forms.ts';
+import { releasedHelp } from './released-help.ts';
 
 const shownCharsMax = 128;
 

@@ -1,49 +1,49 @@
 /** The table of all commands of the state machine. */
 
-import { assertPresent, type Reply } from '../../base/index.js';
-import type { Command, CommandSpec } from '../command-spec/command.js';
-import { replyOfRefusal } from '../replies/refusal.js';
-import { bitCommands } from './bitmaps/bit-commands.js';
-import { bitfieldCommands } from './bitmaps/bitfield-command.js';
-import { fingerprintCommand } from './fingerprint.js';
-import { geoCommands } from './geo/geo-commands.js';
-import { geoSearchCommands } from './geo/search-commands.js';
-import { hashCommands } from './hashes/hash-commands.js';
-import { hyperLogLogCommands } from './hyperloglogs/hyperloglog-commands.js';
-import { databaseExchangeCommands } from './keys/between-databases.js';
-import { databaseCommands } from './keys/database-commands.js';
-import { expiryCommands } from './keys/expiry-commands.js';
-import { keyCommands } from './keys/key-commands.js';
-import { memoryUsageCommand, objectCommand } from './keys/object-command.js';
-import { sortCommands } from './keys/sort-command.js';
-import { listEndCommands } from './lists/end-commands.js';
-import { listCommands } from './lists/list-commands.js';
-import { functionCommands } from './scripts/function-commands.js';
-import { scriptCommands } from './scripts/script-commands.js';
-import { ScriptEngines } from './scripts/script-engines.js';
-import { setAlgebraCommands } from './sets/set-algebra.js';
-import { setCommands } from './sets/set-commands.js';
-import { addCommands } from './sorted-sets/add-command.js';
-import { popCommands } from './sorted-sets/pop-commands.js';
-import { rangeCommands } from './sorted-sets/range-commands.js';
-import { sortedSetAlgebraCommands } from './sorted-sets/sorted-set-algebra.js';
-import { sortedSetCommands } from './sorted-sets/sorted-set-commands.js';
-import { streamClaimCommands } from './streams/claim-commands.js';
-import { streamGroupCommands } from './streams/group-commands.js';
-import { streamInfoCommand } from './streams/info-command.js';
-import { streamReadCommands } from './streams/read-command.js';
-import { streamCommands } from './streams/stream-commands.js';
-import { counterCommands } from './strings/counter-commands.js';
-import { lcsCommand } from './strings/lcs-command.js';
-import { stringPartCommands } from './strings/part-commands.js';
-import { stringCommands } from './strings/string-commands.js';
+import { assertPresent, type Reply } from '../../base/index.ts';
+import type { Command, CommandSpec } from '../command-spec/command.ts';
+import { replyOfRefusal } from '../replies/refusal.ts';
+import { bitCommands } from './bitmaps/bit-commands.ts';
+import { bitfieldCommands } from './bitmaps/bitfield-command.ts';
+import { fingerprintCommand } from './fingerprint.ts';
+import { geoCommands } from './geo/geo-commands.ts';
+import { geoSearchCommands } from './geo/search-commands.ts';
+import { hashCommands } from './hashes/hash-commands.ts';
+import { hyperLogLogCommands } from './hyperloglogs/hyperloglog-commands.ts';
+import { databaseExchangeCommands } from './keys/between-databases.ts';
+import { databaseCommands } from './keys/database-commands.ts';
+import { expiryCommands } from './keys/expiry-commands.ts';
+import { keyCommands } from './keys/key-commands.ts';
+import { memoryUsageCommand, objectCommand } from './keys/object-command.ts';
+import { sortCommands } from './keys/sort-command.ts';
+import { listEndCommands } from './lists/end-commands.ts';
+import { listCommands } from './lists/list-commands.ts';
+import { functionCommands } from './scripts/function-commands.ts';
+import { scriptCommands } from './scripts/script-commands.ts';
+import { ScriptEngines } from './scripts/script-engines.ts';
+import { setAlgebraCommands } from './sets/set-algebra.ts';
+import { setCommands } from './sets/set-commands.ts';
+import { addCommands } from './sorted-sets/add-command.ts';
+import { popCommands } from './sorted-sets/pop-commands.ts';
+import { rangeCommands } from './sorted-sets/range-commands.ts';
+import { sortedSetAlgebraCommands } from './sorted-sets/sorted-set-algebra.ts';
+import { sortedSetCommands } from './sorted-sets/sorted-set-commands.ts';
+import { streamClaimCommands } from './streams/claim-commands.ts';
+import { streamGroupCommands } from './streams/group-commands.ts';
+import { streamInfoCommand } from './streams/info-command.ts';
+import { streamReadCommands } from './streams/read-command.ts';
+import { streamCommands } from './streams/stream-commands.ts';
+import { counterCommands } from './strings/counter-commands.ts';
+import { lcsCommand } from './strings/lcs-command.ts';
+import { stringPartCommands } from './strings/part-commands.ts';
+import { stringCommands } from './strings/string-commands.ts';
 import {
   type Transaction,
   transactionArgs,
   transactionName,
   transactionSpecs,
-} from './transaction.js';
-import { behalfCommands, userCommands } from './users/user-commands.js';
+} from './transaction.ts';
+import { behalfCommands, userCommands } from './users/user-commands.ts';
 
 const single = byName(
   [

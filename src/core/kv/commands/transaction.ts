@@ -10,9 +10,9 @@ import {
   nullReply,
   type Reply,
   valueBytesMax,
-} from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
-import { findDatabase } from '../arguments/database-number.js';
+} from '../../base/index.ts';
+import type { Args } from '../arguments/arguments.ts';
+import { findDatabase } from '../arguments/database-number.ts';
 import {
   arityUnder,
   type Command,
@@ -20,12 +20,12 @@ import {
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from '../command-spec/command.js';
-import { TransactionVisits } from '../costs/visits.js';
-import { contentBytes } from '../replies/reply-codec.js';
-import type { RuleSet } from '../rule-sets.js';
-import type { Store } from '../store/store.js';
-import { hasChanged, type WatchedKey } from './fingerprint.js';
+} from '../command-spec/command.ts';
+import { TransactionVisits } from '../costs/visits.ts';
+import { contentBytes } from '../replies/reply-codec.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import type { Store } from '../store/store.ts';
+import { hasChanged, type WatchedKey } from './fingerprint.ts';
 
 /** Commands that run together, unless one of the keys has changed since it was watched. */
 export interface Transaction {

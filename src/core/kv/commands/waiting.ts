@@ -9,14 +9,14 @@ import {
   type nullReply,
   type Reply,
   type Wait,
-} from '../../base/index.js';
-import { checkBy } from '../arguments/arguments.js';
-import type { Command, CommandSpec } from '../command-spec/command.js';
-import { parseDouble } from '../numbers/doubles.js';
-import { refuseCommand } from '../replies/refusal.js';
-import { latestRuleSet, type RuleSet } from '../rule-sets.js';
-import type { Store } from '../store/store.js';
-import type { CollectionType } from '../values/collection.js';
+} from '../../base/index.ts';
+import { checkBy } from '../arguments/arguments.ts';
+import type { Command, CommandSpec } from '../command-spec/command.ts';
+import { parseDouble } from '../numbers/doubles.ts';
+import { refuseCommand } from '../replies/refusal.ts';
+import { latestRuleSet, type RuleSet } from '../rule-sets.ts';
+import type { Store } from '../store/store.ts';
+import type { CollectionType } from '../values/collection.ts';
 
 /** Parses a timeout in seconds, and returns it in whole ms; 0 means forever. */
 export function timeoutOf(text: ByteString | undefined, rules: RuleSet): number {

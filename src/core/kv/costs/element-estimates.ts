@@ -3,15 +3,15 @@
  * because an unexpectedly slow command delays heartbeats. For streams see commands/streams/entry-estimates.ts.
  */
 
-import type { ByteString } from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
-import { type RangeKind, rangeOf } from '../arguments/ranges.js';
-import type { Estimate } from '../command-spec/command-cost.js';
-import { shardCount } from '../hashing/shards.js';
-import type { RuleSet } from '../rule-sets.js';
-import type { Store } from '../store/store.js';
-import type { Value } from '../store/store-snapshot.js';
-import { SortedSet } from '../values/sorted-set.js';
+import type { ByteString } from '../../base/index.ts';
+import type { Args } from '../arguments/arguments.ts';
+import { type RangeKind, rangeOf } from '../arguments/ranges.ts';
+import type { Estimate } from '../command-spec/command-cost.ts';
+import { shardCount } from '../hashing/shards.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import type { Store } from '../store/store.ts';
+import type { Value } from '../store/store-snapshot.ts';
+import { SortedSet } from '../values/sorted-set.ts';
 
 /** Reading this many bytes of a string costs as much as visiting one element of a collection. */
 export const bytesPerVisit = 64;

@@ -1,14 +1,14 @@
 /** Estimates a command's running time before it runs, in "visits": units of about a microsecond. */
 
-import type { ByteString } from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
-import { findDatabase } from '../arguments/database-number.js';
-import { type CommandSpec, costOf, type FindCommand } from '../command-spec/command.js';
-import type { CommandCost, Estimate } from '../command-spec/command-cost.js';
-import { refusalIn } from '../replies/refusal.js';
-import { hashedCharsMax } from '../store/key-maps.js';
-import type { Store } from '../store/store.js';
-import { fieldsPerVisit, scannedBytes } from './size-estimates.js';
+import type { ByteString } from '../../base/index.ts';
+import type { Args } from '../arguments/arguments.ts';
+import { findDatabase } from '../arguments/database-number.ts';
+import { type CommandSpec, costOf, type FindCommand } from '../command-spec/command.ts';
+import type { CommandCost, Estimate } from '../command-spec/command-cost.ts';
+import { refusalIn } from '../replies/refusal.ts';
+import { hashedCharsMax } from '../store/key-maps.ts';
+import type { Store } from '../store/store.ts';
+import { fieldsPerVisit, scannedBytes } from './size-estimates.ts';
 
 /** Comparing two strings for equality costs one visit (about a microsecond) per this many bytes. */
 const equalBytes = 8192;

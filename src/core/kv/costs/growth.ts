@@ -4,9 +4,9 @@
  * thousands before the first is applied. So such entries carry the memory limit, and each node rechecks it on apply.
  */
 
-import { errorReply } from '../../base/index.js';
-import { type Command, type CommandSpec, costOf, mayGrowMemory } from '../command-spec/command.js';
-import type { RuleSet } from '../rule-sets.js';
+import { errorReply } from '../../base/index.ts';
+import { type Command, type CommandSpec, costOf, mayGrowMemory } from '../command-spec/command.ts';
+import type { RuleSet } from '../rule-sets.ts';
 
 export const outOfMemoryText = "OOM command not allowed when used memory > 'maxmemory'.";
 export const outOfMemoryReply = errorReply(outOfMemoryText);

@@ -3,15 +3,15 @@
  * used as `cost.sizes` and `cost.namesakes`, and are measured in visits of about a microsecond each.
  */
 
-import type { ByteString } from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
-import type { Estimate } from '../command-spec/command-cost.js';
-import { shardCount } from '../hashing/shards.js';
-import type { RuleSet } from '../rule-sets.js';
-import type { Value } from '../store/store-snapshot.js';
-import { textLengthOf, wholeBytesMax } from '../values/chunked-string.js';
-import { Hash } from '../values/hash.js';
-import { Stream } from '../values/stream.js';
+import type { ByteString } from '../../base/index.ts';
+import type { Args } from '../arguments/arguments.ts';
+import type { Estimate } from '../command-spec/command-cost.ts';
+import { shardCount } from '../hashing/shards.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import type { Value } from '../store/store-snapshot.ts';
+import { textLengthOf, wholeBytesMax } from '../values/chunked-string.ts';
+import { Hash } from '../values/hash.ts';
+import { Stream } from '../values/stream.ts';
 
 /** How many bytes a command can scan, copy or concatenate, respectively, in about a microsecond. */
 export const scannedBytes = 256;

@@ -4,13 +4,13 @@
  * or is a long transaction. Scripts are metered more finely, in commands/scripts/command-steps.ts.
  */
 
-import { errorReply, type Reply } from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
-import { type Command, type CommandSpec, mayGrowMemory } from '../command-spec/command.js';
-import type { Store } from '../store/store.js';
-import { stepsPerVisit, tooManyVisits } from '../store/work-meter.js';
-import { estimatedVisits } from './estimated-visits.js';
-import { mayMultiply } from './growth.js';
+import { errorReply, type Reply } from '../../base/index.ts';
+import type { Args } from '../arguments/arguments.ts';
+import { type Command, type CommandSpec, mayGrowMemory } from '../command-spec/command.ts';
+import type { Store } from '../store/store.ts';
+import { stepsPerVisit, tooManyVisits } from '../store/work-meter.ts';
+import { estimatedVisits } from './estimated-visits.ts';
+import { mayMultiply } from './growth.ts';
 
 /** Replies take memory, so each reply item adds this much to a transaction's count of elements touched. */
 const visitsPerItem = 4;

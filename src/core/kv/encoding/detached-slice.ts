@@ -1,6 +1,6 @@
 /** Slices of strings that do not keep the whole string alive. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 /** V8 copies slices shorter than this. A longer slice is a view, which keeps the whole string alive. */
 const viewCharsMin = 13;

@@ -1,6 +1,6 @@
 /** Helpers for the LEB128 numbers and length-prefixed strings in log entries and snapshots. */
 
-import { assert, type ByteString, decodeNumber, encodeNumber } from '../../base/index.js';
+import { assert, type ByteString, decodeNumber, encodeNumber } from '../../base/index.ts';
 
 /**
  * Reads the fields of an encoded command in order, whether it is in one string or several.

@@ -3,9 +3,9 @@
  * bytes that may be damaged: an entry has passed its checksum, so a malformed one is a bug.
  */
 
-import { assert, type ByteString } from '../../base/index.js';
-import { copiedSlice } from './detached-slice.js';
-import { type CommandReader, readNumber } from './entry-fields.js';
+import { assert, type ByteString } from '../../base/index.ts';
+import { copiedSlice } from './detached-slice.ts';
+import { type CommandReader, readNumber } from './entry-fields.ts';
 
 /** @throws {LetoError} LETO_ASSERTION from any call, when the entry is malformed */
 export class EntryReader implements CommandReader {

@@ -1,6 +1,6 @@
 /** The error for log or snapshot data that only a newer version of this program can have written. */
 
-import { LetoError } from '../../base/index.js';
+import { LetoError } from '../../base/index.ts';
 
 /**
  * Builds the error that stops a node until it is upgraded. A node cannot skip data that it does not understand, because

@@ -1,8 +1,8 @@
 /** Reads a large encoded command that is split over several strings. For a single string, EntryReader is faster. */
 
-import { assert, assertPresent, type ByteString } from '../../base/index.js';
-import { detachedSlice } from './detached-slice.js';
-import { type CommandReader, readNumber } from './entry-fields.js';
+import { assert, assertPresent, type ByteString } from '../../base/index.ts';
+import { detachedSlice } from './detached-slice.ts';
+import { type CommandReader, readNumber } from './entry-fields.ts';
 
 /**
  * Reads an encoded command that is split over several strings. It joins them with `+`, for which V8 defers copying

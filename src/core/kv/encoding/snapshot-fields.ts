@@ -6,8 +6,8 @@ import {
   LetoError,
   numberBytesMax,
   valueBytesMax,
-} from '../../base/index.js';
-import { detachedSlice } from './detached-slice.js';
+} from '../../base/index.ts';
+import { detachedSlice } from './detached-slice.ts';
 
 /**
  * The longest string in a snapshot. It exceeds the size limit of a value, because a snapshot stores each client

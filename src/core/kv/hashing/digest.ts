@@ -15,7 +15,7 @@ import {
   copyInto,
   newByteArray,
   sliceOf,
-} from '../../base/index.js';
+} from '../../base/index.ts';
 
 const wordBytes = 4;
 /** To keep writes fast, strings longer than this are hashed only by their length and their first and last 4 bytes. */

@@ -1,6 +1,6 @@
 /** The hash functions that assign the keys of a large store to shards. store/key-maps.ts holds the shards. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 /** The number of maps (shards) that a large store is split into. */
 export const shardCount = 1024;

@@ -3,15 +3,15 @@
  * never changes: a new one gets a new version byte. For snapshots see state-machine-snapshot.ts.
  */
 
-import { assert, type ByteString, encodeNumber, LetoError, printable } from '../../base/index.js';
-import type { Command, CommandSpec } from '../command-spec/command.js';
-import { findCommand } from '../commands/table.js';
-import { type CommandReader, encodeBytes, isEncodable } from '../encoding/entry-fields.js';
-import { EntryReader } from '../encoding/entry-reader.js';
-import { newerVersion } from '../encoding/newer-version.js';
-import { PiecesReader } from '../encoding/pieces-reader.js';
-import { decodePart } from './command-parts.js';
-import { type SessionSerial, sessionIdBytesMax } from './sessions.js';
+import { assert, type ByteString, encodeNumber, LetoError, printable } from '../../base/index.ts';
+import type { Command, CommandSpec } from '../command-spec/command.ts';
+import { findCommand } from '../commands/table.ts';
+import { type CommandReader, encodeBytes, isEncodable } from '../encoding/entry-fields.ts';
+import { EntryReader } from '../encoding/entry-reader.ts';
+import { newerVersion } from '../encoding/newer-version.ts';
+import { PiecesReader } from '../encoding/pieces-reader.ts';
+import { decodePart } from './command-parts.ts';
+import { type SessionSerial, sessionIdBytesMax } from './sessions.ts';
 
 /** The metadata that a leader adds to a command when it appends the command's entry. */
 export interface CommandMetadata {

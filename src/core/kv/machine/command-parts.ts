@@ -3,9 +3,9 @@
  * send or receive. The encoding of the command itself is in codec.ts.
  */
 
-import { assert, type ByteString, encodeNumber } from '../../base/index.js';
-import { copiedSlice } from '../encoding/detached-slice.js';
-import { EntryReader } from '../encoding/entry-reader.js';
+import { assert, type ByteString, encodeNumber } from '../../base/index.ts';
+import { copiedSlice } from '../encoding/detached-slice.ts';
+import { EntryReader } from '../encoding/entry-reader.ts';
 
 /** One log entry's share of a large command that is split over several entries. */
 interface CommandPart {

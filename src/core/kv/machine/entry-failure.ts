@@ -3,8 +3,8 @@
  * and fails again on each restart, so the message explains how the operator can save the data.
  */
 
-import { LetoError } from '../../base/index.js';
-import { findCommand } from '../commands/table.js';
+import { LetoError } from '../../base/index.ts';
+import { findCommand } from '../commands/table.ts';
 
 /** Wraps an error thrown while applying an entry. `commandName` is null if the entry has no readable command. */
 export function entryFailure(index: number, commandName: string | null, error: unknown): LetoError {

@@ -3,10 +3,10 @@
  * keys. It is a series of keys and values, each prefixed with its LEB128 length. Grouped keys have no expiry.
  */
 
-import { type ByteString, encodeNumber, sliceOf } from '../../base/index.js';
-import { EntryReader } from '../encoding/entry-reader.js';
-import type { FrozenKeys } from '../store/packed-keys.js';
-import { recordBytesAt } from '../store/packed-records.js';
+import { type ByteString, encodeNumber, sliceOf } from '../../base/index.ts';
+import { EntryReader } from '../encoding/entry-reader.ts';
+import type { FrozenKeys } from '../store/packed-keys.ts';
+import { recordBytesAt } from '../store/packed-records.ts';
 
 /** Keys and values are written to a snapshot in batches of about this size. A batch's last key may exceed it. */
 const groupBytesTarget = 32 * 1024;

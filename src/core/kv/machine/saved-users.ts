@@ -3,16 +3,16 @@
  * parsed or validated again on restore. The older encoding is in store/user-lines.ts.
  */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 import {
   parseDigits,
   parseFlag,
   type Restoration,
   restoreTexts,
-} from '../encoding/snapshot-fields.js';
-import type { Selector, User } from '../store/user.js';
-import { Users } from '../store/users.js';
-import { encodeDigits, listItems, type SnapshotItem, textItem } from './store-snapshot-items.js';
+} from '../encoding/snapshot-fields.ts';
+import type { Selector, User } from '../store/user.ts';
+import { Users } from '../store/users.ts';
+import { encodeDigits, listItems, type SnapshotItem, textItem } from './store-snapshot-items.ts';
 
 /**
  * Encodes the ACL users: how many were ever created, the nodes' secret for forwarding commands, and the count. Per

@@ -3,9 +3,9 @@
  * state: every node updates them when it applies an entry.
  */
 
-import { assert, type ByteString, errorReply, type Reply } from '../../base/index.js';
-import { copiedSlice } from '../encoding/detached-slice.js';
-import { contentBytes, encodeSessionReply, replyTypeBytes } from '../replies/reply-codec.js';
+import { assert, type ByteString, errorReply, type Reply } from '../../base/index.ts';
+import { copiedSlice } from '../encoding/detached-slice.ts';
+import { contentBytes, encodeSessionReply, replyTypeBytes } from '../replies/reply-codec.ts';
 
 /** How long an unused client session is kept, in ms on the replicated clock. */
 export const sessionTtlMs = 60 * 60 * 1000;

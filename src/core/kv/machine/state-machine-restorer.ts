@@ -1,9 +1,9 @@
 /** Restores a state machine from the snapshot that state-machine-snapshot.ts writes. */
 
-import { type ByteString, LetoError } from '../../base/index.js';
-import { sha1 } from '../../lua/index.js';
-import { databaseCount } from '../arguments/database-number.js';
-import { newerVersion } from '../encoding/newer-version.js';
+import { type ByteString, LetoError } from '../../base/index.ts';
+import { sha1 } from '../../lua/index.ts';
+import { databaseCount } from '../arguments/database-number.ts';
+import { newerVersion } from '../encoding/newer-version.ts';
 import {
   checkSnapshot,
   parseDigits,
@@ -11,28 +11,28 @@ import {
   type Restoration,
   restoreTexts,
   SnapshotFields,
-} from '../encoding/snapshot-fields.js';
-import { shardCount } from '../hashing/shards.js';
-import { decodeSessionReply } from '../replies/reply-codec.js';
-import { allRuleSets, findRuleSet, firstRuleSet, type RuleSet } from '../rule-sets.js';
-import type { FunctionLibraries, LibraryFunction } from '../store/function-libraries.js';
-import { Keyspace } from '../store/keyspace.js';
-import { ScriptCache } from '../store/script-cache.js';
-import type { Store } from '../store/store.js';
-import { usersOfLines } from '../store/user-lines.js';
-import { Users } from '../store/users.js';
-import { ChunkedString } from '../values/chunked-string.js';
-import type { Collection, CollectionType } from '../values/collection.js';
-import { Hash } from '../values/hash.js';
-import { List } from '../values/list.js';
-import { MemberSet } from '../values/member-set.js';
-import { SortedSet } from '../values/sorted-set.js';
-import { Stream } from '../values/stream.js';
-import { CommandParts } from './command-parts.js';
-import { readGroup } from './key-groups.js';
-import { restoreUsers } from './saved-users.js';
-import { replyToKeep, Sessions, sessionIdBytesMax, sessionsMax } from './sessions.js';
-import { StateMachine } from './state-machine.js';
+} from '../encoding/snapshot-fields.ts';
+import { shardCount } from '../hashing/shards.ts';
+import { decodeSessionReply } from '../replies/reply-codec.ts';
+import { allRuleSets, findRuleSet, firstRuleSet, type RuleSet } from '../rule-sets.ts';
+import type { FunctionLibraries, LibraryFunction } from '../store/function-libraries.ts';
+import { Keyspace } from '../store/keyspace.ts';
+import { ScriptCache } from '../store/script-cache.ts';
+import type { Store } from '../store/store.ts';
+import { usersOfLines } from '../store/user-lines.ts';
+import { Users } from '../store/users.ts';
+import { ChunkedString } from '../values/chunked-string.ts';
+import type { Collection, CollectionType } from '../values/collection.ts';
+import { Hash } from '../values/hash.ts';
+import { List } from '../values/list.ts';
+import { MemberSet } from '../values/member-set.ts';
+import { SortedSet } from '../values/sorted-set.ts';
+import { Stream } from '../values/stream.ts';
+import { CommandParts } from './command-parts.ts';
+import { readGroup } from './key-groups.ts';
+import { restoreUsers } from './saved-users.ts';
+import { replyToKeep, Sessions, sessionIdBytesMax, sessionsMax } from './sessions.ts';
+import { StateMachine } from './state-machine.ts';
 import {
   snapshotFormatVersion,
   snapshotFormatVersionWithDatabases,
@@ -44,7 +44,7 @@ import {
   snapshotFormatVersionWithShards,
   snapshotFormatVersionWithTypes,
   snapshotFormatVersionWithUsers,
-} from './state-machine-snapshot.js';
+} from './state-machine-snapshot.ts';
 
 /**
  * Builds a state machine from the slices of a snapshot, which may be cut anywhere.

@@ -3,17 +3,17 @@
  * (dissertation chapter 5), and state-machine-restorer.ts reads it.
  */
 
-import { assert, assertPresent, type ByteString, encodeNumber } from '../../base/index.js';
-import { encodeBytes } from '../encoding/entry-fields.js';
-import { encodeSessionReply } from '../replies/reply-codec.js';
-import { firstRuleSet } from '../rule-sets.js';
-import type { FunctionLibrary } from '../store/function-libraries.js';
-import type { DatabaseSnapshot, Keyspace } from '../store/keyspace.js';
-import type { StoreSnapshot } from '../store/store-snapshot.js';
-import { fitsLine } from '../store/user-lines.js';
-import { longCopyBytesMin, longCopyUs } from '../values/ropes.js';
-import { userItems } from './saved-users.js';
-import type { Session, Sessions } from './sessions.js';
+import { assert, assertPresent, type ByteString, encodeNumber } from '../../base/index.ts';
+import { encodeBytes } from '../encoding/entry-fields.ts';
+import { encodeSessionReply } from '../replies/reply-codec.ts';
+import { firstRuleSet } from '../rule-sets.ts';
+import type { FunctionLibrary } from '../store/function-libraries.ts';
+import type { DatabaseSnapshot, Keyspace } from '../store/keyspace.ts';
+import type { StoreSnapshot } from '../store/store-snapshot.ts';
+import { fitsLine } from '../store/user-lines.ts';
+import { longCopyBytesMin, longCopyUs } from '../values/ropes.ts';
+import { userItems } from './saved-users.ts';
+import type { Session, Sessions } from './sessions.ts';
 import {
   encodeDigits,
   keyItems,
@@ -21,7 +21,7 @@ import {
   type SnapshotItem,
   shardItems,
   type ValueForm,
-} from './store-snapshot-items.js';
+} from './store-snapshot-items.ts';
 
 /**
  * The base snapshot format. A snapshot is a series of byte strings, each prefixed with its LEB128 length; numbers are

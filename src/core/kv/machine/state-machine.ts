@@ -3,30 +3,30 @@
  * src/core/replica applies the committed entries to it.
  */
 
-import { assert, type ByteString, okReply, type Reply } from '../../base/index.js';
-import type { Command, CommandSpec } from '../command-spec/command.js';
-import { longestScriptUs, scriptUseOf, trialEnded } from '../commands/scripts/trial.js';
-import { findCommand } from '../commands/table.js';
-import { transactionWords } from '../commands/transaction.js';
-import { estimatedVisits, estimateTransaction } from '../costs/estimated-visits.js';
-import { isOutOfMemory, outOfMemoryReply } from '../costs/growth.js';
-import { runCounted, stepsPerSlowVisit } from '../costs/visits.js';
-import { combine, digestOfNumber } from '../hashing/digest.js';
-import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.js';
-import { Keyspace } from '../store/keyspace.js';
-import type { Store } from '../store/store.js';
-import { digestOfUser } from '../store/users.js';
-import { longCopyUs } from '../values/ropes.js';
+import { assert, type ByteString, okReply, type Reply } from '../../base/index.ts';
+import type { Command, CommandSpec } from '../command-spec/command.ts';
+import { longestScriptUs, scriptUseOf, trialEnded } from '../commands/scripts/trial.ts';
+import { findCommand } from '../commands/table.ts';
+import { transactionWords } from '../commands/transaction.ts';
+import { estimatedVisits, estimateTransaction } from '../costs/estimated-visits.ts';
+import { isOutOfMemory, outOfMemoryReply } from '../costs/growth.ts';
+import { runCounted, stepsPerSlowVisit } from '../costs/visits.ts';
+import { combine, digestOfNumber } from '../hashing/digest.ts';
+import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.ts';
+import { Keyspace } from '../store/keyspace.ts';
+import type { Store } from '../store/store.ts';
+import { digestOfUser } from '../store/users.ts';
+import { longCopyUs } from '../values/ropes.ts';
 import {
   type CommandMetadata,
   decodeCommand,
   decodeMetadata,
   decodePieces,
   decodeTime,
-} from './codec.js';
-import { CommandParts, decodePart } from './command-parts.js';
-import { type Session, type SessionSerial, Sessions } from './sessions.js';
-import { StateMachineSnapshot } from './state-machine-snapshot.js';
+} from './codec.ts';
+import { CommandParts, decodePart } from './command-parts.ts';
+import { type Session, type SessionSerial, Sessions } from './sessions.ts';
+import { StateMachineSnapshot } from './state-machine-snapshot.ts';
 
 /**
  * The key-value state machine. `apply` depends only on the state and the entry, so all nodes that have applied the same

@@ -1,10 +1,10 @@
 /** Encodes the keys and values in a snapshot. The rest of the snapshot format is in state-machine-snapshot.ts. */
 
-import { assertPresent, type ByteString, encodeNumber } from '../../base/index.js';
-import { encodeBytes } from '../encoding/entry-fields.js';
-import type { KeyValue, StoreSnapshot } from '../store/store-snapshot.js';
-import type { Collection } from '../values/collection.js';
-import { groupOfPacked, groupsOfKeys } from './key-groups.js';
+import { assertPresent, type ByteString, encodeNumber } from '../../base/index.ts';
+import { encodeBytes } from '../encoding/entry-fields.ts';
+import type { KeyValue, StoreSnapshot } from '../store/store-snapshot.ts';
+import type { Collection } from '../values/collection.ts';
+import { groupOfPacked, groupsOfKeys } from './key-groups.ts';
 
 /**
  * One record of a snapshot, such as a key and its value, as a list of strings. They are joined only when the output

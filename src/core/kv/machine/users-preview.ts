@@ -1,14 +1,14 @@
 /** Works out what the ACL users will be once some log entries are applied, without applying the other commands. */
 
-import type { ByteString } from '../../base/index.js';
-import { changedUserNames, changesUsers } from '../commands/users/user-commands.js';
-import { firstRuleSet } from '../rule-sets.js';
-import { Keyspace } from '../store/keyspace.js';
-import type { Users } from '../store/users.js';
-import { decodePieces, peekCommand } from './codec.js';
-import { CommandParts, decodePart } from './command-parts.js';
-import { Sessions } from './sessions.js';
-import { StateMachine } from './state-machine.js';
+import type { ByteString } from '../../base/index.ts';
+import { changedUserNames, changesUsers } from '../commands/users/user-commands.ts';
+import { firstRuleSet } from '../rule-sets.ts';
+import { Keyspace } from '../store/keyspace.ts';
+import type { Users } from '../store/users.ts';
+import { decodePieces, peekCommand } from './codec.ts';
+import { CommandParts, decodePart } from './command-parts.ts';
+import { Sessions } from './sessions.ts';
+import { StateMachine } from './state-machine.ts';
 
 export class UsersPreview {
   readonly #source: StateMachine;

@@ -1,6 +1,6 @@
 /** The parts of C's number syntax that integers, doubles and long doubles share. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 /** The number mantissa * 2^exponent. */
 export interface Binary {

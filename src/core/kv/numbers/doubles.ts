@@ -1,9 +1,9 @@
 /** Floating point numbers of 64 bits as Redis reads and writes them, such as the scores of sorted sets. */
 
-import type { ByteString } from '../../base/index.js';
-import { formatGeneral } from '../../lua/index.js';
-import type { RuleSet } from '../rule-sets.js';
-import { afterBlanks, beforeNul, parseHex, roundBinary } from './c-text.js';
+import type { ByteString } from '../../base/index.ts';
+import { formatGeneral } from '../../lua/index.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import { afterBlanks, beforeNul, parseHex, roundBinary } from './c-text.ts';
 
 /** The number of significant digits needed to distinguish any two doubles. */
 const digitsMax = 17;

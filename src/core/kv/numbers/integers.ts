@@ -1,6 +1,6 @@
 /** The 64-bit integers that Redis commands take. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 const int64Max = 2n ** 63n - 1n;
 export const int64Min = -(2n ** 63n);

@@ -3,9 +3,9 @@
  * as 0.3, unlike with a double.
  */
 
-import type { ByteString } from '../../base/index.js';
-import type { RuleSet } from '../rule-sets.js';
-import { type Binary, bitsOf, halfEven, parseHex, roundBinary } from './c-text.js';
+import type { ByteString } from '../../base/index.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import { type Binary, bitsOf, halfEven, parseHex, roundBinary } from './c-text.ts';
 
 type LongDouble = Binary;
 

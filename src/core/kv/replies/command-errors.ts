@@ -1,6 +1,6 @@
 /** The error replies for an unknown command and for a wrong number of arguments. */
 
-import { type ByteString, errorReply, type Reply } from '../../base/index.js';
+import { type ByteString, errorReply, type Reply } from '../../base/index.ts';
 
 const printedCharsMax = 128;
 

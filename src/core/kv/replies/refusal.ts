@@ -3,11 +3,15 @@
  * throws a Refusal, which commands/table.ts turns into the reply. The command must not have changed anything yet.
  */
 
-import { errorReply, type Reply } from '../../base/index.js';
+import { errorReply, type Reply } from '../../base/index.ts';
 
 /** Thrown to abort a command with an error reply. Not an Error, since a stack trace costs more than most commands. */
 class Refusal {
-  constructor(readonly reply: Reply) {}
+  readonly reply: Reply;
+
+  constructor(reply: Reply) {
+    this.reply = reply;
+  }
 }
 
 /** Aborts the command with an error reply. `text` starts with Redis's error code, as in `ERR syntax error`. */

@@ -11,8 +11,8 @@ import {
   type Reply,
   type Resp3Array,
   unreachable,
-} from '../../base/index.js';
-import { parseInt64 } from '../numbers/integers.js';
+} from '../../base/index.ts';
+import { parseInt64 } from '../numbers/integers.ts';
 
 export const replyTypeBytes = 1;
 

@@ -8,7 +8,7 @@ import {
   mapReply,
   nullReply,
   type Reply,
-} from '../../base/index.js';
+} from '../../base/index.ts';
 
 export function simpleReply(text: string): Reply {
   return { type: 'simple', text };

@@ -1,7 +1,7 @@
 /** Tracks changes to the keys that clients are blocked on. See commands/waiting.ts for how commands block. */
 
-import type { ByteString } from '../../base/index.js';
-import type { Value } from './store-snapshot.js';
+import type { ByteString } from '../../base/index.ts';
+import type { Value } from './store-snapshot.ts';
 
 /** The keys that this node's clients are blocked on. Not replicated. */
 export class AwaitedKeys {

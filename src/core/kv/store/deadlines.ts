@@ -1,6 +1,6 @@
 /** The deadlines of keys in the order in which they expire. store.ts keeps the keys themselves. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 export interface Deadline {
   readonly key: ByteString;

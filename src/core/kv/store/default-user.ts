@@ -5,9 +5,9 @@
  * If the state held the configured password, the settings and the state could both claim to know it.
  */
 
-import type { ByteString } from '../../base/index.js';
-import type { RuleSet } from '../rule-sets.js';
-import { newUser, type User, withRule } from './user.js';
+import type { ByteString } from '../../base/index.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import { newUser, type User, withRule } from './user.ts';
 
 /** The user for clients that do not authenticate with a user name. */
 export const defaultUserName = 'default';

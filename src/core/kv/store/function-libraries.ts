@@ -1,6 +1,6 @@
 /** The libraries added by FUNCTION LOAD, and their functions. Sources are replicated state; compiled code is not. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 export const librariesMax = 1000;
 /** The maximum number of functions across all libraries. */

@@ -3,9 +3,9 @@
  * `\` makes the next byte literal.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { refuseAtLimit } from '../replies/refusal.js';
-import type { WorkMeter } from './work-meter.js';
+import type { ByteString } from '../../base/index.ts';
+import { refuseAtLimit } from '../replies/refusal.ts';
+import type { WorkMeter } from './work-meter.ts';
 
 /** A glob match may make this many comparisons per byte of the matched string, on top of `comparisonsMin`. */
 const comparisonsPerByteMax = 16;

@@ -4,7 +4,7 @@
  * recorded while notifications are off.
  */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 /** The letter by which Redis's parameter `notify-keyspace-events` chooses a kind of event. */
 export type KeyEventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'n';

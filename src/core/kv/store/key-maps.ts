@@ -3,12 +3,12 @@
  * packs short strings into a byte array (packed-keys.ts). Types, expiry and memory accounting are left to store.ts.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { placeHash, shardCount, shardOf } from '../hashing/shards.js';
-import { type KeyMap, KeyTable } from './key-table.js';
-import { PackedKeys } from './packed-keys.js';
-import { packedCharsMax } from './packed-records.js';
-import { type StoredValue, StoreSnapshot } from './store-snapshot.js';
+import type { ByteString } from '../../base/index.ts';
+import { placeHash, shardCount, shardOf } from '../hashing/shards.ts';
+import { type KeyMap, KeyTable } from './key-table.ts';
+import { PackedKeys } from './packed-keys.ts';
+import { packedCharsMax } from './packed-records.ts';
+import { type StoredValue, StoreSnapshot } from './store-snapshot.ts';
 
 type Shard = KeyMap<StoredValue>;
 

@@ -3,10 +3,10 @@
  * the shard, and it needs fewer memory accesses per lookup.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { Dictionary } from '../values/dictionary.js';
-import { joinParts } from '../values/sequence.js';
-import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
+import type { ByteString } from '../../base/index.ts';
+import { Dictionary } from '../values/dictionary.ts';
+import { joinParts } from '../values/sequence.ts';
+import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.ts';
 
 /** The methods common to `Map` and KeyTable. Callers pass in the key's hash (`placeHash`), which a `Map` ignores. */
 export interface KeyMap<V> extends Iterable<[ByteString, V]> {

@@ -6,18 +6,18 @@
  * of all databases. A log entry names its database, because SELECT is not replicated.
  */
 
-import { assert, assertPresent } from '../../base/index.js';
-import { databaseCount } from '../arguments/database-number.js';
-import { firstRuleSet } from '../rule-sets.js';
-import { Ownership } from '../values/ownership.js';
-import type { KeyEvents } from './key-events.js';
-import { Draws } from './random.js';
-import { RopeKeys } from './rope-keys.js';
-import { ScriptCache } from './script-cache.js';
-import { type DatabaseOwner, Store } from './store.js';
-import type { StoreSnapshot } from './store-snapshot.js';
-import { UndoLog } from './undo.js';
-import { Users } from './users.js';
+import { assert, assertPresent } from '../../base/index.ts';
+import { databaseCount } from '../arguments/database-number.ts';
+import { firstRuleSet } from '../rule-sets.ts';
+import { Ownership } from '../values/ownership.ts';
+import type { KeyEvents } from './key-events.ts';
+import { Draws } from './random.ts';
+import { RopeKeys } from './rope-keys.ts';
+import { ScriptCache } from './script-cache.ts';
+import { type DatabaseOwner, Store } from './store.ts';
+import type { StoreSnapshot } from './store-snapshot.ts';
+import { UndoLog } from './undo.ts';
+import { Users } from './users.ts';
 
 /**
  * A store with more keys than this is sharded into many maps. V8 copies a Map when it grows, which would block the node

@@ -13,9 +13,9 @@ import {
   type ByteString,
   copyInto,
   newByteArray,
-} from '../../base/index.js';
-import { digestOfBytes } from '../hashing/digest.js';
-import { placeHash, shardOf } from '../hashing/shards.js';
+} from '../../base/index.ts';
+import { digestOfBytes } from '../hashing/digest.ts';
+import { placeHash, shardOf } from '../hashing/shards.ts';
 import {
   copyRecord,
   hasKeyAt,
@@ -26,8 +26,8 @@ import {
   valueAt,
   writeRecord,
   writeValue,
-} from './packed-records.js';
-import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
+} from './packed-records.ts';
+import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.ts';
 
 /** A hash table slot takes two array elements: the byte position of a key-value record, and the key's hash. */
 const cellsPerSlot = 2;

@@ -9,8 +9,8 @@ import {
   type ByteString,
   newByteArray,
   sliceOf,
-} from '../../base/index.js';
-import { digestOf, keyTerm } from '../hashing/digest.js';
+} from '../../base/index.ts';
+import { digestOf, keyTerm } from '../hashing/digest.ts';
 
 /**
  * The longest key or value that is packed into a shared byte array, so that its LEB128 length is one byte. Reading such

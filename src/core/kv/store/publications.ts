@@ -3,7 +3,7 @@
  * the queue is neither replicated nor forwarded. A client's direct PUBLISH does not go through the log.
  */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 interface ScriptMessage {
   /** True when only SSUBSCRIBE subscribers receive it. */

@@ -1,8 +1,8 @@
 /** Picks random elements of collections, for commands such as SRANDMEMBER and SPOP. */
 
-import { type ByteString, Prng } from '../../base/index.js';
-import { type Args, numberOf } from '../arguments/arguments.js';
-import { refuseAtLimit, refuseSyntax } from '../replies/refusal.js';
+import { type ByteString, Prng } from '../../base/index.ts';
+import { type Args, numberOf } from '../arguments/arguments.ts';
+import { refuseAtLimit, refuseSyntax } from '../replies/refusal.ts';
 
 /** The maximum number of elements that a command may pick with a negative count, which allows repeats. */
 const drawnMax = 1024 * 1024;

@@ -3,9 +3,9 @@
  * value is announced as slow. Not replicated: it affects no reply.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { flatten, longCopyBytesMin } from '../values/ropes.js';
-import type { Value } from './store-snapshot.js';
+import type { ByteString } from '../../base/index.ts';
+import { flatten, longCopyBytesMin } from '../values/ropes.ts';
+import type { Value } from './store-snapshot.ts';
 
 /** Beyond this many keys the oldest is forgotten. It is probably gone, because this many long values take 8 GiB. */
 const keysMax = 1024;

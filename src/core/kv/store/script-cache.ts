@@ -1,8 +1,8 @@
 /** The script cache for EVALSHA. The scripts' source text is replicated, and each node compiles it for itself. */
 
-import type { ByteString, Reply } from '../../base/index.js';
-import { FunctionLibraries } from './function-libraries.js';
-import { Publications } from './publications.js';
+import type { ByteString, Reply } from '../../base/index.ts';
+import { FunctionLibraries } from './function-libraries.ts';
+import { Publications } from './publications.ts';
 
 /** How many scripts are kept, and how large they may be together. */
 export const scriptsMax = 1000;

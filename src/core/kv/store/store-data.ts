@@ -1,7 +1,7 @@
 /** The keys of one database, and their running totals. Only store.ts and undo.ts use it. */
 
-import { Deadlines } from './deadlines.js';
-import { KeyMaps } from './key-maps.js';
+import { Deadlines } from './deadlines.ts';
+import { KeyMaps } from './key-maps.ts';
 
 export interface StoreData {
   readonly maps: KeyMaps;

@@ -1,10 +1,10 @@
 /** Copy-on-write iteration over the keys of a store, which store-snapshot-items.ts encodes. */
 
-import type { ByteString } from '../../base/index.js';
-import type { Collection } from '../values/collection.js';
-import type { Deadline } from './deadlines.js';
-import type { KeyMap } from './key-table.js';
-import type { FrozenKeys, PackedKeys } from './packed-keys.js';
+import type { ByteString } from '../../base/index.ts';
+import type { Collection } from '../values/collection.ts';
+import type { Deadline } from './deadlines.ts';
+import type { KeyMap } from './key-table.ts';
+import type { FrozenKeys, PackedKeys } from './packed-keys.ts';
 
 export type Value = ByteString | Collection;
 

@@ -3,26 +3,26 @@
  * commands on them are in ../commands, and the state shared between databases is in keyspace.ts.
  */
 
-import { assertPresent, type ByteString } from '../../base/index.js';
-import { digestOf, keyTerm } from '../hashing/digest.js';
-import { keyHash } from '../hashing/shards.js';
-import { refuseCommand } from '../replies/refusal.js';
-import type { RuleSet } from '../rule-sets.js';
-import { textOf } from '../values/chunked-string.js';
-import type { Collection } from '../values/collection.js';
-import type { Ownership } from '../values/ownership.js';
-import { flatten } from '../values/ropes.js';
-import { AwaitedKeys } from './awaited-keys.js';
-import type { KeyEventKind, KeyEvents } from './key-events.js';
-import { digestOfRecords, recordOverheadBytes } from './packed-records.js';
-import type { Draws } from './random.js';
-import { isLongString, type RopeKeys } from './rope-keys.js';
-import type { ScriptCache } from './script-cache.js';
-import { emptyContent, type StoreData } from './store-data.js';
-import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.js';
-import { bytesOf, deadlineIn, digestOfStored, valueIn } from './stored-value.js';
-import type { UndoLog } from './undo.js';
-import type { Users } from './users.js';
+import { assertPresent, type ByteString } from '../../base/index.ts';
+import { digestOf, keyTerm } from '../hashing/digest.ts';
+import { keyHash } from '../hashing/shards.ts';
+import { refuseCommand } from '../replies/refusal.ts';
+import type { RuleSet } from '../rule-sets.ts';
+import { textOf } from '../values/chunked-string.ts';
+import type { Collection } from '../values/collection.ts';
+import type { Ownership } from '../values/ownership.ts';
+import { flatten } from '../values/ropes.ts';
+import { AwaitedKeys } from './awaited-keys.ts';
+import type { KeyEventKind, KeyEvents } from './key-events.ts';
+import { digestOfRecords, recordOverheadBytes } from './packed-records.ts';
+import type { Draws } from './random.ts';
+import { isLongString, type RopeKeys } from './rope-keys.ts';
+import type { ScriptCache } from './script-cache.ts';
+import { emptyContent, type StoreData } from './store-data.ts';
+import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.ts';
+import { bytesOf, deadlineIn, digestOfStored, valueIn } from './stored-value.ts';
+import type { UndoLog } from './undo.ts';
+import type { Users } from './users.ts';
 
 /** The estimated memory overhead per key, for its map slot and object headers. */
 const keyOverheadBytes = 120;
@@ -78,6 +78,8 @@ export interface DatabaseOwner {
  * a key is due in an idle cluster, the leader logs an entry that advances the time.
  */
 export class Store {
+  readonly owner: DatabaseOwner;
+  public number: number;
   readonly ownership: Ownership;
   readonly draws: Draws;
   readonly scripts: ScriptCache;
@@ -90,11 +92,9 @@ export class Store {
   readonly #keysInOneMapMax: number;
 
   /** `number` is the database's index for SELECT. SWAPDB changes it. */
-  constructor(
-    readonly owner: DatabaseOwner,
-    public number: number,
-    keysInOneMapMax: number,
-  ) {
+  constructor(owner: DatabaseOwner, number: number, keysInOneMapMax: number) {
+    this.owner = owner;
+    this.number = number;
     ({ ownership: this.ownership, draws: this.draws, scripts: this.scripts } = owner);
     this.#keysInOneMapMax = keysInOneMapMax;
     this.content = emptyContent(keysInOneMapMax);

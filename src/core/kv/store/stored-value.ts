@@ -1,7 +1,7 @@
 /** Accessors for what the store holds under a key: a plain string, or an object with a value and an expiry time. */
 
-import { digestOf, digestOfNumber } from '../hashing/digest.js';
-import type { StoredValue, Value } from './store-snapshot.js';
+import { digestOf, digestOfNumber } from '../hashing/digest.ts';
+import type { StoredValue, Value } from './store-snapshot.ts';
 
 /** The estimated memory of an empty collection. */
 const collectionBytes = 400;

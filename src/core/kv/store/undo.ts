@@ -4,10 +4,10 @@
  * during a snapshot.
  */
 
-import type { ByteString } from '../../base/index.js';
-import type { AwaitedKeys } from './awaited-keys.js';
-import type { StoreData } from './store-data.js';
-import type { StoredValue } from './store-snapshot.js';
+import type { ByteString } from '../../base/index.ts';
+import type { AwaitedKeys } from './awaited-keys.ts';
+import type { StoreData } from './store-data.ts';
+import type { StoredValue } from './store-snapshot.ts';
 
 /** The subset of Store that the undo log needs. */
 interface Database {
@@ -69,13 +69,15 @@ class SavedDatabase {
 }
 
 export class UndoLog {
+  readonly changeCount: number;
+  readonly messageCount: number;
   readonly #databases = new Map<Database, SavedDatabase>();
 
   /** A rollback resets the number of collection changes and of queued Pub/Sub messages to these values. */
-  constructor(
-    readonly changeCount: number,
-    readonly messageCount: number,
-  ) {}
+  constructor(changeCount: number, messageCount: number) {
+    this.changeCount = changeCount;
+    this.messageCount = messageCount;
+  }
 
   /** Returns a database's rollback record, creating it if needed. Must be called before the database changes. */
   save(database: Database): SavedDatabase {

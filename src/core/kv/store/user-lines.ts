@@ -7,10 +7,10 @@
  * or a first-argument rule, such as `+get|a b`, can contain a space and so be ambiguous.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { checkSnapshot, parseDigits } from '../encoding/snapshot-fields.js';
-import { everyChannel, type Selector, type User, wordsOfUser } from './user.js';
-import { Users } from './users.js';
+import type { ByteString } from '../../base/index.ts';
+import { checkSnapshot, parseDigits } from '../encoding/snapshot-fields.ts';
+import { everyChannel, type Selector, type User, wordsOfUser } from './user.ts';
+import { Users } from './users.ts';
 
 type Words = readonly ByteString[];
 

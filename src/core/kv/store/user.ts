@@ -3,8 +3,8 @@
  * the log. Permissions are checked in commands/users/permissions.ts.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { refuseCommand } from '../replies/refusal.js';
+import type { ByteString } from '../../base/index.ts';
+import { refuseCommand } from '../replies/refusal.ts';
 
 /** An ACL selector: a set of commands, with the keys and channels that they may access. */
 export interface Selector {

@@ -3,12 +3,12 @@
  * are none, and clients are checked only against their node's password.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { digestOfAll } from '../hashing/digest.js';
-import { refuseCommand } from '../replies/refusal.js';
-import { firstRuleSet } from '../rule-sets.js';
-import { defaultUserName, defaultUserWith } from './default-user.js';
-import { describeUser, newUser, type User, withRule } from './user.js';
+import type { ByteString } from '../../base/index.ts';
+import { digestOfAll } from '../hashing/digest.ts';
+import { refuseCommand } from '../replies/refusal.ts';
+import { firstRuleSet } from '../rule-sets.ts';
+import { defaultUserName, defaultUserWith } from './default-user.ts';
+import { describeUser, newUser, type User, withRule } from './user.ts';
 
 /** The maximum number of users, and the maximum size of one user's ACL LIST line. */
 export const usersMax = 1000;

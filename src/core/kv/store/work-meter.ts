@@ -3,8 +3,8 @@
  * aborts the command midway, so a command may charge work only before its first write.
  */
 
-import { refuseAtLimit } from '../replies/refusal.js';
-import type { Store } from './store.js';
+import { refuseAtLimit } from '../replies/refusal.ts';
+import type { Store } from './store.ts';
 
 /** What a script is charged against its step limit for each element that a command reads (one "visit"). */
 export const stepsPerVisit = 16;

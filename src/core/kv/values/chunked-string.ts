@@ -3,11 +3,11 @@
  * All other commands read it as an ordinary string through `textOf`.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { copiedSlice } from '../encoding/detached-slice.js';
-import { combine, digestOfAll } from '../hashing/digest.js';
-import { Collection } from './collection.js';
-import { Sequence } from './sequence.js';
+import type { ByteString } from '../../base/index.ts';
+import { copiedSlice } from '../encoding/detached-slice.ts';
+import { combine, digestOfAll } from '../hashing/digest.ts';
+import { Collection } from './collection.ts';
+import { Sequence } from './sequence.ts';
 
 const chunkBytes = 4096;
 /** The estimated memory overhead per chunk. */

@@ -1,6 +1,6 @@
 /** The base class of hashes, lists, sets, sorted sets, streams and chunked strings. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 /** The names that TYPE returns. `string` is here because a ChunkedString is a Collection too. */
 export type CollectionType = 'string' | 'hash' | 'list' | 'set' | 'zset' | 'stream';

@@ -3,11 +3,11 @@
  * group only through `Stream.changeGroup`.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { combine, digestOf, digestOfBigInt } from '../hashing/digest.js';
-import { bytesOfPart } from './collection.js';
-import { Named } from './named.js';
-import { Sequence } from './sequence.js';
+import type { ByteString } from '../../base/index.ts';
+import { combine, digestOf, digestOfBigInt } from '../hashing/digest.ts';
+import { bytesOfPart } from './collection.ts';
+import { Named } from './named.ts';
+import { Sequence } from './sequence.ts';
 
 /** A delivered but unacknowledged entry. It is immutable, because copies of the group share it. */
 export interface Pending {

@@ -3,10 +3,10 @@
  * hash, so a scan returns every key that exists throughout it, despite other inserts and deletes.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { keyHash } from '../hashing/shards.js';
-import { Sequence } from './sequence.js';
-import { sortByNumber } from './sorting.js';
+import type { ByteString } from '../../base/index.ts';
+import { keyHash } from '../hashing/shards.ts';
+import { Sequence } from './sequence.ts';
+import { sortByNumber } from './sorting.ts';
 
 /**
  * `deleteAll` normally searches for each key that it deletes. If it is given more than this many keys, and more than

@@ -1,7 +1,7 @@
 /** Computes a consumer group's lag: the entries it has yet to read. Deletions can make the lag unknown. */
 
-import type { ConsumerGroup } from './consumer-group.js';
-import type { Stream } from './stream.js';
+import type { ConsumerGroup } from './consumer-group.ts';
+import type { Stream } from './stream.ts';
 
 /** Returns whether any entry at or after `id` may have been deleted. */
 function mayLackEntriesFrom(stream: Stream, id: bigint): boolean {

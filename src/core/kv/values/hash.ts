@@ -7,11 +7,11 @@
  * replies, and is part of the replicated state.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { combine, digestOf } from '../hashing/digest.js';
-import { bytesOfPart, Collection, compactPartBytesMax } from './collection.js';
-import { Dictionary, type DictionaryEntry } from './dictionary.js';
-import { joinParts } from './sequence.js';
+import type { ByteString } from '../../base/index.ts';
+import { combine, digestOf } from '../hashing/digest.ts';
+import { bytesOfPart, Collection, compactPartBytesMax } from './collection.ts';
+import { Dictionary, type DictionaryEntry } from './dictionary.ts';
+import { joinParts } from './sequence.ts';
 
 /** The maximum number of fields in the compact (listpack) encoding, as in Redis. */
 const compactFieldsMax = 512;

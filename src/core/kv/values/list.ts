@@ -1,9 +1,9 @@
 /** The Redis list type. Its commands are in commands/lists. */
 
-import type { ByteString } from '../../base/index.js';
-import { digestOf } from '../hashing/digest.js';
-import { bytesOfPart, Collection } from './collection.js';
-import { Sequence } from './sequence.js';
+import type { ByteString } from '../../base/index.ts';
+import { digestOf } from '../hashing/digest.ts';
+import { bytesOfPart, Collection } from './collection.ts';
+import { Sequence } from './sequence.ts';
 
 export type End = 'left' | 'right';
 

@@ -1,11 +1,11 @@
 /** The Redis set type. Its commands are in commands/sets. */
 
-import type { ByteString } from '../../base/index.js';
-import { digestOf } from '../hashing/digest.js';
-import { parseInt64 } from '../numbers/integers.js';
-import { bytesOfPart, Collection } from './collection.js';
-import { Dictionary, type DictionaryEntry } from './dictionary.js';
-import { Sequence } from './sequence.js';
+import type { ByteString } from '../../base/index.ts';
+import { digestOf } from '../hashing/digest.ts';
+import { parseInt64 } from '../numbers/integers.ts';
+import { bytesOfPart, Collection } from './collection.ts';
+import { Dictionary, type DictionaryEntry } from './dictionary.ts';
+import { Sequence } from './sequence.ts';
 
 /** The maximum size of an intset, whose members are returned in numerical order, as in Redis. */
 const orderedIntegersMax = 512;

@@ -1,7 +1,7 @@
 /** A map sorted by name, which holds the groups of a stream or the consumers of a group. */
 
-import type { ByteString } from '../../base/index.js';
-import { Sequence } from './sequence.js';
+import type { ByteString } from '../../base/index.ts';
+import { Sequence } from './sequence.ts';
 
 interface Entry<T> {
   readonly name: ByteString;

@@ -3,7 +3,7 @@
  * first if a snapshot in progress, the undo log or another key still needs its old contents.
  */
 
-import type { Collection } from './collection.js';
+import type { Collection } from './collection.ts';
 
 export class Ownership {
   /** The last version number given to any collection. Nodes must agree on it, because WATCH compares versions. */

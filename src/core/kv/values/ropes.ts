@@ -7,7 +7,7 @@
  * when it is stored, but then each APPEND would copy the whole string.
  */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 /** A copy of at least this many bytes is announced. Its estimate just exceeds the default of `foreseenUsMax`. */
 export const longCopyBytesMin = 8 * 1024 * 1024 + 256;

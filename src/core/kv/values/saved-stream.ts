@@ -1,9 +1,9 @@
 /** The snapshot encoding of a stream: a series of parts, each a list of byte strings that starts with a type tag. */
 
-import type { ByteString } from '../../base/index.js';
-import { firstRuleSet } from '../rule-sets.js';
-import { ConsumerGroup } from './consumer-group.js';
-import { formatId, parseId } from './stream-id.js';
+import type { ByteString } from '../../base/index.ts';
+import { firstRuleSet } from '../rule-sets.ts';
+import { ConsumerGroup } from './consumer-group.ts';
+import { formatId, parseId } from './stream-id.ts';
 
 export interface StreamEntry {
   readonly id: bigint;
@@ -60,10 +60,13 @@ function* savedGroup(name: ByteString, group: ConsumerGroup): Parts {
 
 /** Reads one snapshot record of a stream, and clears `isValid` if a field is missing or malformed. */
 class PartFields {
+  readonly fields: readonly ByteString[];
   isValid = true;
   #at = 0;
 
-  constructor(readonly fields: readonly ByteString[]) {}
+  constructor(fields: readonly ByteString[]) {
+    this.fields = fields;
+  }
 
   get left(): number {
     return this.fields.length - this.#at;

@@ -1,13 +1,13 @@
 /** The Redis sorted set type, ordered by score and then by member. Its commands are in commands/sorted-sets. */
 
-import type { ByteString } from '../../base/index.js';
-import { combine, digestOfNumber } from '../hashing/digest.js';
-import { formatDouble, parseDouble } from '../numbers/doubles.js';
-import { firstRuleSet } from '../rule-sets.js';
-import { bytesOfPart, Collection, compactPartBytesMax } from './collection.js';
-import { Dictionary, type DictionaryEntry, withValue } from './dictionary.js';
-import { Sequence } from './sequence.js';
-import { sortByNumber } from './sorting.js';
+import type { ByteString } from '../../base/index.ts';
+import { combine, digestOfNumber } from '../hashing/digest.ts';
+import { formatDouble, parseDouble } from '../numbers/doubles.ts';
+import { firstRuleSet } from '../rule-sets.ts';
+import { bytesOfPart, Collection, compactPartBytesMax } from './collection.ts';
+import { Dictionary, type DictionaryEntry, withValue } from './dictionary.ts';
+import { Sequence } from './sequence.ts';
+import { sortByNumber } from './sorting.ts';
 
 /** The maximum number of members in the compact (listpack) encoding, as in Redis. */
 const compactMembersMax = 128;

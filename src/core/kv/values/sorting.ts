@@ -1,6 +1,6 @@
 /** A fast sort for long lists by a number, such as a hash or a score, with ties broken by key. */
 
-import type { ByteString } from '../../base/index.js';
+import type { ByteString } from '../../base/index.ts';
 
 interface Keyed {
   readonly key: ByteString;

@@ -3,11 +3,11 @@
  * one 128-bit bigint, so that the ordinary comparison operators work.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { afterBlanks, beforeNul } from '../numbers/c-text.js';
-import { parseInt64, parseUint64 } from '../numbers/integers.js';
-import { refuseCommand } from '../replies/refusal.js';
-import type { RuleSet } from '../rule-sets.js';
+import type { ByteString } from '../../base/index.ts';
+import { afterBlanks, beforeNul } from '../numbers/c-text.ts';
+import { parseInt64, parseUint64 } from '../numbers/integers.ts';
+import { refuseCommand } from '../replies/refusal.ts';
+import type { RuleSet } from '../rule-sets.ts';
 
 const partBits = 64n;
 const partMax = 2n ** partBits - 1n;

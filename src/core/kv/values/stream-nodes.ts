@@ -4,10 +4,10 @@
  * Replay depends on the results, so any change needs a new rule set.
  */
 
-import type { ByteString } from '../../base/index.js';
-import { parseInt64 } from '../numbers/integers.js';
-import type { StreamEntry } from './saved-stream.js';
-import { msOf, serialOf } from './stream-id.js';
+import type { ByteString } from '../../base/index.ts';
+import { parseInt64 } from '../numbers/integers.ts';
+import type { StreamEntry } from './saved-stream.ts';
+import { msOf, serialOf } from './stream-id.ts';
 
 /** The defaults of Redis's `stream-node-max-entries` and `stream-node-max-bytes`. */
 export const nodeEntriesMax = 100;

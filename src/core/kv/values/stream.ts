@@ -1,14 +1,14 @@
 /** A stream: entries in the order of their IDs, and the groups that consume them. */
 
-import type { ByteString } from '../../base/index.js';
-import { combine, digestOf, digestOfBigInt, keyTerm } from '../hashing/digest.js';
-import { bytesOfPart, Collection } from './collection.js';
-import type { ConsumerGroup } from './consumer-group.js';
-import { Named } from './named.js';
-import { loadPart, type StreamEntry, savedParts } from './saved-stream.js';
-import { Sequence } from './sequence.js';
-import { idMax } from './stream-id.js';
-import { emptyNode, filledNode, nodeEntriesMax, type StreamNode } from './stream-nodes.js';
+import type { ByteString } from '../../base/index.ts';
+import { combine, digestOf, digestOfBigInt, keyTerm } from '../hashing/digest.ts';
+import { bytesOfPart, Collection } from './collection.ts';
+import type { ConsumerGroup } from './consumer-group.ts';
+import { Named } from './named.ts';
+import { loadPart, type StreamEntry, savedParts } from './saved-stream.ts';
+import { Sequence } from './sequence.ts';
+import { idMax } from './stream-id.ts';
+import { emptyNode, filledNode, nodeEntriesMax, type StreamNode } from './stream-nodes.ts';
 
 const entryBytes = 80;
 

@@ -4,8 +4,8 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { NodeId } from '../types.js';
-import type { MembershipChange, MembershipRefusal } from './membership.js';
+import type { NodeId } from '../types.ts';
+import type { MembershipChange, MembershipRefusal } from './membership.ts';
 
 /** A command about the cluster itself, not about its data. */
 export type AdminCommand =

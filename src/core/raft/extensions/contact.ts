@@ -4,10 +4,10 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { AppendEntriesReply } from '../messages.js';
-import type { Progress } from '../progress.js';
-import { reachedByMajority } from '../quorum.js';
-import type { Leadership, RaftState, Rounds } from '../state.js';
+import type { AppendEntriesReply } from '../messages.ts';
+import type { Progress } from '../progress.ts';
+import { reachedByMajority } from '../quorum.ts';
+import type { Leadership, RaftState, Rounds } from '../state.ts';
 
 /**
  * Updates a peer's last contact time. A reply to a new heartbeat round proves contact as of that round's start. A reply

@@ -3,10 +3,10 @@
  * term and vote again, so the log does not change. Not in the dissertation.
  */
 
-import type { AppendEntries, AppendEntriesReply } from '../messages.js';
-import type { Progress } from '../progress.js';
-import type { FollowerState, Leadership, RaftState } from '../state.js';
-import type { NodeId } from '../types.js';
+import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
+import type { Progress } from '../progress.ts';
+import type { FollowerState, Leadership, RaftState } from '../state.ts';
+import type { NodeId } from '../types.ts';
 
 /** Starts a test of this leader's disk and of its peers' disks. Call it right after starting a heartbeat round. */
 export function startDiskTest(state: RaftState, { progress, rounds }: Leadership): void {

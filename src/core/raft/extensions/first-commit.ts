@@ -3,8 +3,8 @@
  * initial leader (option `campaignsFirst`) sends that heartbeat early.
  */
 
-import type { RaftState } from '../state.js';
-import { hasCommittedInCurrentTerm, startRound } from './read-index.js';
+import type { RaftState } from '../state.ts';
+import { hasCommittedInCurrentTerm, startRound } from './read-index.ts';
 
 export function maybeAnnounceFirstCommit(state: RaftState): void {
   const { leadership, options, currentTerm, commitIndex } = state;

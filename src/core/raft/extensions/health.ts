@@ -3,14 +3,14 @@
  * and its disk completes writes. A node can judge itself, and a leader can judge its peers. Safety never depends on it.
  */
 
-import { keepsUp, lagMsMax, updateCatchUp } from '../catch-up.js';
-import { isVoter } from '../configuration.js';
-import type { RaftOptions } from '../options.js';
-import { isHardStateDurable } from '../outbox.js';
-import type { Progress } from '../progress.js';
-import { majority } from '../quorum.js';
-import type { Leadership, RaftState } from '../state.js';
-import type { LogIndex, NodeId } from '../types.js';
+import { keepsUp, lagMsMax, updateCatchUp } from '../catch-up.ts';
+import { isVoter } from '../configuration.ts';
+import type { RaftOptions } from '../options.ts';
+import { isHardStateDurable } from '../outbox.ts';
+import type { Progress } from '../progress.ts';
+import { majority } from '../quorum.ts';
+import type { Leadership, RaftState } from '../state.ts';
+import type { LogIndex, NodeId } from '../types.ts';
 
 /** Why a member is not healthy. Of several reasons, the first in this list is given. */
 export type HealthProblem = 'outOfTouch' | 'slowDisk' | 'behind';

@@ -3,11 +3,11 @@
  * as safe as a longer election timeout would have been. In the dissertation, such a campaign is over (3.4).
  */
 
-import type { LongTurn, RequestVoteReply } from '../messages.js';
-import { isHardStateDurable, send } from '../outbox.js';
-import { countVotes } from '../quorum.js';
-import type { FollowerReason } from '../reasons.js';
-import type { RaftState } from '../state.js';
+import type { LongTurn, RequestVoteReply } from '../messages.ts';
+import { isHardStateDurable, send } from '../outbox.ts';
+import { countVotes } from '../quorum.ts';
+import type { FollowerReason } from '../reasons.ts';
+import type { RaftState } from '../state.ts';
 
 /**
  * A warning of late votes travels as a LongTurn of this duration. Releases that do not know the warning can decode that

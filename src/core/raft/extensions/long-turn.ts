@@ -6,12 +6,12 @@
  * It can only delay an election: no term, vote or log changes, and leases rely only on heartbeat rounds (6.4.1).
  */
 
-import type { LongTurn } from '../messages.js';
-import { send } from '../outbox.js';
-import type { Progress } from '../progress.js';
-import { resetElectionTimer } from '../roles.js';
-import type { RaftState } from '../state.js';
-import type { NodeId } from '../types.js';
+import type { LongTurn } from '../messages.ts';
+import { send } from '../outbox.ts';
+import type { Progress } from '../progress.ts';
+import { resetElectionTimer } from '../roles.ts';
+import type { RaftState } from '../state.ts';
+import type { NodeId } from '../types.ts';
 
 /**
  * Sends a pending announcement that this node is about to block: a follower notifies its leader, and a leader all

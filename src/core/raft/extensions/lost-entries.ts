@@ -5,11 +5,11 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import type { AppendEntriesReply } from '../messages.js';
-import type { Progress } from '../progress.js';
-import type { Leadership, RaftState } from '../state.js';
-import { beforeLog } from '../types.js';
-import { startRound } from './read-index.js';
+import type { AppendEntriesReply } from '../messages.ts';
+import type { Progress } from '../progress.ts';
+import type { Leadership, RaftState } from '../state.ts';
+import { beforeLog } from '../types.ts';
+import { startRound } from './read-index.ts';
 
 /**
  * True when a rejection proves that the peer lacks an entry it has acknowledged. To rule out a delayed rejection, it

@@ -4,7 +4,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { unreachable } from '../../base/index.js';
+import { unreachable } from '../../base/index.ts';
 import {
   encodeConfiguration,
   isMember,
@@ -12,14 +12,14 @@ import {
   membersMax,
   peersOf,
   sharesAddress,
-} from '../configuration.js';
-import { newProgress } from '../progress.js';
-import { appendToOwnLog, sendCommitIndex } from '../replication.js';
-import { becomeFollower } from '../roles.js';
-import type { Leadership, RaftState } from '../state.js';
-import type { AddressesById, Configuration, LogIndex, NodeId } from '../types.js';
-import { startRound } from './read-index.js';
-import { bestTransferTarget, sendTimeoutNow } from './transfer.js';
+} from '../configuration.ts';
+import { newProgress } from '../progress.ts';
+import { appendToOwnLog, sendCommitIndex } from '../replication.ts';
+import { becomeFollower } from '../roles.ts';
+import type { Leadership, RaftState } from '../state.ts';
+import type { AddressesById, Configuration, LogIndex, NodeId } from '../types.ts';
+import { startRound } from './read-index.ts';
+import { bestTransferTarget, sendTimeoutNow } from './transfer.ts';
 
 /** A membership change. It affects only one server, so that the old and new majorities always overlap (4.1). */
 export type MembershipChange =

@@ -4,10 +4,10 @@
  * otherwise. Not in the dissertation, and safety does not depend on it.
  */
 
-import type { Ping, PingReply } from '../messages.js';
-import { send } from '../outbox.js';
-import type { RaftState } from '../state.js';
-import { hungWriteMs } from './health.js';
+import type { Ping, PingReply } from '../messages.ts';
+import { send } from '../outbox.ts';
+import type { RaftState } from '../state.ts';
+import { hungWriteMs } from './health.ts';
 
 /** Pings all other voters except the leader. */
 export function pingVoters(state: RaftState): void {

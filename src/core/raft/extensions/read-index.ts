@@ -9,14 +9,14 @@
  * faster. And if one of the chosen followers had failed, the read would have to wait for the next heartbeat.
  */
 
-import { assertPresent } from '../../base/index.js';
-import type { LeadershipProof, ReadIndex, ReadIndexReply } from '../messages.js';
-import { send } from '../outbox.js';
-import { maybeRepeatProbe } from '../progress.js';
-import { reachedByMajority } from '../quorum.js';
-import type { Leadership, RaftState, ReadRequest, Round, Rounds } from '../state.js';
-import type { LogIndex } from '../types.js';
-import { trackAllLags } from './health.js';
+import { assertPresent } from '../../base/index.ts';
+import type { LeadershipProof, ReadIndex, ReadIndexReply } from '../messages.ts';
+import { send } from '../outbox.ts';
+import { maybeRepeatProbe } from '../progress.ts';
+import { reachedByMajority } from '../quorum.ts';
+import type { Leadership, RaftState, ReadRequest, Round, Rounds } from '../state.ts';
+import type { LogIndex } from '../types.ts';
+import { trackAllLags } from './health.ts';
 
 /**
  * Requests a read index (6.4): the leader's commitIndex at some point after the read arrived, released once the leader

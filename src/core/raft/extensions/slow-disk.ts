@@ -7,17 +7,17 @@
  * a partition or a split vote.
  */
 
-import type { Message } from '../messages.js';
-import type { RaftOptions } from '../options.js';
-import { isHardStateDurable } from '../outbox.js';
-import { majority } from '../quorum.js';
-import { becomeFollower, startElectionTimer } from '../roles.js';
-import type { InflightWrite, Leadership, RaftState, Stall } from '../state.js';
-import type { NodeId } from '../types.js';
-import { expectedWriteMs, hungWriteMs, isDiskBlockingCommits } from './health.js';
-import { warnOfLateVotes } from './late-votes.js';
-import { pingVoters } from './ping.js';
-import { sendTimeoutNow, startTransfer } from './transfer.js';
+import type { Message } from '../messages.ts';
+import type { RaftOptions } from '../options.ts';
+import { isHardStateDurable } from '../outbox.ts';
+import { majority } from '../quorum.ts';
+import { becomeFollower, startElectionTimer } from '../roles.ts';
+import type { InflightWrite, Leadership, RaftState, Stall } from '../state.ts';
+import type { NodeId } from '../types.ts';
+import { expectedWriteMs, hungWriteMs, isDiskBlockingCommits } from './health.ts';
+import { warnOfLateVotes } from './late-votes.ts';
+import { pingVoters } from './ping.ts';
+import { sendTimeoutNow, startTransfer } from './transfer.ts';
 
 /** Pings start this many election timeouts before a leader would step down, because an idle voter skips the first. */
 const pingTimeouts = 2;

@@ -4,13 +4,13 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { isVoter } from '../configuration.js';
-import type { TimeoutNow } from '../messages.js';
-import { send } from '../outbox.js';
-import type { TransferReason } from '../reasons.js';
-import type { RaftState } from '../state.js';
-import type { NodeId } from '../types.js';
-import { type HealthProblem, isDiskBlockingCommits, peerHealthProblem } from './health.js';
+import { isVoter } from '../configuration.ts';
+import type { TimeoutNow } from '../messages.ts';
+import { send } from '../outbox.ts';
+import type { TransferReason } from '../reasons.ts';
+import type { RaftState } from '../state.ts';
+import type { NodeId } from '../types.ts';
+import { type HealthProblem, isDiskBlockingCommits, peerHealthProblem } from './health.ts';
 
 /**
  * Starts a leadership transfer (3.10):

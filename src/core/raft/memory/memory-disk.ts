@@ -3,10 +3,10 @@
  * src/node/storage does the same with files.
  */
 
-import { assert, crc32cOfString } from '../../base/index.js';
-import { decodeConfiguration } from '../configuration.js';
-import type { Persist, SnapshotInstall, SnapshotPersist } from '../persist.js';
-import type { ChunkRequest } from '../state.js';
+import { assert, crc32cOfString } from '../../base/index.ts';
+import { decodeConfiguration } from '../configuration.ts';
+import type { Persist, SnapshotInstall, SnapshotPersist } from '../persist.ts';
+import type { ChunkRequest } from '../state.ts';
 import {
   beforeLog,
   type Configuration,
@@ -17,7 +17,7 @@ import {
   noTerm,
   type SnapshotChunk,
   type Term,
-} from '../types.js';
+} from '../types.ts';
 
 /** A configuration and the index of its entry. */
 export interface IndexedConfiguration {

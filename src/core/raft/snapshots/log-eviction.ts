@@ -8,10 +8,10 @@
  * throughput.
  */
 
-import type { RaftLog } from '../log.js';
-import type { RaftState } from '../state.js';
-import { beforeLog, type LogIndex, minIndex } from '../types.js';
-import { isInstalling } from './snapshot.js';
+import type { RaftLog } from '../log.ts';
+import type { RaftState } from '../state.ts';
+import { beforeLog, type LogIndex, minIndex } from '../types.ts';
+import { isInstalling } from './snapshot.ts';
 
 /**
  * Evicting log entries from memory copies the entries that remain. To make that copy worthwhile, eviction waits until

@@ -4,12 +4,12 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert, crc32cOfString } from '../../base/index.js';
-import { commitThrough } from '../log-changes.js';
-import type { InstallSnapshot } from '../messages.js';
-import { followLeader, rejectStaleLeader } from '../replication.js';
-import type { RaftState, Staging } from '../state.js';
-import { type LogBase, maxIndex, type SnapshotChunk } from '../types.js';
+import { assert, crc32cOfString } from '../../base/index.ts';
+import { commitThrough } from '../log-changes.ts';
+import type { InstallSnapshot } from '../messages.ts';
+import { followLeader, rejectStaleLeader } from '../replication.ts';
+import type { RaftState, Staging } from '../state.ts';
+import { type LogBase, maxIndex, type SnapshotChunk } from '../types.ts';
 import {
   countStagedChunks,
   isInstalling,
@@ -17,7 +17,7 @@ import {
   maybeSendChunkReply,
   newStaging,
   sendChunkReply,
-} from './snapshot.js';
+} from './snapshot.ts';
 
 /** Checks a snapshot chunk from the leader and, if it is the next one, queues it for the disk (Figure 5.3). */
 export function handleInstallSnapshot(state: RaftState, message: InstallSnapshot): void {

@@ -4,18 +4,18 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assertPresent } from '../../base/index.js';
-import { recordChunkContact } from '../extensions/contact.js';
-import type { InstallSnapshotReply } from '../messages.js';
-import { send } from '../outbox.js';
+import { assertPresent } from '../../base/index.ts';
+import { recordChunkContact } from '../extensions/contact.ts';
+import type { InstallSnapshotReply } from '../messages.ts';
+import { send } from '../outbox.ts';
 import {
   becomeSnapshot,
   newSnapshotProgress,
   type Progress,
   type SnapshotProgress,
-} from '../progress.js';
-import type { RaftState } from '../state.js';
-import type { LogIndex, NodeId, SnapshotChunk } from '../types.js';
+} from '../progress.ts';
+import type { RaftState } from '../state.ts';
+import type { LogIndex, NodeId, SnapshotChunk } from '../types.ts';
 
 /** The wait for an acknowledgement doubles after this many timeouts in a row. Fewer would slow down a lossy link. */
 const timeoutsPerDoubling = 3;

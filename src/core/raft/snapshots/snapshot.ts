@@ -5,13 +5,13 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { assert, assertPresent, type ByteString, crc32cOfString } from '../../base/index.js';
-import { encodeConfiguration } from '../configuration.js';
-import { commitThrough, emitConfigurationChanged, recordDropped } from '../log-changes.js';
-import { send } from '../outbox.js';
-import type { SnapshotInstall, SnapshotPersist } from '../persist.js';
-import type { InflightWrite, RaftState, Staging } from '../state.js';
-import { type LogBase, type LogIndex, maxIndex, type NodeId } from '../types.js';
+import { assert, assertPresent, type ByteString, crc32cOfString } from '../../base/index.ts';
+import { encodeConfiguration } from '../configuration.ts';
+import { commitThrough, emitConfigurationChanged, recordDropped } from '../log-changes.ts';
+import { send } from '../outbox.ts';
+import type { SnapshotInstall, SnapshotPersist } from '../persist.ts';
+import type { InflightWrite, RaftState, Staging } from '../state.ts';
+import { type LogBase, type LogIndex, maxIndex, type NodeId } from '../types.ts';
 
 /** A peer or backup that reads no snapshot chunk for this multiple of `electionTimeoutMsMin` counts as stalled. */
 const readerPatienceTimeouts = 4;

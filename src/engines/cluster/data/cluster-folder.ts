@@ -7,8 +7,8 @@ import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { badOption, LetoError } from '../../../core/base/index.js';
-import { type ClusterPlan, type NodeId, nodeId } from '../../../core/control/index.js';
+import { badOption, LetoError } from '../../../core/base/index.ts';
+import { type ClusterPlan, type NodeId, nodeId } from '../../../core/control/index.ts';
 import {
   claimFolder,
   createFolder,
@@ -22,7 +22,7 @@ import {
   stateOfProcess,
   unwritableError,
   userPath,
-} from '../../../node/platform/index.js';
+} from '../../../node/platform/index.ts';
 import {
   type ClusterRecord,
   isNameList,
@@ -34,9 +34,9 @@ import {
   startingError,
   toRecord,
   writeFirstRecord,
-} from './cluster-record.js';
-import { FolderPlace } from './folder-place.js';
-import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folders.js';
+} from './cluster-record.ts';
+import { FolderPlace } from './folder-place.ts';
+import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folders.ts';
 
 const dataDirAdvice = 'choose another --data-dir';
 

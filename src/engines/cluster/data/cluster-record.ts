@@ -2,8 +2,8 @@
 
 import { link, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { checkFormatVersion, decodeText, jsonFields, LetoError } from '../../../core/base/index.js';
-import { isValidName } from '../../../core/control/index.js';
+import { checkFormatVersion, decodeText, jsonFields, LetoError } from '../../../core/base/index.ts';
+import { isValidName } from '../../../core/control/index.ts';
 import {
   deleteFile,
   isMissing,
@@ -13,7 +13,7 @@ import {
   renamePath,
   syncFolderInPool,
   typedFileBytesMax,
-} from '../../../node/platform/index.js';
+} from '../../../node/platform/index.ts';
 
 export const recordVersion = 1;
 export const recordName = 'cluster.json';

@@ -1,9 +1,9 @@
 /** Notices when a cluster's data folder (cluster-folder.ts) is no longer the one that was opened. */
 
 import { type BigIntStats, statSync } from 'node:fs';
-import { LetoError } from '../../../core/base/index.js';
-import { isSameFile, pathExists } from '../../../node/platform/index.js';
-import { type ClusterRecord, readFields } from './cluster-record.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { isSameFile, pathExists } from '../../../node/platform/index.ts';
+import { type ClusterRecord, readFields } from './cluster-record.ts';
 
 /**
  * Recognizes a folder by its inode, which is not reused while the folder's lock keeps it open. A copy over the old

@@ -1,9 +1,9 @@
 /** Creates the data of a cluster that has not run yet, for `leto-cluster restore`. */
 
 import { join } from 'node:path';
-import { LetoError } from '../../../core/base/index.js';
-import { planCluster } from '../../../core/control/index.js';
-import { openClusterFolder } from './cluster-folder.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { planCluster } from '../../../core/control/index.ts';
+import { openClusterFolder } from './cluster-folder.ts';
 
 interface NewNode {
   readonly nodeId: string;

@@ -14,8 +14,8 @@ import {
   type Lock,
   ownProcess,
   stateOfProcess,
-} from '../../../node/platform/index.js';
-import { keepFiles } from './keep-files.js';
+} from '../../../node/platform/index.ts';
+import { keepFiles } from './keep-files.ts';
 
 /**
  * Matches a temporary folder's name, `leto-cluster-<process>_<random>`, and captures the creating process and the

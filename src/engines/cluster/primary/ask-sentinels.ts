@@ -1,7 +1,7 @@
 /** Finds the master of the engine `sentinel` without the main thread, through which all other news of it comes. */
 
-import type { ClusterView, NodeView } from '../../../core/control/index.js';
-import { ClientConnection, itemsIn, stringIn } from '../../../node/client/index.js';
+import type { ClusterView, NodeView } from '../../../core/control/index.ts';
+import { ClientConnection, itemsIn, stringIn } from '../../../node/client/index.ts';
 
 const answerMsMax = 500;
 

@@ -12,10 +12,10 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { LetoError } from '../../../core/base/index.js';
-import { listen } from '../../../node/platform/index.js';
-import { loopback } from '../threads/node-settings.js';
-import type { Aim, FaultEnd, ReplyFaults, ReplyLoss } from './reply-loss.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { listen } from '../../../node/platform/index.ts';
+import { loopback } from '../threads/node-settings.ts';
+import type { Aim, FaultEnd, ReplyFaults, ReplyLoss } from './reply-loss.ts';
 
 export interface FaultAddress {
   readonly port: number;

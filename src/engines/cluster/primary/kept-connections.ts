@@ -6,9 +6,9 @@ import {
   leaderOf,
   type NodeId,
   type NodeView,
-} from '../../../core/control/index.js';
-import type { Board } from '../watch/board.js';
-import { connectToNode, delay, drainMsMax } from './leader-connection.js';
+} from '../../../core/control/index.ts';
+import type { Board } from '../watch/board.ts';
+import { connectToNode, delay, drainMsMax } from './leader-connection.ts';
 
 export class KeptConnections {
   readonly #board: Board;

@@ -8,9 +8,9 @@ import {
   type NodeView,
   redisSocketName,
   servingLeaderOf,
-} from '../../../core/control/index.js';
-import { fitsSocket } from '../../../node/platform/index.js';
-import type { Board } from '../watch/board.js';
+} from '../../../core/control/index.ts';
+import { fitsSocket } from '../../../node/platform/index.ts';
+import type { Board } from '../watch/board.ts';
 
 /** How often a wait for a leader reads the nodes' shared memory, which is ahead of their reports. */
 const refreshIntervalMs = 10;

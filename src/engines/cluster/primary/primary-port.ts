@@ -4,21 +4,21 @@
  */
 
 import { Worker } from 'node:worker_threads';
-import { assertPresent, badOption, fromErrorData, LetoError } from '../../../core/base/index.js';
+import { assertPresent, badOption, fromErrorData, LetoError } from '../../../core/base/index.ts';
 import {
   type ClusterPlan,
   type ConnectionMarks,
   isSupported,
   type NodeView,
   usualMasterName,
-} from '../../../core/control/index.js';
-import { threadOptions } from '../threads/node-options.js';
-import { PendingRequests } from '../threads/pending-requests.js';
-import type { Threads } from '../threads/threads.js';
-import type { Board } from '../watch/board.js';
-import type { FaultAddress } from './fault-socket.js';
-import { shortcutTo } from './leader-connection.js';
-import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.js';
+} from '../../../core/control/index.ts';
+import { threadOptions } from '../threads/node-options.ts';
+import { PendingRequests } from '../threads/pending-requests.ts';
+import type { Threads } from '../threads/threads.ts';
+import type { Board } from '../watch/board.ts';
+import type { FaultAddress } from './fault-socket.ts';
+import { shortcutTo } from './leader-connection.ts';
+import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.ts';
 
 export class PrimaryPort {
   /** Where `connectToFaults` reaches the relay. Null until the port is open. */

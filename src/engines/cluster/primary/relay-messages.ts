@@ -1,8 +1,8 @@
 /** The messages between the primary port (primary-port.ts) and the thread that relays its connections. */
 
-import type { ErrorData, SharedMemory } from '../../../core/base/index.js';
-import type { ClusterView, NodeView, RowsMemory } from '../../../core/control/index.js';
-import type { FaultAddress } from './fault-socket.js';
+import type { ErrorData, SharedMemory } from '../../../core/base/index.ts';
+import type { ClusterView, NodeView, RowsMemory } from '../../../core/control/index.ts';
+import type { FaultAddress } from './fault-socket.ts';
 
 export type RelayOrder =
   | {

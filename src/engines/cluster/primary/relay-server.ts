@@ -7,16 +7,16 @@ import {
   isSupported,
   type NodeView,
   servingLeaderOf,
-} from '../../../core/control/index.js';
-import { listen, RelayQueue } from '../../../node/platform/index.js';
-import { loopback } from '../threads/node-settings.js';
-import type { Board } from '../watch/board.js';
-import { askSentinels } from './ask-sentinels.js';
-import type { KeptConnections } from './kept-connections.js';
-import { connectToLeader, delay } from './leader-connection.js';
-import { relayConnection, untilPassedOn } from './relayed-connection.js';
-import type { ReplyLoss } from './reply-loss.js';
-import { EncryptedTap, RespTap } from './taps.js';
+} from '../../../core/control/index.ts';
+import { listen, RelayQueue } from '../../../node/platform/index.ts';
+import { loopback } from '../threads/node-settings.ts';
+import type { Board } from '../watch/board.ts';
+import { askSentinels } from './ask-sentinels.ts';
+import type { KeptConnections } from './kept-connections.ts';
+import { connectToLeader, delay } from './leader-connection.ts';
+import { relayConnection, untilPassedOn } from './relayed-connection.ts';
+import type { ReplyLoss } from './reply-loss.ts';
+import { EncryptedTap, RespTap } from './taps.ts';
 
 /** How long a new connection waits for a leader before it is closed. */
 export const primaryWaitMsMax = 5000;

@@ -1,14 +1,14 @@
 /** The entry point of the relay's thread. It carries out the orders of primary-port.ts, one at a time. */
 
 import { parentPort } from 'node:worker_threads';
-import { assertPresent, toErrorData } from '../../../core/base/index.js';
-import { ClusterRows, ConnectionMarks } from '../../../core/control/index.js';
-import { Board } from '../watch/board.js';
-import { serveFaults } from './fault-socket.js';
-import { KeptConnections } from './kept-connections.js';
-import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.js';
-import { RelayServer } from './relay-server.js';
-import { ReplyLoss } from './reply-loss.js';
+import { assertPresent, toErrorData } from '../../../core/base/index.ts';
+import { ClusterRows, ConnectionMarks } from '../../../core/control/index.ts';
+import { Board } from '../watch/board.ts';
+import { serveFaults } from './fault-socket.ts';
+import { KeptConnections } from './kept-connections.ts';
+import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.ts';
+import { RelayServer } from './relay-server.ts';
+import { ReplyLoss } from './reply-loss.ts';
 
 const parent = assertPresent(parentPort, 'the relay runs in a worker thread');
 let server: RelayServer | undefined;

@@ -1,9 +1,9 @@
 /** Passes the bytes of one client to the leader and back, until either closes or a reply is lost. */
 
 import type { Socket } from 'node:net';
-import { afterNextPoll, type RelayQueue } from '../../../node/platform/index.js';
-import { delay, drainMsMax } from './leader-connection.js';
-import type { Tap } from './taps.js';
+import { afterNextPoll, type RelayQueue } from '../../../node/platform/index.ts';
+import { delay, drainMsMax } from './leader-connection.ts';
+import type { Tap } from './taps.ts';
 
 /** After a lost reply, the rest of the client's pipeline is awaited in steps of this length. */
 const stepMs = 25;

@@ -1,14 +1,14 @@
 /** Reads the traffic of a relayed connection, to find the reply that a fault loses. */
 
-import { type ByteString, Fifo, type Reply, unreachable } from '../../../core/base/index.js';
-import { findCommand, keysOf } from '../../../core/kv/index.js';
+import { type ByteString, Fifo, type Reply, unreachable } from '../../../core/base/index.ts';
+import { findCommand, keysOf } from '../../../core/kv/index.ts';
 import {
   type RawRequest,
   ReplyDecoder,
   RequestDecoder,
   readReply,
   requestLimits,
-} from '../../../node/resp/index.js';
+} from '../../../node/resp/index.ts';
 import {
   mayWait,
   type Outcome,
@@ -16,7 +16,7 @@ import {
   type ReportHit,
   type SentCommand,
   type Verdict,
-} from './reply-loss.js';
+} from './reply-loss.ts';
 
 export interface Tap {
   /** Set once a reply is lost. The client then gets nothing more. */

@@ -4,17 +4,17 @@
  */
 
 import { fileURLToPath } from 'node:url';
-import { fromErrorData, LetoError } from '../../../core/base/index.js';
+import { fromErrorData, LetoError } from '../../../core/base/index.ts';
 import type {
   FromKeeper,
   KeeperNews,
   KeeperOrder,
   KeeperReply,
   ToKeeper,
-} from '../../../core/control/index.js';
-import { type ProgramTree, startProgramTree } from '../../../node/platform/index.js';
-import { threadOptions } from '../threads/node-options.js';
-import { PendingRequests } from '../threads/pending-requests.js';
+} from '../../../core/control/index.ts';
+import { type ProgramTree, startProgramTree } from '../../../node/platform/index.ts';
+import { threadOptions } from '../threads/node-options.ts';
+import { PendingRequests } from '../threads/pending-requests.ts';
 
 const closeMsMax = 5000;
 const stderrCharsMax = 4096;

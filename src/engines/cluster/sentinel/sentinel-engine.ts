@@ -6,7 +6,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { assert, assertPresent, badOption, unreachable } from '../../../core/base/index.js';
+import { assert, assertPresent, badOption, unreachable } from '../../../core/base/index.ts';
 import {
   type Answers,
   type Capability,
@@ -29,22 +29,22 @@ import {
   type StateLookup,
   type Telemetry,
   usualMasterName,
-} from '../../../core/control/index.js';
-import { redisInstallAdvice, runsRedis } from '../../../node/platform/index.js';
-import { allDone } from '../all-done.js';
+} from '../../../core/control/index.ts';
+import { redisInstallAdvice, runsRedis } from '../../../node/platform/index.ts';
+import { allDone } from '../all-done.ts';
 import {
   createTemporaryFolder,
   deleteAbandonedFolders,
   deleteTemporaryFolder,
-} from '../data/temporary-folders.js';
-import type { ClusterEngine } from '../engine.js';
-import { untilLeader } from '../members.js';
-import { loopback } from '../threads/node-settings.js';
-import type { Threads } from '../threads/threads.js';
-import { Board } from '../watch/board.js';
-import { NodeLines } from '../watch/node-lines.js';
-import { StorePoll } from '../watch/store-poll.js';
-import { KeeperProcess } from './keeper-process.js';
+} from '../data/temporary-folders.ts';
+import type { ClusterEngine } from '../engine.ts';
+import { untilLeader } from '../members.ts';
+import { loopback } from '../threads/node-settings.ts';
+import type { Threads } from '../threads/threads.ts';
+import { Board } from '../watch/board.ts';
+import { NodeLines } from '../watch/node-lines.ts';
+import { StorePoll } from '../watch/store-poll.ts';
+import { KeeperProcess } from './keeper-process.ts';
 
 const orders = ['kill', 'restart', 'pause', 'resume', 'transfer', 'isolate', 'heal'] as const;
 const questions = ['lines', 'keys'] as const;

@@ -1,6 +1,6 @@
 /** A cluster in another process, for the library's `connectCluster`. library-requests.ts is the other side. */
 
-import { Listeners } from '../../../core/base/index.js';
+import { Listeners } from '../../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClusterEvent,
@@ -11,13 +11,13 @@ import {
   type Question,
   resolveNode,
   type Telemetry,
-} from '../../../core/control/index.js';
-import { ownThread } from '../joined-threads.js';
-import type { ClientSettings, DispatchedIntent, TestCluster } from '../test-cluster.js';
-import { timeoutMsMax, waitUntil } from '../wait-until.js';
-import { Board } from '../watch/board.js';
-import { ControlClient } from './control-client.js';
-import { type JoinedCluster, methods } from './control-protocol.js';
+} from '../../../core/control/index.ts';
+import { ownThread } from '../joined-threads.ts';
+import type { ClientSettings, DispatchedIntent, TestCluster } from '../test-cluster.ts';
+import { timeoutMsMax, waitUntil } from '../wait-until.ts';
+import { Board } from '../watch/board.ts';
+import { ControlClient } from './control-client.ts';
+import { type JoinedCluster, methods } from './control-protocol.ts';
 
 /** A copy of the cluster's board. It reads the nodes' shared memory by asking the process that has it. */
 class RemoteBoard extends Board {

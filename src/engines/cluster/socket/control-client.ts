@@ -6,7 +6,7 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { MessageConnection, NotificationType, RequestType } from 'vscode-jsonrpc/node';
-import { type ErrorData, LetoError } from '../../../core/base/index.js';
+import { type ErrorData, LetoError } from '../../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClusterEvent,
@@ -16,18 +16,18 @@ import {
   type Question,
   type Status,
   type Telemetry,
-} from '../../../core/control/index.js';
-import { loadJsonRpc } from '../load-packages.js';
+} from '../../../core/control/index.ts';
+import { loadJsonRpc } from '../load-packages.ts';
 import {
   controlVersion,
   fromResponseError,
   methods,
   type SentLine,
   toMessageConnection,
-} from './control-protocol.js';
-import { connectToCluster } from './home.js';
-import { RemoteView } from './remote-view.js';
-import { connectWithinRun } from './run-sockets.js';
+} from './control-protocol.ts';
+import { connectToCluster } from './home.ts';
+import { RemoteView } from './remote-view.ts';
+import { connectWithinRun } from './run-sockets.ts';
 
 /** A running cluster's version of the control protocol, compared with the version that this client speaks. */
 type Age = 'older' | 'same' | 'newer';

@@ -5,8 +5,8 @@
 
 import type { Socket } from 'node:net';
 import type { MessageConnection, NotificationType } from 'vscode-jsonrpc/node';
-import type { HostedCluster, Telemetry, WatchLevel } from '../../../core/control/index.js';
-import { type FollowWish, methods } from './control-protocol.js';
+import type { HostedCluster, Telemetry, WatchLevel } from '../../../core/control/index.ts';
+import { type FollowWish, methods } from './control-protocol.ts';
 
 /** The number of unread events, lines and changes at which a slow reader is disconnected. */
 export const unreadMax = 10_000;

@@ -6,7 +6,7 @@
 
 import type { Socket } from 'node:net';
 import type { MessageConnection, ResponseError } from 'vscode-jsonrpc/node';
-import { type ErrorData, fromErrorData, LetoError, toErrorData } from '../../../core/base/index.js';
+import { type ErrorData, fromErrorData, LetoError, toErrorData } from '../../../core/base/index.ts';
 import type {
   Answers,
   ClusterEvent,
@@ -16,9 +16,9 @@ import type {
   Question,
   Status,
   Telemetry,
-} from '../../../core/control/index.js';
-import { loadJsonRpc } from '../load-packages.js';
-import type { ClientSettings } from '../test-cluster.js';
+} from '../../../core/control/index.ts';
+import { loadJsonRpc } from '../load-packages.ts';
+import type { ClientSettings } from '../test-cluster.ts';
 
 /** The control protocol's version. Version 2 added injected faults to the status, and descriptions to events. */
 export const controlVersion = 2;

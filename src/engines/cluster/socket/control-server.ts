@@ -1,11 +1,11 @@
 /** Gives a cluster its name on this machine: a control socket and a record in the home folder (home.ts). */
 
 import { rm } from 'node:fs/promises';
-import { LetoError } from '../../../core/base/index.js';
-import { commandLineFor, type HostedCluster } from '../../../core/control/index.js';
-import { deleteAtExit, keepAtExit } from '../../../node/platform/index.js';
-import type { SentLine } from './control-protocol.js';
-import { ControlSocket } from './control-socket.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { commandLineFor, type HostedCluster } from '../../../core/control/index.ts';
+import { deleteAtExit, keepAtExit } from '../../../node/platform/index.ts';
+import type { SentLine } from './control-protocol.ts';
+import { ControlSocket } from './control-socket.ts';
 import {
   checkHomeVersion,
   clusterHome,
@@ -18,7 +18,7 @@ import {
   testMarkPath,
   writeHomeRecord,
   writeTestMark,
-} from './home.js';
+} from './home.ts';
 
 /**
  * The control socket of a cluster. It is bound before the cluster starts, so two clusters cannot run under the same

@@ -6,19 +6,19 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
-import { LetoError } from '../../../core/base/index.js';
-import type { HostedCluster } from '../../../core/control/index.js';
-import { listenLocally } from '../../../node/platform/index.js';
-import { loadJsonRpc } from '../load-packages.js';
-import { ControlFeed } from './control-feed.js';
+import { LetoError } from '../../../core/base/index.ts';
+import type { HostedCluster } from '../../../core/control/index.ts';
+import { listenLocally } from '../../../node/platform/index.ts';
+import { loadJsonRpc } from '../load-packages.ts';
+import { ControlFeed } from './control-feed.ts';
 import {
   controlVersion,
   methods,
   type SentLine,
   toMessageConnection,
   toResponseError,
-} from './control-protocol.js';
-import { answerLibraryRequests } from './library-requests.js';
+} from './control-protocol.ts';
+import { answerLibraryRequests } from './library-requests.ts';
 
 /** Each test file of a suite may connect. */
 const connectionsMax = 1000;

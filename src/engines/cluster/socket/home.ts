@@ -14,7 +14,7 @@ import {
   decodeText,
   jsonFields,
   LetoError,
-} from '../../../core/base/index.js';
+} from '../../../core/base/index.ts';
 import {
   checkPathNames,
   codeOrMessageOf,
@@ -32,7 +32,7 @@ import {
   stateOfProcess,
   unwritableError,
   userPath,
-} from '../../../node/platform/index.js';
+} from '../../../node/platform/index.ts';
 
 /** Caches the resolved LETO_CLUSTER_HOME, so that the path stays the same while a cluster runs. */
 let chosen = { given: '', path: '' };

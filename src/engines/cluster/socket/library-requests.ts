@@ -2,11 +2,11 @@
 
 import { randomUUID } from 'node:crypto';
 import type { MessageConnection, RequestType } from 'vscode-jsonrpc/node';
-import { badOption, type ErrorData } from '../../../core/base/index.js';
-import { faultsKeptMax, type HostedCluster } from '../../../core/control/index.js';
-import { LocalCluster } from '../local-cluster.js';
-import type { ControlFeed } from './control-feed.js';
-import { methods, toResponseError } from './control-protocol.js';
+import { badOption, type ErrorData } from '../../../core/base/index.ts';
+import { faultsKeptMax, type HostedCluster } from '../../../core/control/index.ts';
+import { LocalCluster } from '../local-cluster.ts';
+import type { ControlFeed } from './control-feed.ts';
+import { methods, toResponseError } from './control-protocol.ts';
 
 export function answerLibraryRequests(
   connection: MessageConnection,

@@ -1,9 +1,9 @@
 /** Mirrors the displayed state of a cluster in another process, by applying the changes that the process sends. */
 
-import { Listeners } from '../../../core/base/index.js';
-import { type ClusterView, foldTelemetry, type Telemetry } from '../../../core/control/index.js';
-import { changeWithFacts, viewWithFacts } from '../../recording/index.js';
-import type { DatedView } from './control-protocol.js';
+import { Listeners } from '../../../core/base/index.ts';
+import { type ClusterView, foldTelemetry, type Telemetry } from '../../../core/control/index.ts';
+import { changeWithFacts, viewWithFacts } from '../../recording/index.ts';
+import type { DatedView } from './control-protocol.ts';
 
 export class RemoteView {
   #view: ClusterView;

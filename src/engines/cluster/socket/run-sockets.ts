@@ -5,12 +5,12 @@
 
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { badOption, jsonFields } from '../../../core/base/index.js';
-import type { HostedCluster } from '../../../core/control/index.js';
-import { connectLocally, fitsSocket } from '../../../node/platform/index.js';
-import { createTemporaryFolder, deleteTemporaryFolder } from '../data/temporary-folders.js';
-import { ControlSocket } from './control-socket.js';
-import { clusterHome, unreachableError } from './home.js';
+import { badOption, jsonFields } from '../../../core/base/index.ts';
+import type { HostedCluster } from '../../../core/control/index.ts';
+import { connectLocally, fitsSocket } from '../../../node/platform/index.ts';
+import { createTemporaryFolder, deleteTemporaryFolder } from '../data/temporary-folders.ts';
+import { ControlSocket } from './control-socket.ts';
+import { clusterHome, unreachableError } from './home.ts';
 
 /**
  * Serves `cluster` to this run under `name`. Resolves with a function that ends this.

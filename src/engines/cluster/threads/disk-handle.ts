@@ -6,9 +6,9 @@ import {
   fromErrorData,
   type LetoError,
   unreachable,
-} from '../../../core/base/index.js';
-import type { DiskFault } from '../../../core/control/index.js';
-import { type DiskOptions, DiskThread } from './disk-thread.js';
+} from '../../../core/base/index.ts';
+import type { DiskFault } from '../../../core/control/index.ts';
+import { type DiskOptions, DiskThread } from './disk-thread.ts';
 
 /** How long a kill or a stop waits for the node's last writes. A real device that hangs must not hold it up for ever. */
 const quietMsMax = 5000;

@@ -9,9 +9,9 @@
  */
 
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
-import { fromErrorData, LetoError, toErrorData } from '../../../core/base/index.js';
-import { flushingThreadsMax } from '../descriptor-need.js';
-import { threadOptions } from './node-options.js';
+import { fromErrorData, LetoError, toErrorData } from '../../../core/base/index.ts';
+import { flushingThreadsMax } from '../descriptor-need.ts';
+import { threadOptions } from './node-options.ts';
 
 /** The disk thread's objects live for only one write, so a quarter of V8's default young generation is enough. */
 const youngGenerationMiBMax = 12;

@@ -4,9 +4,9 @@
  */
 
 import { MessageChannel } from 'node:worker_threads';
-import type { NodeView } from '../../../core/control/index.js';
-import type { Board } from '../watch/board.js';
-import type { NodeHandle } from './node-handle.js';
+import type { NodeView } from '../../../core/control/index.ts';
+import type { Board } from '../watch/board.ts';
+import type { NodeHandle } from './node-handle.ts';
 
 /** Gives a starting node a new channel to each live peer, because its old channels closed when it died. */
 export function linkByChannels(node: NodeHandle, nodes: Iterable<NodeHandle>): void {

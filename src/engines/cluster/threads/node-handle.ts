@@ -4,7 +4,7 @@
  */
 
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { fromErrorData, type LetoError } from '../../../core/base/index.js';
+import { fromErrorData, type LetoError } from '../../../core/base/index.ts';
 import {
   type AdminCommand,
   type AdminOutcome,
@@ -22,10 +22,10 @@ import {
   type NodeSettings,
   stateError,
   type ToNode,
-} from '../../../core/control/index.js';
-import { sharedNowMs } from '../watch/board.js';
-import type { DiskHandle } from './disk-handle.js';
-import { type Death, type LifeResources, NodeLife } from './node-life.js';
+} from '../../../core/control/index.ts';
+import { sharedNowMs } from '../watch/board.ts';
+import type { DiskHandle } from './disk-handle.ts';
+import { type Death, type LifeResources, NodeLife } from './node-life.ts';
 
 export interface NodeLifecycleHandlers {
   /** Called when the node starts or restarts, before its first message. */

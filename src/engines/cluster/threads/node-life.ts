@@ -11,7 +11,7 @@ import {
   type Worker,
 } from 'node:worker_threads';
 import type { Piscina } from 'piscina';
-import { type ErrorData, LetoError, toErrorData, unreachable } from '../../../core/base/index.js';
+import { type ErrorData, LetoError, toErrorData, unreachable } from '../../../core/base/index.ts';
 import type {
   AdminCommand,
   AdminOutcome,
@@ -25,8 +25,8 @@ import type {
   NodeQuestion,
   NodeSettings,
   ToNode,
-} from '../../../core/control/index.js';
-import { PendingRequests } from './pending-requests.js';
+} from '../../../core/control/index.ts';
+import { PendingRequests } from './pending-requests.ts';
 
 /** How long a node may take to stop gracefully before it is killed. */
 const stopMsMax = 5000;

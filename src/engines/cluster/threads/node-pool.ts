@@ -7,13 +7,13 @@
 
 import type { MessagePort } from 'node:worker_threads';
 import type { Piscina } from 'piscina';
-import { fromErrorData, toErrorData } from '../../../core/base/index.js';
-import { nodesMax } from '../../../core/control/index.js';
-import { readDescriptorsMax } from '../../../node/platform/index.js';
-import { allDone } from '../all-done.js';
-import { loadPiscina } from '../load-packages.js';
-import { threadOptions } from './node-options.js';
-import type { Threads } from './threads.js';
+import { fromErrorData, toErrorData } from '../../../core/base/index.ts';
+import { nodesMax } from '../../../core/control/index.ts';
+import { readDescriptorsMax } from '../../../node/platform/index.ts';
+import { allDone } from '../all-done.ts';
+import { loadPiscina } from '../load-packages.ts';
+import { threadOptions } from './node-options.ts';
+import type { Threads } from './threads.ts';
 
 type PoolThreads = Omit<Threads, 'keeper' | 'relay'>;
 

@@ -4,7 +4,7 @@
  */
 
 import { randomInt } from 'node:crypto';
-import type { ClusterPlan, NodeSettings, NodeView } from '../../../core/control/index.js';
+import type { ClusterPlan, NodeSettings, NodeView } from '../../../core/control/index.ts';
 
 export const loopback = '127.0.0.1';
 

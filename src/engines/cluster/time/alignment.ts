@@ -3,15 +3,15 @@
  * stepper.ts delivers the resulting vote messages one by one.
  */
 
-import { canReachPeers, type NodeId } from '../../../core/control/index.js';
-import type { Board } from '../watch/board.js';
+import { canReachPeers, type NodeId } from '../../../core/control/index.ts';
+import type { Board } from '../watch/board.ts';
 import {
   type HeldStep,
   heldStepsIn,
   type StepReportById,
   type StepRequests,
-} from './step-requests.js';
-import type { Stepper } from './stepper.js';
+} from './step-requests.ts';
+import type { Stepper } from './stepper.ts';
 
 /** The limit on messages delivered while waiting for all followers to become candidates. Nine nodes need about 200. */
 const stepsMax = 1000;

@@ -3,10 +3,10 @@
  * only asks for its state. stepper.ts and alignment.ts choose the events and their order.
  */
 
-import type { ForcedEvent, HeldEvent, NodeId, StepReport } from '../../../core/control/index.js';
-import type { NodeHandle } from '../threads/node-handle.js';
-import { PendingRequests } from '../threads/pending-requests.js';
-import type { Board } from '../watch/board.js';
+import type { ForcedEvent, HeldEvent, NodeId, StepReport } from '../../../core/control/index.ts';
+import type { NodeHandle } from '../threads/node-handle.ts';
+import { PendingRequests } from '../threads/pending-requests.ts';
+import type { Board } from '../watch/board.ts';
 
 /** The role, term, pending messages and next timer of each running node, while time is stopped. */
 export type StepReportById = ReadonlyMap<NodeId, StepReport>;

@@ -6,8 +6,8 @@
  * be a candidate for only milliseconds.
  */
 
-import type { ClusterClock, ForcedEvent, NodeId, StepReport } from '../../../core/control/index.js';
-import type { HeldStep, StepReportById, StepRequests } from './step-requests.js';
+import type { ClusterClock, ForcedEvent, NodeId, StepReport } from '../../../core/control/index.ts';
+import type { HeldStep, StepReportById, StepRequests } from './step-requests.ts';
 
 /** How long (real time) a single step waits for the messages that it caused. After that they count as lost. */
 const arrivalMsMax = 1000;

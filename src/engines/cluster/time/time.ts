@@ -4,7 +4,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { unreachable } from '../../../core/base/index.js';
+import { unreachable } from '../../../core/base/index.ts';
 import {
   AlignmentTrigger,
   ClusterClock,
@@ -20,17 +20,17 @@ import {
   publishSpeed,
   type TimeIntent,
   timerError,
-} from '../../../core/control/index.js';
-import type { NodeHandle } from '../threads/node-handle.js';
-import type { Board } from '../watch/board.js';
-import { splitVote } from './alignment.js';
+} from '../../../core/control/index.ts';
+import type { NodeHandle } from '../threads/node-handle.ts';
+import type { Board } from '../watch/board.ts';
+import { splitVote } from './alignment.ts';
 import {
   heldStepsIn,
   type StepReportById,
   type StepRequests,
   toHeldEvent,
-} from './step-requests.js';
-import { Stepper } from './stepper.js';
+} from './step-requests.ts';
+import { Stepper } from './stepper.ts';
 
 export class ClusterTime {
   readonly #board: Board;

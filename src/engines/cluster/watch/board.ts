@@ -3,7 +3,7 @@
  * every change here; core/control/view/view.ts has the reducer that applies it.
  */
 
-import { LetoError, Listeners } from '../../../core/base/index.js';
+import { LetoError, Listeners } from '../../../core/base/index.ts';
 import {
   ClusterCounters,
   type ClusterEvent,
@@ -19,8 +19,8 @@ import {
   type Telemetry,
   toClusterEvent,
   withRow,
-} from '../../../core/control/index.js';
-import { EventSequence } from './event-sequence.js';
+} from '../../../core/control/index.ts';
+import { EventSequence } from './event-sequence.ts';
 
 /** Event timestamps follow a change of the system clock only if it jumped by more than this. */
 const dateStepMsMin = 50;

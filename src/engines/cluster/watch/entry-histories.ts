@@ -11,9 +11,9 @@ import {
   nodeAccountOf,
   type Question,
   resolveNodeOrLeader,
-} from '../../../core/control/index.js';
-import type { NodeHandle } from '../threads/node-handle.js';
-import type { Board } from './board.js';
+} from '../../../core/control/index.ts';
+import type { NodeHandle } from '../threads/node-handle.ts';
+import type { Board } from './board.ts';
 
 /** When a node truncates its log, we publish what happened to at most this many of the dropped entries. */
 const droppedHistoriesMax = 10;

@@ -3,7 +3,7 @@
  * earlier, in threads/node-life.ts.
  */
 
-import { unreachable } from '../../../core/base/index.js';
+import { unreachable } from '../../../core/base/index.ts';
 import {
   describeEvent,
   type FromNode,
@@ -12,16 +12,16 @@ import {
   type NodeId,
   type NodePorts,
   type TransportKind,
-} from '../../../core/control/index.js';
-import { linkByChannels, shareAddresses } from '../threads/mesh.js';
-import type { NodeHandle, NodeLifecycleHandlers } from '../threads/node-handle.js';
-import type { Death } from '../threads/node-life.js';
-import type { StepRequests } from '../time/step-requests.js';
-import type { ClusterTime } from '../time/time.js';
-import { type Board, sharedNowMs } from './board.js';
-import type { EntryHistories } from './entry-histories.js';
-import type { NodeLines } from './node-lines.js';
-import type { Watchers } from './watchers.js';
+} from '../../../core/control/index.ts';
+import { linkByChannels, shareAddresses } from '../threads/mesh.ts';
+import type { NodeHandle, NodeLifecycleHandlers } from '../threads/node-handle.ts';
+import type { Death } from '../threads/node-life.ts';
+import type { StepRequests } from '../time/step-requests.ts';
+import type { ClusterTime } from '../time/time.ts';
+import { type Board, sharedNowMs } from './board.ts';
+import type { EntryHistories } from './entry-histories.ts';
+import type { NodeLines } from './node-lines.ts';
+import type { Watchers } from './watchers.ts';
 
 /** The supervisor's components that receive node events. */
 interface Listeners {

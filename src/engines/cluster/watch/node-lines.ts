@@ -1,7 +1,7 @@
 /** Keeps the latest log lines of each node, also after its death. */
 
-import { Listeners } from '../../../core/base/index.js';
-import { linesKeptMax, type NodeId } from '../../../core/control/index.js';
+import { Listeners } from '../../../core/base/index.ts';
+import { linesKeptMax, type NodeId } from '../../../core/control/index.ts';
 
 export class NodeLines {
   readonly #kept = new Map<NodeId, string[]>();

@@ -1,9 +1,9 @@
 /** The file that a Recorder writes to. */
 
 import { type FileHandle, open } from 'node:fs/promises';
-import { LetoError } from '../../../core/base/index.js';
-import { checkPathNames, codeOrMessageOf, deleteFile } from '../../../node/platform/index.js';
-import type { RecordingSink } from '../../recording/index.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { checkPathNames, codeOrMessageOf, deleteFile } from '../../../node/platform/index.ts';
+import type { RecordingSink } from '../../recording/index.ts';
 
 export interface RecordingFile extends RecordingSink {
   /** Closes and deletes the file. Used when the cluster failed to start. */

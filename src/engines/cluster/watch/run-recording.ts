@@ -4,12 +4,12 @@
  */
 
 import { resolve } from 'node:path';
-import { LetoError } from '../../../core/base/index.js';
-import { commandLineFor, type Intent, type Telemetry } from '../../../core/control/index.js';
-import { userPath } from '../../../node/platform/index.js';
-import { Recorder, withoutClients } from '../../recording/index.js';
-import { type Board, sharedNowMs } from './board.js';
-import { createRecordingFile, type RecordingFile } from './recording-file.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { commandLineFor, type Intent, type Telemetry } from '../../../core/control/index.ts';
+import { userPath } from '../../../node/platform/index.ts';
+import { Recorder, withoutClients } from '../../recording/index.ts';
+import { type Board, sharedNowMs } from './board.ts';
+import { createRecordingFile, type RecordingFile } from './recording-file.ts';
 
 type RecordIntent = Extract<Intent, { readonly type: 'record' }>;
 

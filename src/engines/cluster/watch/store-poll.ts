@@ -1,8 +1,8 @@
 /** Polls each node for a few keys to display in the UIs. Used for nodes that do not report keys on their own. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { KeysAnswer, NodeId, Telemetry } from '../../../core/control/index.js';
-import type { Board } from './board.js';
+import type { KeysAnswer, NodeId, Telemetry } from '../../../core/control/index.ts';
+import type { Board } from './board.ts';
 
 const pollEveryMs = 300;
 const polledKeysMax = 8;

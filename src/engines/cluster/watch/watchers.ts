@@ -3,9 +3,9 @@
  * there is at least one, so that an unwatched cluster has no reporting overhead.
  */
 
-import type { NodeId, Telemetry, TrafficReport, WatchLevel } from '../../../core/control/index.js';
-import type { NodeHandle } from '../threads/node-handle.js';
-import type { Board } from './board.js';
+import type { NodeId, Telemetry, TrafficReport, WatchLevel } from '../../../core/control/index.ts';
+import type { NodeHandle } from '../threads/node-handle.ts';
+import type { Board } from './board.ts';
 
 export class Watchers {
   readonly #board: Board;

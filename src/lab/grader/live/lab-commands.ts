@@ -7,11 +7,11 @@ import {
   okReply,
   printable,
   type Reply,
-} from '../../../core/base/index.js';
-import { wrongArity } from '../../../core/kv/index.js';
-import type { RawRequest } from '../../../node/resp/index.js';
-import type { RequestStep } from '../../harness/index.js';
-import { liveLimits } from './live-limits.js';
+} from '../../../core/base/index.ts';
+import { wrongArity } from '../../../core/kv/index.ts';
+import type { RawRequest } from '../../../node/resp/index.ts';
+import type { RequestStep } from '../../harness/index.ts';
+import { liveLimits } from './live-limits.ts';
 
 const nameShownMax = 40;
 const clientGreetings = ['setname', 'setinfo'];

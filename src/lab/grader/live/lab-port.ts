@@ -1,13 +1,13 @@
 /** The RESP port of one lab node. A connection runs one command at a time, which keeps a pipeline in order. */
 
 import { createServer, type Server, type Socket } from 'node:net';
-import { errorReply, type Reply } from '../../../core/base/index.js';
-import { listen } from '../../../node/platform/index.js';
-import { encodeReply, isPreAuthLimit, RequestDecoder } from '../../../node/resp/index.js';
-import { endThenDestroy, tooManyClients } from '../../../node/server/index.js';
-import type { RequestStep } from '../../harness/index.js';
-import { readLabCommand } from './lab-commands.js';
-import { liveLimits } from './live-limits.js';
+import { errorReply, type Reply } from '../../../core/base/index.ts';
+import { listen } from '../../../node/platform/index.ts';
+import { encodeReply, isPreAuthLimit, RequestDecoder } from '../../../node/resp/index.ts';
+import { endThenDestroy, tooManyClients } from '../../../node/server/index.ts';
+import type { RequestStep } from '../../harness/index.ts';
+import { readLabCommand } from './lab-commands.ts';
+import { liveLimits } from './live-limits.ts';
 
 export const labHost = '127.0.0.1';
 

@@ -1,6 +1,6 @@
 /** Publishes the state and events of `lab up` to the UIs. Timestamps use the wall clock, as in a real cluster. */
 
-import { shortened, withVisibleControls } from '../../../core/base/index.js';
+import { shortened, withVisibleControls } from '../../../core/base/index.ts';
 import {
   type ClusterView,
   type EngineBoard,
@@ -9,8 +9,8 @@ import {
   type RawEvent,
   type Telemetry,
   toClusterEvent,
-} from '../../../core/control/index.js';
-import { type LabTurn, LabWatcher, labSupport, type StepRecord } from '../../harness/index.js';
+} from '../../../core/control/index.ts';
+import { type LabTurn, LabWatcher, labSupport, type StepRecord } from '../../harness/index.ts';
 
 interface BoardOptions {
   readonly cluster: string;

@@ -1,6 +1,6 @@
 /** Applies user actions in `lab up`, such as killing a node or cutting a link, to a cluster of a student's nodes. */
 
-import { assert, LetoError, unreachable } from '../../../core/base/index.js';
+import { assert, LetoError, unreachable } from '../../../core/base/index.ts';
 import {
   checkTimeStopped,
   faultyLinksWith,
@@ -13,10 +13,10 @@ import {
   publishLinks,
   publishSpeed,
   timerError,
-} from '../../../core/control/index.js';
-import { heldStep, type LabTask, timeoutStep } from '../../harness/index.js';
-import type { LiveBoard } from './live-board.js';
-import type { LiveRun } from './live-run.js';
+} from '../../../core/control/index.ts';
+import { heldStep, type LabTask, timeoutStep } from '../../harness/index.ts';
+import type { LiveBoard } from './live-board.ts';
+import type { LiveRun } from './live-run.ts';
 
 export class LiveEngine {
   readonly #board: LiveBoard;

@@ -5,7 +5,7 @@
 
 import { randomInt } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { assertPresent, badOption, LetoError, type Reply } from '../../../core/base/index.js';
+import { assertPresent, badOption, LetoError, type Reply } from '../../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClusterEvent,
@@ -18,15 +18,15 @@ import {
   type Status,
   type Telemetry,
   toStatus,
-} from '../../../core/control/index.js';
-import type { LabTask, RequestStep } from '../../harness/index.js';
-import { LabPort, labHost } from './lab-port.js';
-import { LiveBoard } from './live-board.js';
-import { LiveEngine } from './live-engine.js';
-import { liveLimits } from './live-limits.js';
-import { LiveNode } from './live-node.js';
-import { LiveRun } from './live-run.js';
-import { PacedClock } from './paced-clock.js';
+} from '../../../core/control/index.ts';
+import type { LabTask, RequestStep } from '../../harness/index.ts';
+import { LabPort, labHost } from './lab-port.ts';
+import { LiveBoard } from './live-board.ts';
+import { LiveEngine } from './live-engine.ts';
+import { liveLimits } from './live-limits.ts';
+import { LiveNode } from './live-node.ts';
+import { LiveRun } from './live-run.ts';
+import { PacedClock } from './paced-clock.ts';
 
 type LivePlan = Pick<ClusterPlan, 'name' | 'ids' | 'port' | 'speed'> & { readonly proxy?: boolean };
 

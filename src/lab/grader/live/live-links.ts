@@ -1,8 +1,8 @@
 /** Applies link faults (cuts, loss, delay and jitter) to the lab's messages. */
 
-import { Prng } from '../../../core/base/index.js';
-import type { FaultyLink } from '../../../core/control/index.js';
-import { labLatencyMs, type WaitingMessage } from '../../harness/index.js';
+import { Prng } from '../../../core/base/index.ts';
+import type { FaultyLink } from '../../../core/control/index.ts';
+import { labLatencyMs, type WaitingMessage } from '../../harness/index.ts';
 
 export class LiveLinks {
   readonly #prng: Prng;

@@ -1,9 +1,9 @@
 /** The process and the port of one node. Every restart spawns a new process, and so picks up edits to the program. */
 
-import { shortened, thrownMessage } from '../../../core/base/index.js';
-import type { LabAnswer, LabInput, LabTask, ProgramFault } from '../../harness/index.js';
-import { NodePrograms } from '../node-programs.js';
-import type { LabPort } from './lab-port.js';
+import { shortened, thrownMessage } from '../../../core/base/index.ts';
+import type { LabAnswer, LabInput, LabTask, ProgramFault } from '../../harness/index.ts';
+import { NodePrograms } from '../node-programs.ts';
+import type { LabPort } from './lab-port.ts';
 
 const excerptLengthMax = 200;
 

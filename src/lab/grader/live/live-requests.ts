@@ -10,7 +10,7 @@ import {
   okReply,
   type Reply,
   toUtf8,
-} from '../../../core/base/index.js';
+} from '../../../core/base/index.ts';
 import {
   type ClientReplyBody,
   type LabMoment,
@@ -18,8 +18,8 @@ import {
   type LabTurn,
   labHeartbeatMs,
   type RequestStep,
-} from '../../harness/index.js';
-import { liveLimits } from './live-limits.js';
+} from '../../harness/index.ts';
+import { liveLimits } from './live-limits.ts';
 
 export interface Routes {
   readonly moment: LabMoment;

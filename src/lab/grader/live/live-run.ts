@@ -3,8 +3,8 @@
  * Has no I/O and no clock: live-lab.ts supplies the time and the answers of the nodes' programs.
  */
 
-import { type Reply, withVisibleControls } from '../../../core/base/index.js';
-import type { FaultyLink } from '../../../core/control/index.js';
+import { type Reply, withVisibleControls } from '../../../core/base/index.ts';
+import type { FaultyLink } from '../../../core/control/index.ts';
 import {
   guarantees,
   heldEventsOf,
@@ -23,11 +23,11 @@ import {
   SafetyJudge,
   type StepEffect,
   type WaitingMessage,
-} from '../../harness/index.js';
-import type { LiveBoard } from './live-board.js';
-import { liveLimits } from './live-limits.js';
-import { LiveLinks } from './live-links.js';
-import { LiveRequests, type Routes } from './live-requests.js';
+} from '../../harness/index.ts';
+import type { LiveBoard } from './live-board.ts';
+import { liveLimits } from './live-limits.ts';
+import { LiveLinks } from './live-links.ts';
+import { LiveRequests, type Routes } from './live-requests.ts';
 
 interface StepOptions {
   /** Called once a node has handled a client request, so the caller can note the client id and match the reply. */

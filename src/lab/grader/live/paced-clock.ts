@@ -1,6 +1,6 @@
 /** Paces the lab's simulated time against real time, at a chosen speed. The caller supplies the real time. */
 
-import { liveLimits } from './live-limits.js';
+import { liveLimits } from './live-limits.ts';
 
 export class PacedClock {
   #virtualMs = 0;

@@ -1,12 +1,12 @@
 /** Plays a player's steps after the opening of a challenge, and says whether they reach its goal. */
 
-import type { LabStep, LabTrace } from '../cluster/steps.js';
-import type { Harm, StepRecord } from '../judge/harm.js';
-import { replayTrace } from '../judge/judged-run.js';
-import { raftWithout } from '../paper/broken-rules.js';
-import { type LabNodeClass, nodesOfClass } from '../paper/plumbing.js';
-import type { Challenge } from './challenges.js';
-import { stepsOfText } from './step-text.js';
+import type { LabStep, LabTrace } from '../cluster/steps.ts';
+import type { Harm, StepRecord } from '../judge/harm.ts';
+import { replayTrace } from '../judge/judged-run.ts';
+import { raftWithout } from '../paper/broken-rules.ts';
+import { type LabNodeClass, nodesOfClass } from '../paper/plumbing.ts';
+import type { Challenge } from './challenges.ts';
+import { stepsOfText } from './step-text.ts';
 
 export interface ChallengeAttempt {
   /** All steps of the run, including the challenge's scripted opening. */

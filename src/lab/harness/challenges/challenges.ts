@@ -1,6 +1,6 @@
 /** The six challenges. Each removes one rule from Raft, and asks the player to cause the failure that it prevents. */
 
-import type { RemovedRule } from '../paper/broken-rules.js';
+import type { RemovedRule } from '../paper/broken-rules.ts';
 
 export interface Challenge {
   readonly name: RemovedRule;

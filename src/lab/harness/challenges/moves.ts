@@ -1,8 +1,8 @@
 /** The moves that are available to a challenge's player in a given cluster state. */
 
-import { nameOfMessage } from '../cluster/network.js';
-import type { LabMoment, LabNodeState, WaitingMessage } from '../cluster/state.js';
-import type { CalmStep, LabStep } from '../cluster/steps.js';
+import { nameOfMessage } from '../cluster/network.ts';
+import type { LabMoment, LabNodeState, WaitingMessage } from '../cluster/state.ts';
+import type { CalmStep, LabStep } from '../cluster/steps.ts';
 
 /** Maps each player action, such as `kill`, to the simulation step that performs it, or to null if unavailable. */
 type Moves<Name extends string> = Readonly<Record<Name, LabStep | null>>;

@@ -1,12 +1,12 @@
 /** Replays a challenge attempt with the removed rule restored, and finds the first step whose outcome differs. */
 
-import { joinNames } from '../../../core/base/index.js';
-import type { LabNodeState } from '../cluster/state.js';
-import type { LabStep } from '../cluster/steps.js';
-import { labCommandText } from '../judge/entries.js';
-import { PaperRaft } from '../paper/paper-raft.js';
-import { type ChallengeAttempt, playChallenge } from './attempt.js';
-import type { Challenge } from './challenges.js';
+import { joinNames } from '../../../core/base/index.ts';
+import type { LabNodeState } from '../cluster/state.ts';
+import type { LabStep } from '../cluster/steps.ts';
+import { labCommandText } from '../judge/entries.ts';
+import { PaperRaft } from '../paper/paper-raft.ts';
+import { type ChallengeAttempt, playChallenge } from './attempt.ts';
+import type { Challenge } from './challenges.ts';
 
 interface RestoredAttempt extends ChallengeAttempt {
   /** The first outcome that restoring the Raft rule changes, with its index in `records`. Null if there is none. */

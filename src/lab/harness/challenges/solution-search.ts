@@ -1,15 +1,15 @@
 /** Searches for a challenge's solution from the player's position, in short slices that keep the page responsive. */
 
-import type { LabTask } from '../cluster/protocol.js';
-import type { LabStep } from '../cluster/steps.js';
-import type { Harm } from '../judge/harm.js';
-import { raftWithout } from '../paper/broken-rules.js';
-import { nodesOfClass } from '../paper/plumbing.js';
-import { searchOn } from '../search/random-run.js';
-import { shrinkTrace } from '../search/shrinker.js';
-import { challengeTrace, isGoalOf } from './attempt.js';
-import type { Challenge } from './challenges.js';
-import { challengeStepsMax } from './step-text.js';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { LabStep } from '../cluster/steps.ts';
+import type { Harm } from '../judge/harm.ts';
+import { raftWithout } from '../paper/broken-rules.ts';
+import { nodesOfClass } from '../paper/plumbing.ts';
+import { searchOn } from '../search/random-run.ts';
+import { shrinkTrace } from '../search/shrinker.ts';
+import { challengeTrace, isGoalOf } from './attempt.ts';
+import type { Challenge } from './challenges.ts';
+import { challengeStepsMax } from './step-text.ts';
 
 /**
  * The search budget, in inputs (messages, timeouts, requests) fed to nodes: `onward` from the player's position, and

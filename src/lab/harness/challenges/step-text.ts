@@ -11,8 +11,8 @@
  * (one way), `e1` (at most one entry) and `c` (a copy stays).
  */
 
-import { badOption, unreachable } from '../../../core/base/index.js';
-import type { LabStep, MessageName } from '../cluster/steps.js';
+import { badOption, unreachable } from '../../../core/base/index.ts';
+import type { LabStep, MessageName } from '../cluster/steps.ts';
 
 /** Limits the steps of an attempt, so that any shared URL replays quickly. */
 export const challengeStepsMax = 200;

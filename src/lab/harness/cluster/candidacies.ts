@@ -1,6 +1,6 @@
 /** Finds out from a run which election timeouts its candidates chose. */
 
-import type { LabTurn } from './state.js';
+import type { LabTurn } from './state.ts';
 
 /** Figure 2's four arguments, and `type`. */
 const requestVoteFields = 5;

@@ -1,8 +1,8 @@
 /** The test harness for a student's Raft nodes. Simulates their network, timers, disks and clients step by step. */
 
-import { assert, Prng, unreachable } from '../../../core/base/index.js';
-import { LabNetwork, messageNamed } from './network.js';
-import { afterAnswer, deadNode, emptyLabDisk } from './node-state.js';
+import { assert, Prng, unreachable } from '../../../core/base/index.ts';
+import { LabNetwork, messageNamed } from './network.ts';
+import { afterAnswer, deadNode, emptyLabDisk } from './node-state.ts';
 import {
   type ClientReplyBody,
   type Envelope,
@@ -17,11 +17,11 @@ import {
   type ProgramFault,
   snapshotsVersion,
   takeSnapshotBody,
-} from './protocol.js';
-import { reportedLog } from './reported-log.js';
-import { snapshotIndexOf } from './snapshots.js';
-import type { LabCall, LabMoment, LabNodeState, LabTurn, StepEffect } from './state.js';
-import type { DeliverStep, PlainStep, RequestStep, RetryStep } from './steps.js';
+} from './protocol.ts';
+import { reportedLog } from './reported-log.ts';
+import { snapshotIndexOf } from './snapshots.ts';
+import type { LabCall, LabMoment, LabNodeState, LabTurn, StepEffect } from './state.ts';
+import type { DeliverStep, PlainStep, RequestStep, RetryStep } from './steps.ts';
 
 /** Only this many of the latest client requests are kept. */
 const callsKeptMax = 1000;

@@ -1,8 +1,8 @@
 /** The messages between the nodes of the lab. Each waits until a step delivers or drops it. */
 
-import type { Envelope, PeerBody } from './protocol.js';
-import type { WaitingMessage } from './state.js';
-import type { MessageName } from './steps.js';
+import type { Envelope, PeerBody } from './protocol.ts';
+import type { WaitingMessage } from './state.ts';
+import type { MessageName } from './steps.ts';
 
 /** Beyond this many messages in flight, a link drops its oldest. Raft tolerates message loss. */
 const waitingPerLinkMax = 64;

@@ -7,9 +7,9 @@ import {
   type LabEntry,
   type LabInput,
   undeclaredVersion,
-} from './protocol.js';
-import { bringsSnapshot } from './snapshots.js';
-import type { LabNodeState } from './state.js';
+} from './protocol.ts';
+import { bringsSnapshot } from './snapshots.ts';
+import type { LabNodeState } from './state.ts';
 
 /** The interval at which a leader gets `HeartbeatTimeout`. */
 export const labHeartbeatMs = 50;

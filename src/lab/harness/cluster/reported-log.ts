@@ -9,9 +9,9 @@ import {
   type LabEntry,
   type LabInput,
   type LabSnapshot,
-} from './protocol.js';
-import { snapshotIndexOf } from './snapshots.js';
-import type { LabNodeState } from './state.js';
+} from './protocol.ts';
+import { snapshotIndexOf } from './snapshots.ts';
+import type { LabNodeState } from './state.ts';
 
 type Log = readonly LabEntry[];
 

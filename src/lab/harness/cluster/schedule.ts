@@ -1,8 +1,8 @@
 /** Chooses the next message or timer when the lab's clock is running. */
 
-import { nameOfMessage } from './network.js';
-import type { LabMoment, WaitingMessage } from './state.js';
-import type { PlainStep } from './steps.js';
+import { nameOfMessage } from './network.ts';
+import type { LabMoment, WaitingMessage } from './state.ts';
+import type { PlainStep } from './steps.ts';
 
 /** The time that a message takes on a healthy link. */
 export const labLatencyMs = 5;

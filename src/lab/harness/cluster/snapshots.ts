@@ -1,7 +1,7 @@
 /** Recognizes snapshots in the state of a node, and in the messages between nodes. */
 
-import { type InputBody, isCustomBody, type LabAnswer, type LabSnapshot } from './protocol.js';
-import type { LabTurn } from './state.js';
+import { type InputBody, isCustomBody, type LabAnswer, type LabSnapshot } from './protocol.ts';
+import type { LabTurn } from './state.ts';
 
 type AnyBody = InputBody | LabAnswer['messages'][number]['body'];
 

@@ -11,7 +11,7 @@ import type {
   LabSnapshot,
   PeerBody,
   ProgramFault,
-} from './protocol.js';
+} from './protocol.ts';
 
 /**
  * A node's last reported state. Term, vote and log come from its memory, or from its disk while it is dead. Its log is

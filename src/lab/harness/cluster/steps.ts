@@ -3,7 +3,7 @@
  * replayed after the program has changed. A step that no longer applies is skipped.
  */
 
-import type { PaperBody } from './protocol.js';
+import type { PaperBody } from './protocol.ts';
 
 export interface MessageName {
   readonly from: string;

@@ -4,7 +4,7 @@
  * The same harness can therefore test a node that is an object in a browser, or a process behind pipes.
  */
 
-import type { LabAnswer, LabInput, LabTask, ProgramFault } from './protocol.js';
+import type { LabAnswer, LabInput, LabTask, ProgramFault } from './protocol.ts';
 
 type Answer = LabAnswer | ProgramFault;
 

@@ -1,8 +1,8 @@
 /** Puts the solution of a table into words, which the command prints and the page shows. */
 
-import { joinNames, withVisibleControls } from '../../../core/base/index.js';
-import { entriesText } from './history.js';
-import { entryText } from './impossible.js';
+import { joinNames, withVisibleControls } from '../../../core/base/index.ts';
+import { entriesText } from './history.ts';
+import { entryText } from './impossible.ts';
 import {
   branchesOf,
   canWin,
@@ -14,7 +14,7 @@ import {
   namesText,
   nodesWhere,
   startsWith,
-} from './logs.js';
+} from './logs.ts';
 import {
   type Candidate,
   type Commit,
@@ -23,8 +23,8 @@ import {
   type Refusal,
   type Safety,
   type TableSolution,
-} from './solve-table.js';
-import type { TableRun } from './table-run.js';
+} from './solve-table.ts';
+import type { TableRun } from './table-run.ts';
 
 export const tableAssumptions =
   "Assumed: the rules of the paper's Figure 2, with fixed members and without a no-op after an election. Terms may have passed without leaving an entry, also after the table's last one. At present nobody leads, and no message is in flight.";

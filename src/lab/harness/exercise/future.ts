@@ -6,8 +6,8 @@
  * lower a log is to the oldest entry at the index where their own logs part. A node that is behind even that never wins.
  */
 
-import { assert, assertPresent } from '../../../core/base/index.js';
-import { type LeaderTerm, logsAfter } from './leader-terms.js';
+import { assert, assertPresent } from '../../../core/base/index.ts';
+import { type LeaderTerm, logsAfter } from './leader-terms.ts';
 import {
   canWin,
   commonLength,
@@ -19,7 +19,7 @@ import {
   nodesWhere,
   startsWith,
   votersFor,
-} from './logs.js';
+} from './logs.ts';
 
 /** A state that the table can reach, and the nodes that can win in it. */
 interface Future {

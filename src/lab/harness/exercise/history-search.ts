@@ -9,7 +9,7 @@
  * wider, so it is tried last.
  */
 
-import { type LeaderTerm, logsAfter } from './leader-terms.js';
+import { type LeaderTerm, logsAfter } from './leader-terms.ts';
 import {
   areSameLogs,
   branchesOf,
@@ -21,7 +21,7 @@ import {
   nodesWhere,
   startsWith,
   votersFor,
-} from './logs.js';
+} from './logs.ts';
 
 /** How many states one search may visit. */
 const statesMax = 50_000;

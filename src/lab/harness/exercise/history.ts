@@ -1,13 +1,13 @@
 /** Makes a history easy to follow, and tells it in one line for each term. */
 
-import { assertPresent } from '../../../core/base/index.js';
+import { assertPresent } from '../../../core/base/index.ts';
 import {
   type LeaderTerm,
   logsAfter,
   type PlayedTerm,
   playTerms,
   receiversIn,
-} from './leader-terms.js';
+} from './leader-terms.ts';
 import {
   areSameLogs,
   commonLength,
@@ -16,7 +16,7 @@ import {
   logOf,
   namesText,
   startsWith,
-} from './logs.js';
+} from './logs.ts';
 
 /**
  * The search copies every entry as late as it can. People expect a leader to replicate its own entries, so this copies

@@ -1,8 +1,8 @@
 /** The reasons why a table cannot occur, in sentences that a student could write in an exam. */
 
-import { joinNames } from '../../../core/base/index.js';
-import type { LostElection } from './history-search.js';
-import { logsAfter } from './leader-terms.js';
+import { joinNames } from '../../../core/base/index.ts';
+import type { LostElection } from './history-search.ts';
+import { logsAfter } from './leader-terms.ts';
 import {
   branchesOf,
   commonLength,
@@ -15,7 +15,7 @@ import {
   namesText,
   nodesWhere,
   startsWith,
-} from './logs.js';
+} from './logs.ts';
 
 /**
  * Returns how the table breaks the rules for logs, on which the solver relies. Each row that breaks one, alone or beside

@@ -6,8 +6,8 @@ export {
   type Claim,
   ignoredText,
   tableAssumptions,
-} from './answers.js';
-export { clusterNodesMin, type LogTable } from './logs.js';
+} from './answers.ts';
+export { clusterNodesMin, type LogTable } from './logs.ts';
 export {
   exampleTable,
   type ReadTable,
@@ -15,6 +15,6 @@ export {
   tableLimits,
   tableOf,
   tableText,
-} from './read-table.js';
-export { solveTable, type TableSolution } from './solve-table.js';
-export { crashSteps, playTableRun, type TableRun } from './table-run.js';
+} from './read-table.ts';
+export { solveTable, type TableSolution } from './solve-table.ts';
+export { crashSteps, playTableRun, type TableRun } from './table-run.ts';

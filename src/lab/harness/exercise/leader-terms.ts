@@ -3,7 +3,7 @@
  * logs as if each term had ended before the next began. A list of terms therefore describes a whole run.
  */
 
-import { canWin, type Log, logOf, startsWith } from './logs.js';
+import { canWin, type Log, logOf, startsWith } from './logs.ts';
 
 export interface LeaderTerm {
   readonly term: number;

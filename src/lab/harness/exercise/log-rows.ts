@@ -3,8 +3,8 @@
  * the majority, so a row that could be either is refused.
  */
 
-import { badOption } from '../../../core/base/index.js';
-import { type PastedRow, quoted } from './pasted-rows.js';
+import { badOption } from '../../../core/base/index.ts';
+import { type PastedRow, quoted } from './pasted-rows.ts';
 
 type Rows = readonly PastedRow[];
 

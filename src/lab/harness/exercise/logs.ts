@@ -1,7 +1,7 @@
 /** A table of logs, as homework and exams on Raft show it, and the comparisons of logs that Raft makes. */
 
-import { joinNames } from '../../../core/base/index.js';
-import { majority } from '../../../core/control/index.js';
+import { joinNames } from '../../../core/base/index.ts';
+import { majority } from '../../../core/control/index.ts';
 
 /** The terms of a node's entries. The entry at index i is at position i - 1. */
 export type Log = readonly number[];

@@ -1,7 +1,7 @@
 /** Splits pasted lines into rows, and each row into a name and cells. It does not decide which rows are logs. */
 
-import { shortened } from '../../../core/base/index.js';
-import type { PastedLine } from './pasted-lines.js';
+import { shortened } from '../../../core/base/index.ts';
+import type { PastedLine } from './pasted-lines.ts';
 
 export interface PastedRow {
   readonly text: string;

@@ -1,10 +1,10 @@
 /** Reads a table of logs as people paste it. Where the text could mean two tables, it refuses, and says why. */
 
-import { badOption, shortened } from '../../../core/base/index.js';
-import { isNumber, logRows } from './log-rows.js';
-import { clusterNodesMin, type Log, type LogTable, logOf } from './logs.js';
-import { pastedLines, underline } from './pasted-lines.js';
-import { type PastedRow, pastedRows, quoted } from './pasted-rows.js';
+import { badOption, shortened } from '../../../core/base/index.ts';
+import { isNumber, logRows } from './log-rows.ts';
+import { clusterNodesMin, type Log, type LogTable, logOf } from './logs.ts';
+import { pastedLines, underline } from './pasted-lines.ts';
+import { type PastedRow, pastedRows, quoted } from './pasted-rows.ts';
 
 export const tableLimits = {
   nodesMax: 7,

@@ -1,11 +1,11 @@
 /** Answers the three questions about a table of logs. Each claim that something can happen comes with a run. */
 
-import { assertPresent } from '../../../core/base/index.js';
-import { termsThatCommit, termsThatLose } from './future.js';
-import { termLines, withEarlyCopies } from './history.js';
-import { searchHistory } from './history-search.js';
-import { brokenLogRules, conflictReason, copiesReason } from './impossible.js';
-import { type LeaderTerm, playTerms } from './leader-terms.js';
+import { assertPresent } from '../../../core/base/index.ts';
+import { termsThatCommit, termsThatLose } from './future.ts';
+import { termLines, withEarlyCopies } from './history.ts';
+import { searchHistory } from './history-search.ts';
+import { brokenLogRules, conflictReason, copiesReason } from './impossible.ts';
+import { type LeaderTerm, playTerms } from './leader-terms.ts';
 import {
   branchesOf,
   canWin,
@@ -20,8 +20,8 @@ import {
   majorityOf,
   startsWith,
   votersFor,
-} from './logs.js';
-import { electionRun, runOfTerms, type TableRun } from './table-run.js';
+} from './logs.ts';
+import { electionRun, runOfTerms, type TableRun } from './table-run.ts';
 
 export interface Candidate {
   readonly name: string;

@@ -1,13 +1,13 @@
 /** Turns terms and elections into the lab's steps, and plays them on the model solution. */
 
-import type { LabDisk, LabTask } from '../cluster/protocol.js';
-import type { DeliverStep, LabStep } from '../cluster/steps.js';
-import type { StepRecord } from '../judge/harm.js';
-import { JudgedRun } from '../judge/judged-run.js';
-import { PaperRaft } from '../paper/paper-raft.js';
-import { nodesOfClass } from '../paper/plumbing.js';
-import { type PlayedTerm, receiversIn } from './leader-terms.js';
-import { commonLength, electorsOf, type Log, type LogTable, logOf } from './logs.js';
+import type { LabDisk, LabTask } from '../cluster/protocol.ts';
+import type { DeliverStep, LabStep } from '../cluster/steps.ts';
+import type { StepRecord } from '../judge/harm.ts';
+import { JudgedRun } from '../judge/judged-run.ts';
+import { PaperRaft } from '../paper/paper-raft.ts';
+import { nodesOfClass } from '../paper/plumbing.ts';
+import { type PlayedTerm, receiversIn } from './leader-terms.ts';
+import { commonLength, electorsOf, type Log, type LogTable, logOf } from './logs.ts';
 
 export interface TableRun {
   /** What the nodes have on their disks when they start. */

@@ -1,10 +1,10 @@
 /** Checks liveness in a fault-free period (a "calm"): a leader must emerge and, if required, serve client requests. */
 
-import { joinNames } from '../../../core/base/index.js';
-import type { LabCommand, LabEntry } from '../cluster/protocol.js';
-import type { LabCall, LabMoment, LabNodeState } from '../cluster/state.js';
-import type { CalmStep, RequestStep, RetryStep } from '../cluster/steps.js';
-import { firstCopyIndex, labCommandText } from './entries.js';
+import { joinNames } from '../../../core/base/index.ts';
+import type { LabCommand, LabEntry } from '../cluster/protocol.ts';
+import type { LabCall, LabMoment, LabNodeState } from '../cluster/state.ts';
+import type { CalmStep, RequestStep, RetryStep } from '../cluster/steps.ts';
+import { firstCopyIndex, labCommandText } from './entries.ts';
 
 /** The key that the liveness check writes. Nothing else uses it, so overwriting it cannot hide a lost write. */
 const calmKey = 'calm';

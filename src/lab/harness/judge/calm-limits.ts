@@ -1,11 +1,11 @@
 /** Decides how long a liveness check waits for the cluster to recover. */
 
-import { labHeartbeatMs } from '../cluster/node-state.js';
-import { labLatencyMs } from '../cluster/schedule.js';
-import type { LabMoment, LabTurn } from '../cluster/state.js';
-import type { CalmStep } from '../cluster/steps.js';
-import { longestTimeoutMs, readsKeys } from './calm-goal.js';
-import { mayVoteFor } from './entries.js';
+import { labHeartbeatMs } from '../cluster/node-state.ts';
+import { labLatencyMs } from '../cluster/schedule.ts';
+import type { LabMoment, LabTurn } from '../cluster/state.ts';
+import type { CalmStep } from '../cluster/steps.ts';
+import { longestTimeoutMs, readsKeys } from './calm-goal.ts';
+import { mayVoteFor } from './entries.ts';
 
 /** The cluster has `calmMs` to recover, or `calmTimeoutsMax` times the longest election timeout if that is more. */
 const calmMs = 5000;

@@ -1,10 +1,10 @@
 /** Checks the clients' history for linearizability, independently of the state that the nodes report. */
 
-import { joinNames } from '../../../core/base/index.js';
-import { judge, type Operation } from '../../../core/linearizability/index.js';
-import type { LabCall } from '../cluster/state.js';
-import { labCommandText, labValueText } from './entries.js';
-import type { HarmSeen } from './harm.js';
+import { joinNames } from '../../../core/base/index.ts';
+import { judge, type Operation } from '../../../core/linearizability/index.ts';
+import type { LabCall } from '../cluster/state.ts';
+import { labCommandText, labValueText } from './entries.ts';
+import type { HarmSeen } from './harm.ts';
 
 const bounds = { configurationsMax: 20_000, isOverdue: () => false };
 

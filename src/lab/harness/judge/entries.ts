@@ -1,7 +1,7 @@
 /** Compares and formats the lab's log entries. */
 
-import { shortened } from '../../../core/base/index.js';
-import type { LabCommand, LabDisk, LabEntry } from '../cluster/protocol.js';
+import { shortened } from '../../../core/base/index.ts';
+import type { LabCommand, LabDisk, LabEntry } from '../cluster/protocol.ts';
 
 const valueShownMax = 40;
 

@@ -1,8 +1,8 @@
 /** The guarantees that a lab run can break, and plain data types that describe a violation (a "harm"). */
 
-import type { ProgramFault } from '../cluster/protocol.js';
-import type { LabMoment, StepEffect } from '../cluster/state.js';
-import type { LabStep, LabTrace } from '../cluster/steps.js';
+import type { ProgramFault } from '../cluster/protocol.ts';
+import type { LabMoment, StepEffect } from '../cluster/state.ts';
+import type { LabStep, LabTrace } from '../cluster/steps.ts';
 
 /** The guarantees that the lab checks, with their sections in the Raft paper. */
 export const guarantees = {

@@ -1,15 +1,15 @@
 /** Runs a lab cluster and checks every step. The run continues after a violation, because a worse one may follow. */
 
-import { LabCluster, type StartingNodes } from '../cluster/lab-cluster.js';
-import type { LabTask } from '../cluster/protocol.js';
-import { nextDueStep } from '../cluster/schedule.js';
-import type { LabMoment, LabTurn, StepEffect } from '../cluster/state.js';
-import type { CalmStep, LabStep, LabTrace, PlainStep } from '../cluster/steps.js';
-import { CalmGoal } from './calm-goal.js';
-import { CalmDeadline } from './calm-limits.js';
-import { judgeCalls } from './client-history.js';
-import type { Harm, HarmSeen, StepRecord } from './harm.js';
-import { SafetyJudge } from './safety-judge.js';
+import { LabCluster, type StartingNodes } from '../cluster/lab-cluster.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import { nextDueStep } from '../cluster/schedule.ts';
+import type { LabMoment, LabTurn, StepEffect } from '../cluster/state.ts';
+import type { CalmStep, LabStep, LabTrace, PlainStep } from '../cluster/steps.ts';
+import { CalmGoal } from './calm-goal.ts';
+import { CalmDeadline } from './calm-limits.ts';
+import { judgeCalls } from './client-history.ts';
+import type { Harm, HarmSeen, StepRecord } from './harm.ts';
+import { SafetyJudge } from './safety-judge.ts';
 
 export class JudgedRun {
   readonly #cluster: LabCluster;

@@ -1,16 +1,16 @@
 /** Checks the safety properties of the paper's Figure 3 against the nodes' reported state and client replies. */
 
-import type { LabEntry } from '../cluster/protocol.js';
-import type { LabMoment, LabNodeState, LabTurn } from '../cluster/state.js';
+import type { LabEntry } from '../cluster/protocol.ts';
+import type { LabMoment, LabNodeState, LabTurn } from '../cluster/state.ts';
 import {
   firstCopyIndex,
   isSameCommand,
   isSameLabEntry,
   labCommandText,
   sharedLength,
-} from './entries.js';
-import type { HarmSeen } from './harm.js';
-import { judgeSnapshot } from './snapshot-judge.js';
+} from './entries.ts';
+import type { HarmSeen } from './harm.ts';
+import { judgeSnapshot } from './snapshot-judge.ts';
 
 /** An entry that a node has committed, applied or acknowledged. */
 interface Decision {

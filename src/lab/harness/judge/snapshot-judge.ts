@@ -1,10 +1,10 @@
 /** Checks each new snapshot against the log. This also shows the lab the state machine of any follower. */
 
-import type { LabEntry, LabSnapshot } from '../cluster/protocol.js';
-import { snapshotIndexOf } from '../cluster/snapshots.js';
-import type { LabTurn } from '../cluster/state.js';
-import { isSameLabEntry, labValueText, storeAt } from './entries.js';
-import type { HarmSeen } from './harm.js';
+import type { LabEntry, LabSnapshot } from '../cluster/protocol.ts';
+import { snapshotIndexOf } from '../cluster/snapshots.ts';
+import type { LabTurn } from '../cluster/state.ts';
+import { isSameLabEntry, labValueText, storeAt } from './entries.ts';
+import type { HarmSeen } from './harm.ts';
 
 /** A key whose value is not the one that the log gives. Null stands for a key that is not set. */
 export interface WrongKey {

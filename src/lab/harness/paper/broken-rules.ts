@@ -4,9 +4,9 @@
  * Because these variants are separate code, the production code needs no switches that turn rules off.
  */
 
-import type { LabEntry } from '../cluster/protocol.js';
-import { PaperRaft } from './paper-raft.js';
-import type { LabNodeClass } from './plumbing.js';
+import type { LabEntry } from '../cluster/protocol.ts';
+import { PaperRaft } from './paper-raft.ts';
+import type { LabNodeClass } from './plumbing.ts';
 
 export type RemovedRule =
   | 'vote-restriction'

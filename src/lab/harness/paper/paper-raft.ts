@@ -10,8 +10,8 @@ import type {
   LabEntry,
   RequestVoteBody,
   RequestVoteReplyBody,
-} from '../cluster/protocol.js';
-import { LabNode } from './plumbing.js';
+} from '../cluster/protocol.ts';
+import { LabNode } from './plumbing.ts';
 
 export class PaperRaft extends LabNode {
   votes = new Set<string>();

@@ -1,6 +1,6 @@
 /** The scaffolding around a student's Raft code, as in starters/. It dispatches inputs and collects outputs. */
 
-import { assertPresent, unreachable } from '../../../core/base/index.js';
+import { assertPresent, unreachable } from '../../../core/base/index.ts';
 import {
   type AppendEntriesBody,
   type AppendEntriesReplyBody,
@@ -19,8 +19,8 @@ import {
   type PersistentName,
   type RequestVoteBody,
   type RequestVoteReplyBody,
-} from '../cluster/protocol.js';
-import { runTask } from '../cluster/tasks.js';
+} from '../cluster/protocol.ts';
+import { runTask } from '../cluster/tasks.ts';
 
 export abstract class LabNode {
   readonly id: string;

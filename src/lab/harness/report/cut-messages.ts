@@ -6,10 +6,10 @@
  * shown in Figure 8 of the paper, where a leader commits an entry of an older term just because a majority holds it.
  */
 
-import type { AppendEntriesBody, LabTask } from '../cluster/protocol.js';
-import type { LabStep, LabTrace } from '../cluster/steps.js';
-import type { LabFailure, StepRecord } from '../judge/harm.js';
-import { replayTrace } from '../judge/judged-run.js';
+import type { AppendEntriesBody, LabTask } from '../cluster/protocol.ts';
+import type { LabStep, LabTrace } from '../cluster/steps.ts';
+import type { LabFailure, StepRecord } from '../judge/harm.ts';
+import { replayTrace } from '../judge/judged-run.ts';
 
 const adviceForAdapters =
   'An adapter for a library can turn cuts off, with "wholeMessages": true in its answer to Init.';

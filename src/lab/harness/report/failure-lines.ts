@@ -1,16 +1,16 @@
 /** A failure or a warning as text for a terminal or a report. */
 
-import { shortened, withVisibleControls } from '../../../core/base/index.js';
-import { isCustomBody, isPaperBody } from '../cluster/protocol.js';
+import { shortened, withVisibleControls } from '../../../core/base/index.ts';
+import { isCustomBody, isPaperBody } from '../cluster/protocol.ts';
 import {
   faultOfFailure,
   guarantees,
   type LabFailure,
   type LikelyCause,
   type StepRecord,
-} from '../judge/harm.js';
-import { cutSentences, sentencesOnCut } from './cut-messages.js';
-import { labMessageText, stepSentences } from './step-sentence.js';
+} from '../judge/harm.ts';
+import { cutSentences, sentencesOnCut } from './cut-messages.ts';
+import { labMessageText, stepSentences } from './step-sentence.ts';
 
 /** How many of a step's last stderr lines a failure report shows. This is enough for a traceback. */
 const stderrLinesMax = 12;

@@ -1,22 +1,22 @@
 /** Finds where the nodes of a run departed from Figure 2 of the Raft paper, and which departure explains a harm. */
 
-import type { LabTurn } from '../cluster/state.js';
-import type { Harm, LikelyCause, StepRecord } from '../judge/harm.js';
-import { stderrOfStep } from './failure-lines.js';
-import { crashRules } from './rules/crash-rules.js';
-import { electionRules } from './rules/election-rules.js';
-import { followerRules } from './rules/follower-rules.js';
-import { harmLinks } from './rules/harm-links.js';
-import { leaderRules } from './rules/leader-rules.js';
-import { renamedMessageRule, renamingIn } from './rules/renamed-messages.js';
-import { resendRules } from './rules/resend-rules.js';
-import type { PaperRule } from './rules/rule.js';
-import { RunMemory } from './rules/run-memory.js';
-import { earlierTermRule, serverRules } from './rules/server-rules.js';
-import { snapshotRules } from './rules/snapshot-rules.js';
-import { stateMachineRules } from './rules/state-machine-rules.js';
-import { timeoutRules } from './rules/timeout-rules.js';
-import { lastWrongValueIn } from './rules/wrong-value.js';
+import type { LabTurn } from '../cluster/state.ts';
+import type { Harm, LikelyCause, StepRecord } from '../judge/harm.ts';
+import { stderrOfStep } from './failure-lines.ts';
+import { crashRules } from './rules/crash-rules.ts';
+import { electionRules } from './rules/election-rules.ts';
+import { followerRules } from './rules/follower-rules.ts';
+import { harmLinks } from './rules/harm-links.ts';
+import { leaderRules } from './rules/leader-rules.ts';
+import { renamedMessageRule, renamingIn } from './rules/renamed-messages.ts';
+import { resendRules } from './rules/resend-rules.ts';
+import type { PaperRule } from './rules/rule.ts';
+import { RunMemory } from './rules/run-memory.ts';
+import { earlierTermRule, serverRules } from './rules/server-rules.ts';
+import { snapshotRules } from './rules/snapshot-rules.ts';
+import { stateMachineRules } from './rules/state-machine-rules.ts';
+import { timeoutRules } from './rules/timeout-rules.ts';
+import { lastWrongValueIn } from './rules/wrong-value.ts';
 
 const roleRules = [
   ...electionRules,

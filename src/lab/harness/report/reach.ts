@@ -1,11 +1,11 @@
 /** Counts what the runs of a stage reached, since a pass says nothing about what never happened. */
 
-import { joinNames } from '../../../core/base/index.js';
-import { installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.js';
-import type { LabTurn } from '../cluster/state.js';
-import { sharedLength } from '../judge/entries.js';
-import type { JudgedRun } from '../judge/judged-run.js';
-import type { LabStage } from '../search/stages.js';
+import { joinNames } from '../../../core/base/index.ts';
+import { installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.ts';
+import type { LabTurn } from '../cluster/state.ts';
+import { sharedLength } from '../judge/entries.ts';
+import type { JudgedRun } from '../judge/judged-run.ts';
+import type { LabStage } from '../search/stages.ts';
 
 /** How often each thing happened in the trials of a stage, while the lab was causing faults. */
 export interface LabReach {

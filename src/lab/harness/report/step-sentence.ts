@@ -1,15 +1,15 @@
 /** Describes each step of a lab run in English: what the test harness did, and how the nodes reacted. */
 
-import { joinNames, unreachable } from '../../../core/base/index.js';
-import { isCustomBody, type LabEntry, type PeerBody } from '../cluster/protocol.js';
-import { installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.js';
-import type { LabCall, LabMoment, LabNodeState, LabTurn } from '../cluster/state.js';
-import type { DeliverStep, LabStep } from '../cluster/steps.js';
-import { labLeaderOf } from '../judge/calm-goal.js';
-import { labCommandText, labValueText, sharedLength } from '../judge/entries.js';
-import type { StepRecord } from '../judge/harm.js';
-import { customDetails, customValueText } from '../view/custom-text.js';
-import { cutIn } from './cut-messages.js';
+import { joinNames, unreachable } from '../../../core/base/index.ts';
+import { isCustomBody, type LabEntry, type PeerBody } from '../cluster/protocol.ts';
+import { installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.ts';
+import type { LabCall, LabMoment, LabNodeState, LabTurn } from '../cluster/state.ts';
+import type { DeliverStep, LabStep } from '../cluster/steps.ts';
+import { labLeaderOf } from '../judge/calm-goal.ts';
+import { labCommandText, labValueText, sharedLength } from '../judge/entries.ts';
+import type { StepRecord } from '../judge/harm.ts';
+import { customDetails, customValueText } from '../view/custom-text.ts';
+import { cutIn } from './cut-messages.ts';
 
 const entriesNamedMax = 3;
 

@@ -1,13 +1,13 @@
 /** Sends client requests through a partitioned cluster, whether its nodes log them, forward them or confirm a leader. */
 
-import type { Prng } from '../../../core/base/index.js';
-import { isCustomBody, type LabTask } from '../cluster/protocol.js';
-import type { WaitingMessage } from '../cluster/state.js';
-import { labLeaderOf } from '../judge/calm-goal.js';
-import { mayVoteFor } from '../judge/entries.js';
-import type { Explorer } from './explorer.js';
-import { preferring } from './move.js';
-import { readAtEach } from './probes.js';
+import type { Prng } from '../../../core/base/index.ts';
+import { isCustomBody, type LabTask } from '../cluster/protocol.ts';
+import type { WaitingMessage } from '../cluster/state.ts';
+import { labLeaderOf } from '../judge/calm-goal.ts';
+import { mayVoteFor } from '../judge/entries.ts';
+import type { Explorer } from './explorer.ts';
+import { preferring } from './move.ts';
+import { readAtEach } from './probes.ts';
 
 /** The most old messages that a node gets in the course of one request. */
 const echoesMax = 12;

@@ -3,17 +3,17 @@
  * and 8 of the paper. It needs three elections in the right order, which random moves rarely produce.
  */
 
-import type { Prng } from '../../../core/base/index.js';
-import type { LabTask } from '../cluster/protocol.js';
-import { labLeaderOf } from '../judge/calm-goal.js';
-import { mayVoteFor, sharedLength } from '../judge/entries.js';
-import { commitAmong, readAt } from './clients.js';
-import { changeLeader, usurp } from './election-moves.js';
-import type { Explorer } from './explorer.js';
-import { preferring } from './move.js';
-import { echoTo, spread } from './moves.js';
-import { replicateWithOverlap } from './probes.js';
-import { attackOnWeakSpot, canWin, votersFor } from './weak-spots.js';
+import type { Prng } from '../../../core/base/index.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import { labLeaderOf } from '../judge/calm-goal.ts';
+import { mayVoteFor, sharedLength } from '../judge/entries.ts';
+import { commitAmong, readAt } from './clients.ts';
+import { changeLeader, usurp } from './election-moves.ts';
+import type { Explorer } from './explorer.ts';
+import { preferring } from './move.ts';
+import { echoTo, spread } from './moves.ts';
+import { replicateWithOverlap } from './probes.ts';
+import { attackOnWeakSpot, canWin, votersFor } from './weak-spots.ts';
 
 function* writeSome(explorer: Explorer, id: string, count: number): LabTask<void> {
   for (let left = count; left > 0; left -= 1) {

@@ -1,8 +1,8 @@
 /** Scenarios that aim at mistakes in replication: an entry that is committed too early, or removed without need. */
 
-import type { LabTask } from '../cluster/protocol.js';
-import type { Explorer } from './explorer.js';
-import { applyEverywhere } from './probes.js';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { Explorer } from './explorer.ts';
+import { applyEverywhere } from './probes.ts';
 import {
   type AimedRuns,
   contact,
@@ -14,7 +14,7 @@ import {
   replicateWithout,
   restartEach,
   writeWithout,
-} from './script-steps.js';
+} from './script-steps.ts';
 
 /** Indexes of two digits expose a node that compares numbers as text. */
 const longLogEntries = 12;

@@ -1,6 +1,6 @@
 /** Scenarios that aim at mistakes where a snapshot meets a change of leader, a restart or an old message. */
 
-import { applyEverywhere, inspectStores } from './probes.js';
+import { applyEverywhere, inspectStores } from './probes.ts';
 import {
   type AimedRuns,
   allInStep,
@@ -14,7 +14,7 @@ import {
   replicateWithout,
   restartEach,
   writeWithout,
-} from './script-steps.js';
+} from './script-steps.ts';
 
 /** The old leader n1 has entries after its snapshot, which the snapshot of n2 says nothing about. */
 function snapshotMeetsOldLog(isCommitted: boolean): PlainRun {

@@ -3,11 +3,11 @@
  * and how the input relates to it, and counts how often each class was tried. It knows no rule of Raft and no bug.
  */
 
-import { type Prng, unreachable } from '../../../core/base/index.js';
-import { type InputBody, isPaperBody, type LabTask } from '../cluster/protocol.js';
-import { bringsSnapshot, snapshotIn } from '../cluster/snapshots.js';
-import type { LabNodeState, LabTurn } from '../cluster/state.js';
-import type { Explorer } from './explorer.js';
+import { type Prng, unreachable } from '../../../core/base/index.ts';
+import { type InputBody, isPaperBody, type LabTask } from '../cluster/protocol.ts';
+import { bringsSnapshot, snapshotIn } from '../cluster/snapshots.ts';
+import type { LabNodeState, LabTurn } from '../cluster/state.ts';
+import type { Explorer } from './explorer.ts';
 
 /** How many of the messages that wait for a node are considered at a time. */
 const sampleMax = 12;

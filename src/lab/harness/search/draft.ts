@@ -3,13 +3,13 @@
  * the step that sent it, so it still finds that message after other steps have been removed.
  */
 
-import { messageNamed, nameOfMessage } from '../cluster/network.js';
-import type { LabTask } from '../cluster/protocol.js';
-import type { WaitingMessage } from '../cluster/state.js';
-import type { LabStep, LabTrace } from '../cluster/steps.js';
-import type { StepRecord } from '../judge/harm.js';
-import { JudgedRun } from '../judge/judged-run.js';
-import type { HarmTest } from './explorer.js';
+import { messageNamed, nameOfMessage } from '../cluster/network.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { WaitingMessage } from '../cluster/state.ts';
+import type { LabStep, LabTrace } from '../cluster/steps.ts';
+import type { StepRecord } from '../judge/harm.ts';
+import { JudgedRun } from '../judge/judged-run.ts';
+import type { HarmTest } from './explorer.ts';
 
 export interface DraftStep {
   readonly step: LabStep;

@@ -1,14 +1,14 @@
 /** Edits that minimize a failing test's list of steps (its trace). An edited trace may no longer fail. */
 
-import { unreachable } from '../../../core/base/index.js';
-import { messagesLike, nameOfMessage, prefixOf } from '../cluster/network.js';
-import { isCustomBody, isPaperBody, paperTypes } from '../cluster/protocol.js';
-import type { LabCall, LabTurn, WaitingMessage } from '../cluster/state.js';
-import type { DeliverStep, LabStep, PlainStep } from '../cluster/steps.js';
-import { retryStepOf } from '../judge/calm-goal.js';
-import type { StepRecord } from '../judge/harm.js';
-import { cutIn, withoutCut } from '../report/cut-messages.js';
-import type { Draft, DraftStep } from './draft.js';
+import { unreachable } from '../../../core/base/index.ts';
+import { messagesLike, nameOfMessage, prefixOf } from '../cluster/network.ts';
+import { isCustomBody, isPaperBody, paperTypes } from '../cluster/protocol.ts';
+import type { LabCall, LabTurn, WaitingMessage } from '../cluster/state.ts';
+import type { DeliverStep, LabStep, PlainStep } from '../cluster/steps.ts';
+import { retryStepOf } from '../judge/calm-goal.ts';
+import type { StepRecord } from '../judge/harm.ts';
+import { cutIn, withoutCut } from '../report/cut-messages.ts';
+import type { Draft, DraftStep } from './draft.ts';
 
 /** Returns candidate traces in which the step at index `at` is changed or removed. */
 export type Edit = (draft: Draft, at: number) => Draft[];

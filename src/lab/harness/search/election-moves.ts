@@ -1,12 +1,12 @@
 /** The moves of the random search that fire timers and hold elections. */
 
-import type { Prng } from '../../../core/base/index.js';
-import type { LabTask } from '../cluster/protocol.js';
-import type { LabNodeState } from '../cluster/state.js';
-import { labLeaderOf } from '../judge/calm-goal.js';
-import type { Explorer } from './explorer.js';
-import { deliverable, echoesMax, type Move, preferring } from './move.js';
-import { canStandIn, canWin, nodesBehind, standIn, votersFor } from './weak-spots.js';
+import type { Prng } from '../../../core/base/index.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { LabNodeState } from '../cluster/state.ts';
+import { labLeaderOf } from '../judge/calm-goal.ts';
+import type { Explorer } from './explorer.ts';
+import { deliverable, echoesMax, type Move, preferring } from './move.ts';
+import { canStandIn, canWin, nodesBehind, standIn, votersFor } from './weak-spots.ts';
 
 function challengers(explorer: Explorer): LabNodeState[] {
   const leader = labLeaderOf(explorer.moment);

@@ -1,20 +1,20 @@
 /** Given the steps of a failing Raft test, searches within a fixed budget for a shorter and clearer way to fail. */
 
-import { assertPresent, Prng } from '../../../core/base/index.js';
-import type { LabTask } from '../cluster/protocol.js';
-import type { LabTrace } from '../cluster/steps.js';
-import type { Harm, LabFailure } from '../judge/harm.js';
-import type { JudgedRun } from '../judge/judged-run.js';
-import { withNeedOfCut } from '../report/cut-messages.js';
-import { likelyCause } from '../report/likely-cause.js';
-import { comeback } from './comeback.js';
-import { draftOfRun, draftOfTrace, runDraft } from './draft.js';
-import { tidied } from './edits.js';
-import { Explorer, type HarmTest } from './explorer.js';
-import { InputBudget } from './input-budget.js';
-import { runAtRandom } from './random-run.js';
-import { Shrinker } from './shrinker.js';
-import type { SearchPowers } from './stages.js';
+import { assertPresent, Prng } from '../../../core/base/index.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { LabTrace } from '../cluster/steps.ts';
+import type { Harm, LabFailure } from '../judge/harm.ts';
+import type { JudgedRun } from '../judge/judged-run.ts';
+import { withNeedOfCut } from '../report/cut-messages.ts';
+import { likelyCause } from '../report/likely-cause.ts';
+import { comeback } from './comeback.ts';
+import { draftOfRun, draftOfTrace, runDraft } from './draft.ts';
+import { tidied } from './edits.ts';
+import { Explorer, type HarmTest } from './explorer.ts';
+import { InputBudget } from './input-budget.ts';
+import { runAtRandom } from './random-run.ts';
+import { Shrinker } from './shrinker.ts';
+import type { SearchPowers } from './stages.ts';
 
 const explainInputsMax = 20_000;
 const clearerInputsMax = 30_000;

@@ -3,19 +3,19 @@
  * it works with any Raft implementation.
  */
 
-import { assertPresent } from '../../../core/base/index.js';
-import { majority } from '../../../core/control/index.js';
-import { isPlainVoteRequest } from '../cluster/candidacies.js';
-import { nameOfMessage, prefixOf } from '../cluster/network.js';
-import type { LabCommand, LabTask, PeerBody } from '../cluster/protocol.js';
-import { bringsSnapshot } from '../cluster/snapshots.js';
-import type { LabMoment, LabNodeState, LabTurn, WaitingMessage } from '../cluster/state.js';
-import type { CalmStep, DeliverStep, LabStep, LabTrace } from '../cluster/steps.js';
-import { retryStepOf } from '../judge/calm-goal.js';
-import { mayVoteFor } from '../judge/entries.js';
-import type { Harm } from '../judge/harm.js';
-import { JudgedRun } from '../judge/judged-run.js';
-import { goalOfPowers, type SearchPowers } from './stages.js';
+import { assertPresent } from '../../../core/base/index.ts';
+import { majority } from '../../../core/control/index.ts';
+import { isPlainVoteRequest } from '../cluster/candidacies.ts';
+import { nameOfMessage, prefixOf } from '../cluster/network.ts';
+import type { LabCommand, LabTask, PeerBody } from '../cluster/protocol.ts';
+import { bringsSnapshot } from '../cluster/snapshots.ts';
+import type { LabMoment, LabNodeState, LabTurn, WaitingMessage } from '../cluster/state.ts';
+import type { CalmStep, DeliverStep, LabStep, LabTrace } from '../cluster/steps.ts';
+import { retryStepOf } from '../judge/calm-goal.ts';
+import { mayVoteFor } from '../judge/entries.ts';
+import type { Harm } from '../judge/harm.ts';
+import { JudgedRun } from '../judge/judged-run.ts';
+import { goalOfPowers, type SearchPowers } from './stages.ts';
 
 export type HarmTest = (harm: Harm) => boolean;
 type Delivery = Pick<DeliverStep, 'entriesMax' | 'keepsCopy'>;

@@ -12,8 +12,8 @@ import {
   restartEach,
   writeWithout,
   writeWithRepliesLost,
-} from './script-steps.js';
-import type { LabStage } from './stages.js';
+} from './script-steps.ts';
+import type { LabStage } from './stages.ts';
 
 /** More entries than a leader usually puts into one message. */
 const backlogEntries = 12;

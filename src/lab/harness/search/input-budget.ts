@@ -1,7 +1,7 @@
 /** Limits a search by counting the inputs fed to nodes. Unlike a time limit, this is the same on every machine. */
 
-import type { LabTask, ProgramFault } from '../cluster/protocol.js';
-import { intercepted } from '../cluster/tasks.js';
+import type { LabTask, ProgramFault } from '../cluster/protocol.ts';
+import { intercepted } from '../cluster/tasks.ts';
 
 /** When a student's program fails, the time lost to a restart or timeout is counted as this many node inputs. */
 const inputsOfFault: Readonly<Record<ProgramFault['fault'], number>> = {

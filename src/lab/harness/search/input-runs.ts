@@ -3,12 +3,12 @@
  * command is applied soon after it is sent. A wrong node could rely on that.
  */
 
-import type { LabTask } from '../cluster/protocol.js';
-import type { Explorer } from './explorer.js';
-import { inspectStores, readKeys } from './probes.js';
-import { leadWithout, type PlainRun, replicateWithout, restartEach } from './script-steps.js';
-import type { LabStage } from './stages.js';
-import { attackOnWeakSpot } from './weak-spots.js';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { Explorer } from './explorer.ts';
+import { inspectStores, readKeys } from './probes.ts';
+import { leadWithout, type PlainRun, replicateWithout, restartEach } from './script-steps.ts';
+import type { LabStage } from './stages.ts';
+import { attackOnWeakSpot } from './weak-spots.ts';
 
 type Pair = readonly [key: string, value: string];
 

@@ -1,16 +1,16 @@
 /** What a random run may do after any input to a node, in the middle of whatever scenario it plays. */
 
-import type { Prng } from '../../../core/base/index.js';
-import type { LabTask } from '../cluster/protocol.js';
-import { bringsSnapshot, installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.js';
-import type { LabTurn } from '../cluster/state.js';
-import { sharedLength } from '../judge/entries.js';
-import { hasChanged } from '../judge/safety-judge.js';
-import { readAt } from './clients.js';
-import type { Coverage } from './coverage.js';
-import type { Explorer } from './explorer.js';
-import { preferring } from './move.js';
-import { attackOnWeakSpot, restartUnsaved } from './weak-spots.js';
+import type { Prng } from '../../../core/base/index.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import { bringsSnapshot, installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.ts';
+import type { LabTurn } from '../cluster/state.ts';
+import { sharedLength } from '../judge/entries.ts';
+import { hasChanged } from '../judge/safety-judge.ts';
+import { readAt } from './clients.ts';
+import type { Coverage } from './coverage.ts';
+import type { Explorer } from './explorer.ts';
+import { preferring } from './move.ts';
+import { attackOnWeakSpot, restartUnsaved } from './weak-spots.ts';
 
 type Interruption = (turn: LabTurn) => LabTask<void>;
 

@@ -7,10 +7,10 @@
  * nothing on a node that sends PreVote first.
  */
 
-import type { Prng } from '../../../core/base/index.js';
-import type { LabTask } from '../cluster/protocol.js';
-import type { WaitingMessage } from '../cluster/state.js';
-import type { Explorer } from './explorer.js';
+import type { Prng } from '../../../core/base/index.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { WaitingMessage } from '../cluster/state.ts';
+import type { Explorer } from './explorer.ts';
 
 export type Move = (explorer: Explorer, prng: Prng) => LabTask<void>;
 

@@ -1,16 +1,16 @@
 /** The moves of the random search that write, read, replicate and restart. */
 
-import type { Prng } from '../../../core/base/index.js';
-import type { LabEntry, LabTask } from '../cluster/protocol.js';
-import type { LabNodeState, WaitingMessage } from '../cluster/state.js';
-import { labLeaderOf } from '../judge/calm-goal.js';
-import { isSameLabEntry } from '../judge/entries.js';
-import { beginRead, commitAmong, leadAmong, readAt } from './clients.js';
-import { electionMoves } from './election-moves.js';
-import type { Explorer } from './explorer.js';
-import { deliverable, echoesMax, type Move, preferring } from './move.js';
-import { readBeforeWrite, replicateWithOverlap } from './probes.js';
-import { nodesUnsaved } from './weak-spots.js';
+import type { Prng } from '../../../core/base/index.ts';
+import type { LabEntry, LabTask } from '../cluster/protocol.ts';
+import type { LabNodeState, WaitingMessage } from '../cluster/state.ts';
+import { labLeaderOf } from '../judge/calm-goal.ts';
+import { isSameLabEntry } from '../judge/entries.ts';
+import { beginRead, commitAmong, leadAmong, readAt } from './clients.ts';
+import { electionMoves } from './election-moves.ts';
+import type { Explorer } from './explorer.ts';
+import { deliverable, echoesMax, type Move, preferring } from './move.ts';
+import { readBeforeWrite, replicateWithOverlap } from './probes.ts';
+import { nodesUnsaved } from './weak-spots.ts';
 
 /** Usually picks the latest leader, and sometimes a stale one that does not know it was replaced. */
 function someLeader(explorer: Explorer, prng: Prng): LabNodeState | undefined {

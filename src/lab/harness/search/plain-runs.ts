@@ -1,12 +1,12 @@
 /** Scripted scenarios that begin each grading stage, so that an unfinished node fails in a simple run. */
 
-import { labLeaderOf } from '../judge/calm-goal.js';
-import { readAtEach, readBeforeWrite, replicateWithOverlap } from './probes.js';
-import { retryRuns } from './retry-runs.js';
-import { leadWithout, type PlainRun, restartEach } from './script-steps.js';
-import { snapshotRuns } from './snapshot-runs.js';
-import type { LabStage } from './stages.js';
-import { attackOnWeakSpot } from './weak-spots.js';
+import { labLeaderOf } from '../judge/calm-goal.ts';
+import { readAtEach, readBeforeWrite, replicateWithOverlap } from './probes.ts';
+import { retryRuns } from './retry-runs.ts';
+import { leadWithout, type PlainRun, restartEach } from './script-steps.ts';
+import { snapshotRuns } from './snapshot-runs.ts';
+import type { LabStage } from './stages.ts';
+import { attackOnWeakSpot } from './weak-spots.ts';
 
 const noFault: PlainRun = function* () {
   // Only the liveness check, which follows every scenario.

@@ -3,10 +3,10 @@
  * then. They also inspect each node's state machine, by reading from it or by asking it for a snapshot.
  */
 
-import type { LabTask } from '../cluster/protocol.js';
-import type { WaitingMessage } from '../cluster/state.js';
-import { labLeaderOf } from '../judge/calm-goal.js';
-import type { Explorer } from './explorer.js';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { WaitingMessage } from '../cluster/state.ts';
+import { labLeaderOf } from '../judge/calm-goal.ts';
+import type { Explorer } from './explorer.ts';
 
 /** The most AppendEntries round trips, or redeliveries of one rejection, while repairing a follower's log. */
 const repairRoundsMax = 12;

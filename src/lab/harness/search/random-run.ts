@@ -1,17 +1,17 @@
 /** Runs one random test of a student's Raft. The mix of actions varies by test, as a fixed mix could hide bugs. */
 
-import { Prng } from '../../../core/base/index.js';
-import type { LabTask } from '../cluster/protocol.js';
-import type { LabTrace } from '../cluster/steps.js';
-import { labLeaderOf } from '../judge/calm-goal.js';
-import { leadAmong, readAfterEchoes } from './clients.js';
-import { comeback } from './comeback.js';
-import { changeLeader, contest } from './election-moves.js';
-import { Explorer, type HarmTest } from './explorer.js';
-import type { Move } from './move.js';
-import { failover, weightedMoves, write } from './moves.js';
-import { powersOfStage } from './stages.js';
-import { attackOnWeakSpot, restartUnsaved } from './weak-spots.js';
+import { Prng } from '../../../core/base/index.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { LabTrace } from '../cluster/steps.ts';
+import { labLeaderOf } from '../judge/calm-goal.ts';
+import { leadAmong, readAfterEchoes } from './clients.ts';
+import { comeback } from './comeback.ts';
+import { changeLeader, contest } from './election-moves.ts';
+import { Explorer, type HarmTest } from './explorer.ts';
+import type { Move } from './move.ts';
+import { failover, weightedMoves, write } from './moves.ts';
+import { powersOfStage } from './stages.ts';
+import { attackOnWeakSpot, restartUnsaved } from './weak-spots.ts';
 
 /** Caps the random actions in a test, so that it ends even if none of them has any effect. */
 const movesMax = 200;

@@ -3,23 +3,23 @@
  * the points at which a node departed from Figure 2, to find out whether that can do harm.
  */
 
-import { Prng } from '../../../core/base/index.js';
-import type { LabTask } from '../cluster/protocol.js';
-import type { LabTrace } from '../cluster/steps.js';
-import type { Harm, LikelyCause, StepRecord } from '../judge/harm.js';
-import type { JudgedRun } from '../judge/judged-run.js';
-import { departuresOf } from '../report/likely-cause.js';
-import { repeatOverwritten } from './clients.js';
-import { Coverage } from './coverage.js';
-import { usurp } from './election-moves.js';
-import { Explorer } from './explorer.js';
-import { interruptionOf } from './interruptions.js';
-import { commitWithout } from './moves.js';
-import { plainRuns } from './plain-runs.js';
-import { inspectStores, readAtEach } from './probes.js';
-import { endFaults, runAtRandom, wander } from './random-run.js';
-import { type LabStage, labStages, powersOfStage } from './stages.js';
-import { restartUnsaved } from './weak-spots.js';
+import { Prng } from '../../../core/base/index.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { LabTrace } from '../cluster/steps.ts';
+import type { Harm, LikelyCause, StepRecord } from '../judge/harm.ts';
+import type { JudgedRun } from '../judge/judged-run.ts';
+import { departuresOf } from '../report/likely-cause.ts';
+import { repeatOverwritten } from './clients.ts';
+import { Coverage } from './coverage.ts';
+import { usurp } from './election-moves.ts';
+import { Explorer } from './explorer.ts';
+import { interruptionOf } from './interruptions.ts';
+import { commitWithout } from './moves.ts';
+import { plainRuns } from './plain-runs.ts';
+import { inspectStores, readAtEach } from './probes.ts';
+import { endFaults, runAtRandom, wander } from './random-run.ts';
+import { type LabStage, labStages, powersOfStage } from './stages.ts';
+import { restartUnsaved } from './weak-spots.ts';
 
 /** How many inputs a trial spends on new runs, and at most on following up departures from Figure 2. */
 const inputsMax = { newRuns: 2500, followUps: 1000 };

@@ -1,9 +1,9 @@
 /** Scenarios that aim at mistakes of nodes that serve reads outside their log, or pass requests on to the leader. */
 
-import { isCustomBody, type LabTask } from '../cluster/protocol.js';
-import type { WaitingMessage } from '../cluster/state.js';
-import type { Explorer } from './explorer.js';
-import { readKeys } from './probes.js';
+import { isCustomBody, type LabTask } from '../cluster/protocol.ts';
+import type { WaitingMessage } from '../cluster/state.ts';
+import type { Explorer } from './explorer.ts';
+import { readKeys } from './probes.ts';
 import {
   type AimedRuns,
   allInStep,
@@ -13,7 +13,7 @@ import {
   replicateWithout,
   restartEach,
   writeWithout,
-} from './script-steps.js';
+} from './script-steps.ts';
 
 /** The most messages that a read at a follower may take. */
 const readStepsMax = 12;

@@ -1,14 +1,14 @@
 /** The scripted scenarios of the stage `retries`. A write that takes effect twice shows only after a later one. */
 
-import { readAtEach } from './probes.js';
+import { readAtEach } from './probes.ts';
 import {
   leadWithout,
   type PlainRun,
   replicateWithout,
   restartEach,
   writeWithout,
-} from './script-steps.js';
-import { attackOnWeakSpot } from './weak-spots.js';
+} from './script-steps.ts';
+import { attackOnWeakSpot } from './weak-spots.ts';
 
 const replyIsLost: PlainRun = function* (explorer) {
   const first = yield* leadWithout(explorer, 'n3', 'n1');

@@ -1,10 +1,10 @@
 /** The building blocks of the scripted scenarios. */
 
-import type { LabCommand, LabTask } from '../cluster/protocol.js';
-import type { WaitingMessage } from '../cluster/state.js';
-import type { Explorer } from './explorer.js';
-import { applyEverywhere } from './probes.js';
-import type { LabStage } from './stages.js';
+import type { LabCommand, LabTask } from '../cluster/protocol.ts';
+import type { WaitingMessage } from '../cluster/state.ts';
+import type { Explorer } from './explorer.ts';
+import { applyEverywhere } from './probes.ts';
+import type { LabStage } from './stages.ts';
 
 /** The most heartbeats and refusals that a leader may need to find out what a follower lacks. */
 const probesMax = 10;

@@ -1,10 +1,10 @@
 /** Shrinks a failing run by trying edits, and keeping each edit after which the run still fails. */
 
-import type { LabTask } from '../cluster/protocol.js';
-import type { LabTrace } from '../cluster/steps.js';
-import type { JudgedRun } from '../judge/judged-run.js';
-import { cutIn } from '../report/cut-messages.js';
-import { type Draft, draftOfRun, draftOfTrace, runDraft } from './draft.js';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { LabTrace } from '../cluster/steps.ts';
+import type { JudgedRun } from '../judge/judged-run.ts';
+import { cutIn } from '../report/cut-messages.ts';
+import { type Draft, draftOfRun, draftOfTrace, runDraft } from './draft.ts';
 import {
   type Edit,
   tidied,
@@ -21,9 +21,9 @@ import {
   withPlainRequests,
   withReplyMerged,
   withWholeMessages,
-} from './edits.js';
-import type { HarmTest } from './explorer.js';
-import { InputBudget } from './input-budget.js';
+} from './edits.ts';
+import type { HarmTest } from './explorer.ts';
+import { InputBudget } from './input-budget.ts';
 
 const shrinkInputsMax = 30_000;
 const roundsMax = 10;

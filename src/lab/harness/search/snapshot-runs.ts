@@ -1,6 +1,6 @@
 /** The scripted scenarios of the stage `snapshots`. In most, n3 falls behind and is sent a snapshot. */
 
-import { applyEverywhere, inspectStores, readAtEach } from './probes.js';
+import { applyEverywhere, inspectStores, readAtEach } from './probes.ts';
 import {
   installAt,
   leadWithout,
@@ -11,8 +11,8 @@ import {
   restartEach,
   writeWithout,
   writeWithRepliesLost,
-} from './script-steps.js';
-import { attackOnWeakSpot } from './weak-spots.js';
+} from './script-steps.ts';
+import { attackOnWeakSpot } from './weak-spots.ts';
 
 /** Takes snapshots before anything is applied, beside an entry that is not committed, and twice in a row. */
 const logIsCompacted: PlainRun = function* (explorer) {

@@ -1,7 +1,7 @@
 /** The stages in which a student's Raft implementation is written and graded. Each includes the earlier ones. */
 
-import { snapshotsVersion } from '../cluster/protocol.js';
-import type { CalmStep } from '../cluster/steps.js';
+import { snapshotsVersion } from '../cluster/protocol.ts';
+import type { CalmStep } from '../cluster/steps.ts';
 
 export const labStages = [
   'election',

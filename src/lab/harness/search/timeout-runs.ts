@@ -1,10 +1,10 @@
 /** Scenarios that aim at election timeouts which are not random enough. */
 
-import { candidaciesIn, fixedTimeoutOf } from '../cluster/candidacies.js';
-import type { LabTask } from '../cluster/protocol.js';
-import { electionsSampled } from '../report/rules/timeout-rules.js';
-import type { Explorer } from './explorer.js';
-import type { PlainRun } from './script-steps.js';
+import { candidaciesIn, fixedTimeoutOf } from '../cluster/candidacies.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import { electionsSampled } from '../report/rules/timeout-rules.ts';
+import type { Explorer } from './explorer.ts';
+import type { PlainRun } from './script-steps.ts';
 
 /** With this seed, n1 and n2 start with random numbers that differ by less than a millionth. */
 const twinSeed = 27134997;

@@ -1,22 +1,22 @@
 /** The tests that grade a student's Raft. They count inputs, not time, so machine speed cannot affect a grade. */
 
-import { Prng } from '../../../core/base/index.js';
-import type { LabTask } from '../cluster/protocol.js';
-import type { LabTrace } from '../cluster/steps.js';
-import { departuresOf } from '../report/likely-cause.js';
-import { commitRuns } from './commit-runs.js';
-import { compactionRuns } from './compaction-runs.js';
-import { Explorer } from './explorer.js';
-import { idleRuns } from './idle-runs.js';
-import { inputRuns } from './input-runs.js';
-import { plainRuns } from './plain-runs.js';
-import { RandomTrial, type RunListener } from './random-trial.js';
-import { readRuns } from './read-runs.js';
-import type { PlainRun } from './script-steps.js';
-import { type LabStage, labStages, powersOfStage } from './stages.js';
-import { timeoutRuns } from './timeout-runs.js';
-import { voteRuns } from './vote-runs.js';
-import { attackOnWeakSpot, nodesBehind, restartUnsaved } from './weak-spots.js';
+import { Prng } from '../../../core/base/index.ts';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { LabTrace } from '../cluster/steps.ts';
+import { departuresOf } from '../report/likely-cause.ts';
+import { commitRuns } from './commit-runs.ts';
+import { compactionRuns } from './compaction-runs.ts';
+import { Explorer } from './explorer.ts';
+import { idleRuns } from './idle-runs.ts';
+import { inputRuns } from './input-runs.ts';
+import { plainRuns } from './plain-runs.ts';
+import { RandomTrial, type RunListener } from './random-trial.ts';
+import { readRuns } from './read-runs.ts';
+import type { PlainRun } from './script-steps.ts';
+import { type LabStage, labStages, powersOfStage } from './stages.ts';
+import { timeoutRuns } from './timeout-runs.ts';
+import { voteRuns } from './vote-runs.ts';
+import { attackOnWeakSpot, nodesBehind, restartUnsaved } from './weak-spots.ts';
 
 /** A test that starts its own nodes. Returns a failing trace, or null. */
 type LabTrial = (onRun?: RunListener) => LabTask<LabTrace | null>;

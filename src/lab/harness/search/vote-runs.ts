@@ -1,8 +1,8 @@
 /** Scenarios that aim at mistakes in elections: a vote that is forgotten, miscounted or given to the wrong candidate. */
 
-import type { LabTask } from '../cluster/protocol.js';
-import type { WaitingMessage } from '../cluster/state.js';
-import type { Explorer } from './explorer.js';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { WaitingMessage } from '../cluster/state.ts';
+import type { Explorer } from './explorer.ts';
 import {
   type AimedRuns,
   allInStep,
@@ -13,7 +13,7 @@ import {
   replicateWithout,
   restartEach,
   writeWithout,
-} from './script-steps.js';
+} from './script-steps.ts';
 
 /** Enough heartbeats without a reply for a leader with CheckQuorum to step down. */
 const unansweredHeartbeats = 20;

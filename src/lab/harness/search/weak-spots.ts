@@ -3,10 +3,10 @@
  * runs no student code, and random testing then only has to trigger a bug, not its consequences too.
  */
 
-import type { LabTask } from '../cluster/protocol.js';
-import type { LabNodeState } from '../cluster/state.js';
-import { firstCopyIndex, isSameLabEntry, mayVoteFor, sharedLength } from '../judge/entries.js';
-import type { Explorer } from './explorer.js';
+import type { LabTask } from '../cluster/protocol.ts';
+import type { LabNodeState } from '../cluster/state.ts';
+import { firstCopyIndex, isSameLabEntry, mayVoteFor, sharedLength } from '../judge/entries.ts';
+import type { Explorer } from './explorer.ts';
 
 /** The most election timeouts to force on a lagging node, to make it a rival candidate in the leader's term. */
 const termsBehindMax = 3;

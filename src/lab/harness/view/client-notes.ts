@@ -1,10 +1,10 @@
 /** Tracks the lab's client requests and their replies for display. */
 
-import { shortened, withVisibleControls } from '../../../core/base/index.js';
-import type { RequestNote, RequestSample } from '../../../core/control/index.js';
-import type { ClientReplyBody, LabCommand } from '../cluster/protocol.js';
-import type { LabTurn } from '../cluster/state.js';
-import { labCommandText } from '../judge/entries.js';
+import { shortened, withVisibleControls } from '../../../core/base/index.ts';
+import type { RequestNote, RequestSample } from '../../../core/control/index.ts';
+import type { ClientReplyBody, LabCommand } from '../cluster/protocol.ts';
+import type { LabTurn } from '../cluster/state.ts';
+import { labCommandText } from '../judge/entries.ts';
 
 /** The maximum number of unanswered requests to track. Beyond it, the oldest is dropped. */
 const openMax = 1000;

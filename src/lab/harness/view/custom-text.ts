@@ -1,9 +1,9 @@
 /** Shortens a node's own messages and persisted field for display. They may hold any JSON. */
 
-import { shortened, withVisibleControls } from '../../../core/base/index.js';
-import type { CustomMessage, LabCommand } from '../cluster/protocol.js';
-import { labCommandText } from '../judge/entries.js';
-import { type Fields, isFields } from '../wire/fields.js';
+import { shortened, withVisibleControls } from '../../../core/base/index.ts';
+import type { CustomMessage, LabCommand } from '../cluster/protocol.ts';
+import { labCommandText } from '../judge/entries.ts';
+import { type Fields, isFields } from '../wire/fields.ts';
 
 const fieldsMax = 4;
 const charsMax = 32;

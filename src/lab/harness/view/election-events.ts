@@ -1,10 +1,10 @@
 /** Derives the events for role changes and votes from a node's handling of one input. */
 
-import { logEndsText, nodeId } from '../../../core/control/index.js';
-import type { LogEnds, Term, VoteRefusal } from '../../../core/raft/index.js';
-import { isPaperBody, type RequestVoteBody } from '../cluster/protocol.js';
-import type { LabNodeState } from '../cluster/state.js';
-import { type LabEvent, occasionText, type SeenTurn, standardEvent } from './lab-event.js';
+import { logEndsText, nodeId } from '../../../core/control/index.ts';
+import type { LogEnds, Term, VoteRefusal } from '../../../core/raft/index.ts';
+import { isPaperBody, type RequestVoteBody } from '../cluster/protocol.ts';
+import type { LabNodeState } from '../cluster/state.ts';
+import { type LabEvent, occasionText, type SeenTurn, standardEvent } from './lab-event.ts';
 
 export function electionEvents(turn: SeenTurn): LabEvent[] {
   const { before, after } = turn;

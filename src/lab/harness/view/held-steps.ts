@@ -1,6 +1,6 @@
 /** Lists the Raft lab's pending messages and timers, and turns user actions into steps of a test scenario. */
 
-import { LetoError } from '../../../core/base/index.js';
+import { LetoError } from '../../../core/base/index.ts';
 import {
   type ClusterView,
   type HeldEvent,
@@ -9,12 +9,12 @@ import {
   notHeldError,
   resolveNode,
   timerError,
-} from '../../../core/control/index.js';
-import { nameOfMessage } from '../cluster/network.js';
-import { labLatencyMs } from '../cluster/schedule.js';
-import type { LabMoment, WaitingMessage } from '../cluster/state.js';
-import type { PlainStep } from '../cluster/steps.js';
-import { noteOfMessage } from './message-notes.js';
+} from '../../../core/control/index.ts';
+import { nameOfMessage } from '../cluster/network.ts';
+import { labLatencyMs } from '../cluster/schedule.ts';
+import type { LabMoment, WaitingMessage } from '../cluster/state.ts';
+import type { PlainStep } from '../cluster/steps.ts';
+import { noteOfMessage } from './message-notes.ts';
 
 /** The most pending messages and timers to list. It is generous, because the student picks the next from the list. */
 const heldMax = 60;

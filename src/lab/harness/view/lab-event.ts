@@ -3,16 +3,16 @@
  * event gives a Raft rule as its `reason` only if the observed facts match it. Otherwise it just says what happened.
  */
 
-import { withVisibleControls } from '../../../core/base/index.js';
+import { withVisibleControls } from '../../../core/base/index.ts';
 import {
   type ClusterEvent,
   nodeId,
   type RawEvent,
   toClusterEvent,
-} from '../../../core/control/index.js';
-import { isCustomBody, isPaperBody } from '../cluster/protocol.js';
-import type { LabNodeState, LabTurn } from '../cluster/state.js';
-import type { NodeTraffic } from './node-traffic.js';
+} from '../../../core/control/index.ts';
+import { isCustomBody, isPaperBody } from '../cluster/protocol.ts';
+import type { LabNodeState, LabTurn } from '../cluster/state.ts';
+import type { NodeTraffic } from './node-traffic.ts';
 
 export type LabEvent = Omit<ClusterEvent, 'at' | 'order' | 'node'>;
 

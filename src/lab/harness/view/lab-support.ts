@@ -1,6 +1,6 @@
 /** The features available in each mode of the lab, where students build their own Raft. The UIs hide the rest. */
 
-import type { Capability } from '../../../core/control/index.js';
+import type { Capability } from '../../../core/control/index.ts';
 
 const watching = ['raft', 'messages', 'log', 'lines', 'keys'] as const;
 const steps = ['run', 'lose', 'timeout', 'kill', 'restart', 'getAndSet'] as const;

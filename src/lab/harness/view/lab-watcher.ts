@@ -5,7 +5,7 @@ import {
   badOption,
   joinNames,
   withVisibleControls,
-} from '../../../core/base/index.js';
+} from '../../../core/base/index.ts';
 import {
   type Answers,
   type AnswerTo,
@@ -23,17 +23,17 @@ import {
   resolveNodeOrLeader,
   type Telemetry,
   unsupportedText,
-} from '../../../core/control/index.js';
-import { deadNode, emptyLabDisk } from '../cluster/node-state.js';
-import type { ProgramFault } from '../cluster/protocol.js';
-import type { LabMoment, LabTurn, WaitingMessage } from '../cluster/state.js';
-import type { StepRecord } from '../judge/harm.js';
-import { ClientNotes } from './client-notes.js';
-import { electionEvents } from './election-events.js';
-import type { LabEvent } from './lab-event.js';
-import { logEvents, unsavedParts } from './log-events.js';
-import { noteOfMessage } from './message-notes.js';
-import { WatchedNode } from './watched-node.js';
+} from '../../../core/control/index.ts';
+import { deadNode, emptyLabDisk } from '../cluster/node-state.ts';
+import type { ProgramFault } from '../cluster/protocol.ts';
+import type { LabMoment, LabTurn, WaitingMessage } from '../cluster/state.ts';
+import type { StepRecord } from '../judge/harm.ts';
+import { ClientNotes } from './client-notes.ts';
+import { electionEvents } from './election-events.ts';
+import type { LabEvent } from './lab-event.ts';
+import { logEvents, unsavedParts } from './log-events.ts';
+import { noteOfMessage } from './message-notes.ts';
+import { WatchedNode } from './watched-node.ts';
 
 /** The minimum interval between updates of a running timer, in real time. */
 const timerUpdateEveryMs = 50;

@@ -1,11 +1,11 @@
 /** Derives the events for entries that a node truncates or commits, and lists the state that a kill would lose. */
 
-import { joinNames } from '../../../core/base/index.js';
-import { majority, nodeId } from '../../../core/control/index.js';
-import type { LogIndex, Term } from '../../../core/raft/index.js';
-import type { LabNodeState } from '../cluster/state.js';
-import { isSameLabEntry, sharedLength } from '../judge/entries.js';
-import { type LabEvent, occasionText, type SeenTurn, standardEvent } from './lab-event.js';
+import { joinNames } from '../../../core/base/index.ts';
+import { majority, nodeId } from '../../../core/control/index.ts';
+import type { LogIndex, Term } from '../../../core/raft/index.ts';
+import type { LabNodeState } from '../cluster/state.ts';
+import { isSameLabEntry, sharedLength } from '../judge/entries.ts';
+import { type LabEvent, occasionText, type SeenTurn, standardEvent } from './lab-event.ts';
 
 /** The maximum number of terms that a truncation event lists. */
 const droppedTermsMax = 8;

@@ -1,14 +1,14 @@
 /** Converts the lab's messages into the summaries and rates that the UIs show. */
 
-import { unreachable, withVisibleControls } from '../../../core/base/index.js';
+import { unreachable, withVisibleControls } from '../../../core/base/index.ts';
 import {
   type MessageFields,
   type MessageNote,
   nodeId,
   type TrafficReport,
-} from '../../../core/control/index.js';
-import { type Envelope, isCustomBody, type PaperBody, type PeerBody } from '../cluster/protocol.js';
-import { customDetails } from './custom-text.js';
+} from '../../../core/control/index.ts';
+import { type Envelope, isCustomBody, type PaperBody, type PeerBody } from '../cluster/protocol.ts';
+import { customDetails } from './custom-text.ts';
 
 /** A message summary lists the terms of at most this many entries. */
 const entryTermsMax = 8;

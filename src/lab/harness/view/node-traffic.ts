@@ -1,8 +1,8 @@
 /** Tracks the votes and acknowledgements that a node sent and received, independently of the state it reports. */
 
-import { majority, type NodeId, nodeId } from '../../../core/control/index.js';
-import type { VoteTally } from '../../../core/raft/index.js';
-import type { LabNodeState, LabTurn } from '../cluster/state.js';
+import { majority, type NodeId, nodeId } from '../../../core/control/index.ts';
+import type { VoteTally } from '../../../core/raft/index.ts';
+import type { LabNodeState, LabTurn } from '../cluster/state.ts';
 
 export class NodeTraffic {
   readonly #ids: readonly NodeId[];

@@ -1,6 +1,6 @@
 /** What the UIs show of one lab node: its Raft state, its keys and its stderr. */
 
-import { LetoError, withVisibleControls } from '../../../core/base/index.js';
+import { LetoError, withVisibleControls } from '../../../core/base/index.ts';
 import {
   emptyReport,
   entriesAskedMax,
@@ -14,15 +14,15 @@ import {
   type PeerReport,
   type TermRun,
   termRunsMax,
-} from '../../../core/control/index.js';
-import type { LogIndex, Term } from '../../../core/raft/index.js';
-import type { LabEntry } from '../cluster/protocol.js';
-import { snapshotIndexOf } from '../cluster/snapshots.js';
-import type { LabNodeState } from '../cluster/state.js';
-import { sharedLength } from '../judge/entries.js';
-import { shownCommand, shownLabText } from './client-notes.js';
-import { SendingRate } from './message-notes.js';
-import { NodeTraffic } from './node-traffic.js';
+} from '../../../core/control/index.ts';
+import type { LogIndex, Term } from '../../../core/raft/index.ts';
+import type { LabEntry } from '../cluster/protocol.ts';
+import { snapshotIndexOf } from '../cluster/snapshots.ts';
+import type { LabNodeState } from '../cluster/state.ts';
+import { sharedLength } from '../judge/entries.ts';
+import { shownCommand, shownLabText } from './client-notes.ts';
+import { SendingRate } from './message-notes.ts';
+import { NodeTraffic } from './node-traffic.ts';
 
 const lastCommandsMax = 40;
 const sampledKeysMax = 8;

@@ -1,12 +1,12 @@
 /** Marks what contradicts an earlier commit or reply. The screens would otherwise trust a node's latest word. */
 
-import type { NodeView } from '../../../core/control/index.js';
-import type { LabCall, LabNodeState } from '../cluster/state.js';
-import { judgeCalls } from '../judge/client-history.js';
-import { firstCopyIndex, isSameLabEntry } from '../judge/entries.js';
-import type { StepRecord } from '../judge/harm.js';
-import { servedClients } from '../judge/safety-judge.js';
-import { shownCommand } from './client-notes.js';
+import type { NodeView } from '../../../core/control/index.ts';
+import type { LabCall, LabNodeState } from '../cluster/state.ts';
+import { judgeCalls } from '../judge/client-history.ts';
+import { firstCopyIndex, isSameLabEntry } from '../judge/entries.ts';
+import type { StepRecord } from '../judge/harm.ts';
+import { servedClients } from '../judge/safety-judge.ts';
+import { shownCommand } from './client-notes.ts';
 
 const decidedTo = (node: LabNodeState) => Math.max(node.commitIndex, node.lastApplied);
 

@@ -1,9 +1,9 @@
 /** Parses the stdout of a student's node, which responds to each input with JSON messages and then a Done line. */
 
-import { excessIn, shortened } from '../../../core/base/index.js';
-import type { LabAnswer, ProgramFault } from '../cluster/protocol.js';
-import { readEnvelope, type WireSender } from './bodies.js';
-import { isFields, WireMistake } from './fields.js';
+import { excessIn, shortened } from '../../../core/base/index.ts';
+import type { LabAnswer, ProgramFault } from '../cluster/protocol.ts';
+import { readEnvelope, type WireSender } from './bodies.ts';
+import { isFields, WireMistake } from './fields.ts';
 
 const answerLengthMax = 16 * 2 ** 20;
 const answerLinesMax = 2000;

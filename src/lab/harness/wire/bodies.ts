@@ -1,6 +1,6 @@
 /** Validates each line that a node writes. The harness, the checks and the UIs trust whatever passes here. */
 
-import { joinNames } from '../../../core/base/index.js';
+import { joinNames } from '../../../core/base/index.ts';
 import {
   type DoneBody,
   harnessName,
@@ -9,7 +9,7 @@ import {
   labInputTypes,
   protocolVersion,
   snapshotsVersion,
-} from '../cluster/protocol.js';
+} from '../cluster/protocol.ts';
 import {
   checkFields,
   checkSpelling,
@@ -20,7 +20,7 @@ import {
   isRespelled,
   shownValue,
   WireMistake,
-} from './fields.js';
+} from './fields.ts';
 
 /** Upper bounds far beyond any real run. A larger number is a bug, and is rejected before anything loops up to it. */
 const indexMax = 1_000_000;

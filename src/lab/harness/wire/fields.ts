@@ -1,6 +1,6 @@
 /** Checks the fields of one JSON object from a node, and says in the student's terms what is wrong with them. */
 
-import { shortened } from '../../../core/base/index.js';
+import { shortened } from '../../../core/base/index.ts';
 
 export type Fields = Record<string, unknown>;
 

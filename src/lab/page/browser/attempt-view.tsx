@@ -1,7 +1,7 @@
 /** Shows a challenge attempt: the cluster after the player's last step, and the moves available next. */
 
 import { type ReactNode, useMemo } from 'react';
-import { pluralize } from '../../../screens/picture/index.js';
+import { pluralize } from '../../../screens/picture/index.ts';
 import {
   type Challenge,
   type ChallengeAttempt,
@@ -10,10 +10,10 @@ import {
   playChallenge,
   stepSentences,
   stepsOfText,
-} from '../../harness/index.js';
-import { type ChallengePosition, toChallengeLink } from './challenge-link.js';
-import { AttemptVerdict } from './harm-banner.js';
-import { PlayByHand, type PlayerSteps } from './play-by-hand.js';
+} from '../../harness/index.ts';
+import { type ChallengePosition, toChallengeLink } from './challenge-link.ts';
+import { AttemptVerdict } from './harm-banner.tsx';
+import { PlayByHand, type PlayerSteps } from './play-by-hand.tsx';
 
 export type AttemptProps = ChallengePosition & PlayerSteps;
 

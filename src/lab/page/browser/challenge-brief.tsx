@@ -1,8 +1,8 @@
 /** What a challenge asks for: the missing rule, the goal, and hints on request. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { scrolledByKeys } from '../../../screens/web/page/index.js';
-import type { Challenge } from '../../harness/index.js';
+import { scrolledByKeys } from '../../../screens/web/page/index.ts';
+import type { Challenge } from '../../harness/index.ts';
 
 const goals: Readonly<Record<Challenge['goal'], string>> = {
   'lost-write': 'Get a write acknowledged, and then make the cluster lose it.',

@@ -1,14 +1,14 @@
 /** Encodes a Raft challenge and the player's moves so far as a URL fragment: `#challenge=name&v=1&steps=t1-d12V`. */
 
-import { badOption, checkFormatVersion, shortened } from '../../../core/base/index.js';
-import { damagedLinkError, fieldsOfLink } from '../../../screens/picture/index.js';
+import { badOption, checkFormatVersion, shortened } from '../../../core/base/index.ts';
+import { damagedLinkError, fieldsOfLink } from '../../../screens/picture/index.ts';
 import {
   type Challenge,
   challenges,
   type LabStep,
   stepsAsText,
   stepsOfText,
-} from '../../harness/index.js';
+} from '../../harness/index.ts';
 
 const linkVersion = 1;
 

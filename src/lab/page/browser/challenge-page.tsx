@@ -1,13 +1,13 @@
 /** The page of one challenge. Shows either the player's attempt or a replay. */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { CopyLink, ThemeButton } from '../../../screens/web/page/index.js';
-import { challenges, type LabStep, stepsOfText } from '../../harness/index.js';
-import { type AttemptProps, AttemptView } from './attempt-view.js';
-import { ChallengeBrief } from './challenge-brief.js';
-import { toChallengeLink } from './challenge-link.js';
-import { type ChallengeReplay, ReplayView } from './replay-view.js';
-import { SearchButton } from './search-button.js';
+import { CopyLink, ThemeButton } from '../../../screens/web/page/index.ts';
+import { challenges, type LabStep, stepsOfText } from '../../harness/index.ts';
+import { type AttemptProps, AttemptView } from './attempt-view.tsx';
+import { ChallengeBrief } from './challenge-brief.tsx';
+import { toChallengeLink } from './challenge-link.ts';
+import { type ChallengeReplay, ReplayView } from './replay-view.tsx';
+import { SearchButton } from './search-button.tsx';
 
 export function ChallengePage(props: AttemptProps): ReactNode {
   const { challenge, steps, onProblem } = props;

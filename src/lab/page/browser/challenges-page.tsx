@@ -1,11 +1,11 @@
 /** Shows the challenge named in the URL, or the list of challenges. Keeps the player's steps in the URL. */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { thrownMessage } from '../../../core/base/index.js';
-import { Problem, ThemeButton } from '../../../screens/web/page/index.js';
-import { challenges, type LabStep, stepsOfText } from '../../harness/index.js';
-import { type ChallengePosition, fromChallengeLink, toChallengeLink } from './challenge-link.js';
-import { ChallengePage } from './challenge-page.js';
+import { thrownMessage } from '../../../core/base/index.ts';
+import { Problem, ThemeButton } from '../../../screens/web/page/index.ts';
+import { challenges, type LabStep, stepsOfText } from '../../harness/index.ts';
+import { type ChallengePosition, fromChallengeLink, toChallengeLink } from './challenge-link.ts';
+import { ChallengePage } from './challenge-page.tsx';
 
 interface Opened {
   readonly position: ChallengePosition | null;

@@ -1,13 +1,13 @@
 /** The page that replays a `lab check` failure step by step, and explains the broken guarantee and likely cause. */
 
 import { type ReactNode, useMemo } from 'react';
-import { ThemeButton } from '../../../screens/web/page/index.js';
-import { cutSentences, guarantees, stepSentences, unshrunkSentences } from '../../harness/index.js';
-import type { FailurePlayback } from '../playback.js';
-import { HarmBanner } from './harm-banner.js';
-import { LabPicture } from './lab-picture.js';
-import { StepList } from './step-list.js';
-import { usePlayhead } from './use-playhead.js';
+import { ThemeButton } from '../../../screens/web/page/index.ts';
+import { cutSentences, guarantees, stepSentences, unshrunkSentences } from '../../harness/index.ts';
+import type { FailurePlayback } from '../playback.ts';
+import { HarmBanner } from './harm-banner.tsx';
+import { LabPicture } from './lab-picture.tsx';
+import { StepList } from './step-list.tsx';
+import { usePlayhead } from './use-playhead.ts';
 
 export function FailurePage({ title, failure, context, stderr }: FailurePlayback): ReactNode {
   const { records, harm, cause } = failure;

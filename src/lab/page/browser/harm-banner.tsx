@@ -1,7 +1,7 @@
 /** A banner that says which guarantee was broken, and how. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { type ChallengeAttempt, guarantees, type Harm } from '../../harness/index.js';
+import { type ChallengeAttempt, guarantees, type Harm } from '../../harness/index.ts';
 
 interface VerdictProps {
   /** `early` means that a Raft guarantee is broken, but the player has not yet reached the challenge's goal. */

@@ -1,13 +1,13 @@
 /** Shows a lab run after a given step, in the same picture as the main page. */
 
 import { type ReactNode, useMemo, useRef, useState } from 'react';
-import { badOption } from '../../../core/base/index.js';
+import { badOption } from '../../../core/base/index.ts';
 import {
   type ClusterView,
   type HeldEvent,
   type Intent,
   unsupportedText,
-} from '../../../core/control/index.js';
+} from '../../../core/control/index.ts';
 import {
   blankState,
   ClusterPicture,
@@ -17,15 +17,15 @@ import {
   useDiagram,
   useIsProjected,
   usePacedView,
-} from '../../../screens/web/page/index.js';
+} from '../../../screens/web/page/index.ts';
 import {
   heldEventsOf,
   LabWatcher,
   labSupport,
   type StepRecord,
   withWrongValues,
-} from '../../harness/index.js';
-import { NodeCard } from './node-card.js';
+} from '../../harness/index.ts';
+import { NodeCard } from './node-card.tsx';
 
 export interface LabPictureProps {
   readonly records: readonly StepRecord[];

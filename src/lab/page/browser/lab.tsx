@@ -1,10 +1,10 @@
 /** The entry point of the lab's page. Replays the failure embedded in the document, or else shows the challenges. */
 
 import type { ReactNode } from 'react';
-import { mountPage, unpackedText } from '../../../screens/web/page/index.js';
-import { playbackId, playbackOfTable } from '../playback.js';
-import { ChallengesPage } from './challenges-page.js';
-import { FailurePage } from './failure-page.js';
+import { mountPage, unpackedText } from '../../../screens/web/page/index.ts';
+import { playbackId, playbackOfTable } from '../playback.ts';
+import { ChallengesPage } from './challenges-page.tsx';
+import { FailurePage } from './failure-page.tsx';
 
 async function contents(): Promise<ReactNode> {
   const packed = document.getElementById(playbackId);

@@ -1,7 +1,7 @@
 /** The buttons for the player's moves: acting on a node or on a pending message, or letting time run. */
 
 import type { ReactNode } from 'react';
-import { termColour } from '../../../screens/picture/index.js';
+import { termColour } from '../../../screens/picture/index.ts';
 import {
   type EntriesText,
   type LabMoment,
@@ -13,7 +13,7 @@ import {
   nodeMoves,
   type StepRecord,
   type WaitingMessage,
-} from '../../harness/index.js';
+} from '../../harness/index.ts';
 
 interface Taking {
   readonly onTake: (step: LabStep) => void;

@@ -1,8 +1,8 @@
 /** What one node holds in its memory and on its disk. The difference is what a crash would lose. */
 
 import type { ReactNode } from 'react';
-import { useKeys } from '../../../screens/web/page/index.js';
-import type { LabDisk, LabNodeState } from '../../harness/index.js';
+import { useKeys } from '../../../screens/web/page/index.ts';
+import type { LabDisk, LabNodeState } from '../../harness/index.ts';
 
 const persistent: readonly (readonly [
   string,

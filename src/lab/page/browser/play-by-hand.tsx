@@ -1,18 +1,18 @@
 /** Lets a player control a cluster: shows it after the last step, with the moves that are available next. */
 
 import { type ReactNode, useEffect } from 'react';
-import type { Intent } from '../../../core/control/index.js';
-import { pluralize } from '../../../screens/picture/index.js';
-import { scrolledByKeys, useKeys, useSize } from '../../../screens/web/page/index.js';
+import type { Intent } from '../../../core/control/index.ts';
+import { pluralize } from '../../../screens/picture/index.ts';
+import { scrolledByKeys, useKeys, useSize } from '../../../screens/web/page/index.ts';
 import {
   challengeStepsMax,
   type EntriesText,
   type LabStep,
   messageMoves,
   type StepRecord,
-} from '../../harness/index.js';
-import { LabPicture, type LabPictureProps } from './lab-picture.js';
-import { MovePanel } from './move-panel.js';
+} from '../../harness/index.ts';
+import { LabPicture, type LabPictureProps } from './lab-picture.tsx';
+import { MovePanel } from './move-panel.tsx';
 
 export interface PlayerSteps {
   readonly steps: readonly LabStep[];

@@ -4,18 +4,18 @@
  */
 
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
-import { pluralize } from '../../../screens/picture/index.js';
+import { pluralize } from '../../../screens/picture/index.ts';
 import {
   type Challenge,
   type FoundSolution,
   playChallenge,
   playRestored,
-} from '../../harness/index.js';
-import { attemptSentences } from './attempt-view.js';
-import { AttemptVerdict, Verdict } from './harm-banner.js';
-import { LabPicture } from './lab-picture.js';
-import { StepList } from './step-list.js';
-import { usePlayhead } from './use-playhead.js';
+} from '../../harness/index.ts';
+import { attemptSentences } from './attempt-view.tsx';
+import { AttemptVerdict, Verdict } from './harm-banner.tsx';
+import { LabPicture } from './lab-picture.tsx';
+import { StepList } from './step-list.tsx';
+import { usePlayhead } from './use-playhead.ts';
 
 export interface ChallengeReplay extends FoundSolution {
   readonly type: 'found' | 'shortest' | 'restored';

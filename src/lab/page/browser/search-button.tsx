@@ -1,8 +1,8 @@
 /** The "Find it for me" button. Runs the solution search in time slices until it ends or is stopped. */
 
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
-import { type FoundSolution, playChallenge, SolutionSearch } from '../../harness/index.js';
-import type { ChallengePosition } from './challenge-link.js';
+import { type FoundSolution, playChallenge, SolutionSearch } from '../../harness/index.ts';
+import type { ChallengePosition } from './challenge-link.ts';
 
 /** The search yields to the browser after this long. */
 const sliceMs = 25;

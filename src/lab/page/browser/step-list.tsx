@@ -1,7 +1,7 @@
 /** Lists the steps of a Raft test scenario, such as timeouts and deliveries, with buttons to move through them. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { Playhead } from './use-playhead.js';
+import type { Playhead } from './use-playhead.ts';
 
 interface StepListProps {
   readonly sentences: readonly string[];

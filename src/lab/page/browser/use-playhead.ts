@@ -1,7 +1,7 @@
 /** Tracks which step of a replay is shown. Buttons, keys and autoplay change it. */
 
 import { useEffect, useState } from 'react';
-import { useKeys } from '../../../screens/web/page/index.js';
+import { useKeys } from '../../../screens/web/page/index.ts';
 
 /** The autoplay delay per step: long enough to read its sentence and follow its messages. */
 const stepMs = 1800;

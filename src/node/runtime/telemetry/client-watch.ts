@@ -1,9 +1,9 @@
 /** Reports a node's client requests and a few of its keys for display. It does no work unless a UI is watching. */
 
-import type { FromNode } from '../../../core/control/index.js';
-import type { Answer, Replica, Request } from '../../../core/replica/index.js';
-import { ClientNews } from '../../../core/telemetry/index.js';
-import { eventNowMs } from '../real-time.js';
+import type { FromNode } from '../../../core/control/index.ts';
+import type { Answer, Replica, Request } from '../../../core/replica/index.ts';
+import { ClientNews } from '../../../core/telemetry/index.ts';
+import { eventNowMs } from '../real-time.ts';
 
 /** Requests are ordered by timestamp. This increment keeps the timestamps distinct within one clock tick. */
 const orderStepMs = 0.001;

@@ -3,7 +3,7 @@
  * its next timer has changed. That thread then requests the details (force-event.ts).
  */
 
-import type { FromNode } from '../../../core/control/index.js';
+import type { FromNode } from '../../../core/control/index.ts';
 
 /** Notifications to the thread that controls the cluster are batched, at most one per this interval. */
 const intervalMs = 100;

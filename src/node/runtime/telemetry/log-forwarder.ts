@@ -3,9 +3,9 @@
  * are batched and rate-limited, because there may be thousands per second.
  */
 
-import { describeEvent, type FromNode, type NodeId } from '../../../core/control/index.js';
-import type { NodeActivity, NodeObserver } from '../../server/index.js';
-import { activityText } from './log-text.js';
+import { describeEvent, type FromNode, type NodeId } from '../../../core/control/index.ts';
+import type { NodeActivity, NodeObserver } from '../../server/index.ts';
+import { activityText } from './log-text.ts';
 
 const intervalMs = 100;
 /** How many lines about connections one interval holds; further ones are only counted. */

@@ -1,8 +1,8 @@
 /** Formats the lines of a node's text log: events, connections and commands. They never contain stored values. */
 
-import { printable, unreachable } from '../../../core/base/index.js';
-import type { NodeId } from '../../../core/control/index.js';
-import type { NodeActivity } from '../../server/index.js';
+import { printable, unreachable } from '../../../core/base/index.ts';
+import type { NodeId } from '../../../core/control/index.ts';
+import type { NodeActivity } from '../../server/index.ts';
 
 const keyCharsMax = 64;
 

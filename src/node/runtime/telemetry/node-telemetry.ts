@@ -13,17 +13,17 @@ import type {
   MessageCounts,
   NodeReport,
   WatchLevel,
-} from '../../../core/control/index.js';
-import type { Message, NodeId, RaftState } from '../../../core/raft/index.js';
-import type { Answer, Effects, Request } from '../../../core/replica/index.js';
-import { NodeNews, SentMessages, SyncTimes } from '../../../core/telemetry/index.js';
-import type { NodeActivity, NodeObserver, RaftCounters } from '../../server/index.js';
-import { AdaptiveTimer } from '../adaptive-timer.js';
-import { eventNowMs } from '../real-time.js';
-import type { ClientWatch } from './client-watch.js';
-import { HeldNotice } from './held-notice.js';
-import { RaftChanges } from './raft-changes.js';
-import { Reporter } from './reporter.js';
+} from '../../../core/control/index.ts';
+import type { Message, NodeId, RaftState } from '../../../core/raft/index.ts';
+import type { Answer, Effects, Request } from '../../../core/replica/index.ts';
+import { NodeNews, SentMessages, SyncTimes } from '../../../core/telemetry/index.ts';
+import type { NodeActivity, NodeObserver, RaftCounters } from '../../server/index.ts';
+import { AdaptiveTimer } from '../adaptive-timer.ts';
+import { eventNowMs } from '../real-time.ts';
+import type { ClientWatch } from './client-watch.ts';
+import { HeldNotice } from './held-notice.ts';
+import { RaftChanges } from './raft-changes.ts';
+import { Reporter } from './reporter.ts';
 
 /** How often a watched node reports, in real time. */
 const watchIntervalMs = { busy: 100, idle: 1000 } as const;

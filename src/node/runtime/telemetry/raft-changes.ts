@@ -8,7 +8,7 @@ import {
   ownHealthProblem,
   peerHealthProblem,
   type RaftState,
-} from '../../../core/raft/index.js';
+} from '../../../core/raft/index.ts';
 
 export class RaftChanges {
   #seen: readonly unknown[] = [];

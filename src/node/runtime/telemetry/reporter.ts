@@ -5,13 +5,13 @@ import type {
   FromNode,
   NodeEvent,
   NodeReport,
-} from '../../../core/control/index.js';
+} from '../../../core/control/index.ts';
 import {
   type NodeId,
   ownHealthProblem,
   peerHealthProblem,
   type RaftState,
-} from '../../../core/raft/index.js';
+} from '../../../core/raft/index.ts';
 
 /** Reports not triggered by an event are sent at most this often, and only if the state has changed. */
 const reportIntervalMs = 100;

@@ -1,7 +1,7 @@
 /** Chooses the time at which a report reads the election timer. Raft's own clock stands still while no input arrives. */
 
-import type { ClusterClock } from '../../../core/control/index.js';
-import type { RaftState } from '../../../core/raft/index.js';
+import type { ClusterClock } from '../../../core/control/index.ts';
+import type { RaftState } from '../../../core/raft/index.ts';
 
 /**
  * Returns the present time, so that the timer runs down. While heartbeats are punctual at full speed, it returns the

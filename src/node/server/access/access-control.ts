@@ -1,15 +1,15 @@
 /** Puts the parts of access control together for one node. README.md explains them, and what they guarantee. */
 
-import { defaultUserName } from '../../../core/kv/index.js';
-import { AccessLog } from './access-log.js';
-import { ConfirmationWait } from './confirmation-wait.js';
-import { overrideOf, type Passwords, withPassword } from './default-password.js';
-import { Gate, type KnownCommands } from './gate.js';
-import { KnownUsers, type KnownUsersOptions } from './known-users.js';
-import { Logins } from './logins.js';
-import { type CheckedConnection, OpenConnections } from './open-connections.js';
-import { PeerLogin } from './peer-login.js';
-import { hasWideAccess } from './wide-access.js';
+import { defaultUserName } from '../../../core/kv/index.ts';
+import { AccessLog } from './access-log.ts';
+import { ConfirmationWait } from './confirmation-wait.ts';
+import { overrideOf, type Passwords, withPassword } from './default-password.ts';
+import { Gate, type KnownCommands } from './gate.ts';
+import { KnownUsers, type KnownUsersOptions } from './known-users.ts';
+import { Logins } from './logins.ts';
+import { type CheckedConnection, OpenConnections } from './open-connections.ts';
+import { PeerLogin } from './peer-login.ts';
+import { hasWideAccess } from './wide-access.ts';
 
 interface AccessOptions extends KnownUsersOptions {
   readonly connections: ReadonlySet<CheckedConnection>;

@@ -6,8 +6,8 @@ import {
   doubleReply,
   printable,
   type Reply,
-} from '../../../core/base/index.js';
-import { fieldsReply } from '../../../core/kv/index.js';
+} from '../../../core/base/index.ts';
+import { fieldsReply } from '../../../core/kv/index.ts';
 
 /** How many entries are kept, as in the default of Redis. */
 const accessLogMax = 128;

@@ -3,7 +3,7 @@
  * and an error would make many clients give up. Without a leader it may take forever, so the wait is limited.
  */
 
-import type { RequestOrigin } from '../node-request.js';
+import type { RequestOrigin } from '../node-request.ts';
 
 /** How long one client is held. Its later requests are not held again, or a pipeline would wait once for each. */
 const confirmationWaitMsMax = 3000;

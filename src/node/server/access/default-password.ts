@@ -4,14 +4,14 @@
  */
 
 import { createHash } from 'node:crypto';
-import { type ByteString, toUtf8 } from '../../../core/base/index.js';
-import type { NodeSettings, PasswordOverride } from '../../../core/control/index.js';
+import { type ByteString, toUtf8 } from '../../../core/base/index.ts';
+import type { NodeSettings, PasswordOverride } from '../../../core/control/index.ts';
 import {
   defaultUserName,
   initialDefaultUser,
   type User,
   usesConfiguredPassword,
-} from '../../../core/kv/index.js';
+} from '../../../core/kv/index.ts';
 
 export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
 

@@ -13,16 +13,16 @@ import {
   transactionWords,
   type User,
   type Users,
-} from '../../../core/kv/index.js';
-import type { RawRequest } from '../../resp/index.js';
-import { type Passwords, sha256, userAsMet, withPassword } from './default-password.js';
+} from '../../../core/kv/index.ts';
+import type { RawRequest } from '../../resp/index.ts';
+import { type Passwords, sha256, userAsMet, withPassword } from './default-password.ts';
 import {
   accepts,
   acceptsAsConfigured,
   type Credentials,
   currentUser,
   type Login,
-} from './login.js';
+} from './login.ts';
 
 /** The client whose commands arrive on a connection from another node. */
 export interface ForwardedClient {

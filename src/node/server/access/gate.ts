@@ -1,7 +1,7 @@
 /** Decides whether a request may run. RESP, HTTP and forwarded requests all ask here, and ask again after any wait. */
 
-import { type ByteString, errorReply, type Reply } from '../../../core/base/index.js';
-import { notLeaderText } from '../../../core/control/index.js';
+import { type ByteString, errorReply, type Reply } from '../../../core/base/index.ts';
+import { notLeaderText } from '../../../core/control/index.ts';
 import {
   type Denial,
   denialOf,
@@ -9,14 +9,14 @@ import {
   type JudgedCommand,
   mayDoAll,
   type User,
-} from '../../../core/kv/index.js';
-import type { RawRequest } from '../../resp/index.js';
-import type { RequestOrigin } from '../node-request.js';
-import type { ConfirmationWait } from './confirmation-wait.js';
-import { type Passwords, userAsMet } from './default-password.js';
-import { type ForwardedClient, permissionsDigest, requestsBehind } from './forwarded-client.js';
-import type { KnownUsers } from './known-users.js';
-import { accepts, currentUser, type Login, loginNameIn, nodeUserName } from './login.js';
+} from '../../../core/kv/index.ts';
+import type { RawRequest } from '../../resp/index.ts';
+import type { RequestOrigin } from '../node-request.ts';
+import type { ConfirmationWait } from './confirmation-wait.ts';
+import { type Passwords, userAsMet } from './default-password.ts';
+import { type ForwardedClient, permissionsDigest, requestsBehind } from './forwarded-client.ts';
+import type { KnownUsers } from './known-users.ts';
+import { accepts, currentUser, type Login, loginNameIn, nodeUserName } from './login.ts';
 
 /** The commands of the state machine and of the server. */
 export interface KnownCommands {

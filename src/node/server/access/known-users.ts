@@ -1,12 +1,12 @@
 /** Follows the ACL users that this node enforces, and knows how fresh they are. */
 
-import { assertPresent, type ByteString } from '../../../core/base/index.js';
-import type { ClusterClock, NodeSettings } from '../../../core/control/index.js';
-import { findCommand, type StateMachine, type Users } from '../../../core/kv/index.js';
-import { type LogIndex, noTerm } from '../../../core/raft/index.js';
-import type { Replica } from '../../../core/replica/index.js';
-import { type NodeRequest, ownRequest, type RequestOrigin } from '../node-request.js';
-import { UnconfirmedUsers, type UserVersion } from './unconfirmed-users.js';
+import { assertPresent, type ByteString } from '../../../core/base/index.ts';
+import type { ClusterClock, NodeSettings } from '../../../core/control/index.ts';
+import { findCommand, type StateMachine, type Users } from '../../../core/kv/index.ts';
+import { type LogIndex, noTerm } from '../../../core/raft/index.ts';
+import type { Replica } from '../../../core/replica/index.ts';
+import { type NodeRequest, ownRequest, type RequestOrigin } from '../node-request.ts';
+import { UnconfirmedUsers, type UserVersion } from './unconfirmed-users.ts';
 
 /** A time on the log's clock, and on the node's own. */
 export interface Moment {

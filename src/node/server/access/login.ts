@@ -1,17 +1,17 @@
 /** A client's login, and whether a version of an ACL user accepts it. */
 
 import { timingSafeEqual } from 'node:crypto';
-import type { ByteString } from '../../../core/base/index.js';
+import type { ByteString } from '../../../core/base/index.ts';
 import {
   defaultUserName,
   initialDefaultUser,
   type User,
   type Users,
   usesConfiguredPassword,
-} from '../../../core/kv/index.js';
-import type { RawRequest } from '../../resp/index.js';
-import type { Admission } from './known-users.js';
-import type { UserVersion } from './unconfirmed-users.js';
+} from '../../../core/kv/index.ts';
+import type { RawRequest } from '../../resp/index.ts';
+import type { Admission } from './known-users.ts';
+import type { UserVersion } from './unconfirmed-users.ts';
 
 /** The name by which the other nodes log in when they forward commands; no user can have it. */
 export const nodeUserName = ' node';

@@ -1,17 +1,17 @@
 /** Logs clients in. What they may do afterwards is up to the gate. */
 
-import type { ByteString } from '../../../core/base/index.js';
+import type { ByteString } from '../../../core/base/index.ts';
 import {
   defaultUserName,
   initialDefaultUser,
   type User,
   usesConfiguredPassword,
-} from '../../../core/kv/index.js';
-import { type Passwords, sha256, userAsMet } from './default-password.js';
-import type { KnownUsers } from './known-users.js';
-import { accepts, type Login, nodeUserName } from './login.js';
-import { PasswordGuesses } from './password-guesses.js';
-import type { PeerLogin } from './peer-login.js';
+} from '../../../core/kv/index.ts';
+import { type Passwords, sha256, userAsMet } from './default-password.ts';
+import type { KnownUsers } from './known-users.ts';
+import { accepts, type Login, nodeUserName } from './login.ts';
+import { PasswordGuesses } from './password-guesses.ts';
+import type { PeerLogin } from './peer-login.ts';
 
 export class Logins {
   readonly guesses = new PasswordGuesses(() => performance.now());

@@ -1,14 +1,14 @@
 /** Checks a node's open connections again when the ACL users have changed, and closes those that have lost their access. */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { mayUseChannel, type User } from '../../../core/kv/index.js';
-import type { RequestOrigin } from '../node-request.js';
-import type { SubscribedNames } from '../pubsub/subscriptions.js';
-import { type Passwords, userAsMet } from './default-password.js';
-import { type Caller, denialIn, type KnownCommands } from './gate.js';
-import type { Admission, Moment, UsersChange } from './known-users.js';
-import { accepts, acceptsAsConfigured, currentUser, nodeUserName, ownUser } from './login.js';
-import type { UserVersion } from './unconfirmed-users.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { mayUseChannel, type User } from '../../../core/kv/index.ts';
+import type { RequestOrigin } from '../node-request.ts';
+import type { SubscribedNames } from '../pubsub/subscriptions.ts';
+import { type Passwords, userAsMet } from './default-password.ts';
+import { type Caller, denialIn, type KnownCommands } from './gate.ts';
+import type { Admission, Moment, UsersChange } from './known-users.ts';
+import { accepts, acceptsAsConfigured, currentUser, nodeUserName, ownUser } from './login.ts';
+import type { UserVersion } from './unconfirmed-users.ts';
 
 export interface CheckedConnection extends RequestOrigin {
   readonly client: Caller & {

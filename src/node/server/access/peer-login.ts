@@ -8,13 +8,13 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import type { ByteString } from '../../../core/base/index.js';
-import { type Configuration, isMember, type NodeId } from '../../../core/raft/index.js';
-import type { Replica } from '../../../core/replica/index.js';
-import { type Passwords, readingsOf, sha256 } from './default-password.js';
-import { claimsOf } from './forwarded-client.js';
-import type { KnownUsers } from './known-users.js';
-import { isSame, type Login, nodeUserName } from './login.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { type Configuration, isMember, type NodeId } from '../../../core/raft/index.ts';
+import type { Replica } from '../../../core/replica/index.ts';
+import { type Passwords, readingsOf, sha256 } from './default-password.ts';
+import { claimsOf } from './forwarded-client.ts';
+import type { KnownUsers } from './known-users.ts';
+import { isSame, type Login, nodeUserName } from './login.ts';
 
 /** How long a removed member may still log in. A leader that removes itself forwards the writes that it had accepted. */
 export const removedLoginMsMax = 60_000;

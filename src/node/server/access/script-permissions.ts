@@ -1,6 +1,6 @@
 /** Applies a user's permissions to scripts, whose commands are known only while they run. */
 
-import type { ByteString } from '../../../core/base/index.js';
+import type { ByteString } from '../../../core/base/index.ts';
 import {
   type Command,
   type CommandSpec,
@@ -9,11 +9,11 @@ import {
   scriptOwnerOf,
   transactionWords,
   type User,
-} from '../../../core/kv/index.js';
-import type { Replica } from '../../../core/replica/index.js';
-import { type Caller, unconfirmed } from './gate.js';
-import type { KnownUsers } from './known-users.js';
-import { nodeUserName, ownUser } from './login.js';
+} from '../../../core/kv/index.ts';
+import type { Replica } from '../../../core/replica/index.ts';
+import { type Caller, unconfirmed } from './gate.ts';
+import type { KnownUsers } from './known-users.ts';
+import { nodeUserName, ownUser } from './login.ts';
 
 /** Wraps a script, or each script of a transaction, to run as the user that the gate has named, if any. */
 export function withScriptsAs(user: User | null, command: Command, replica: Replica): Command {

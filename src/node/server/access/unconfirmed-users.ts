@@ -9,10 +9,10 @@
  * Waiting for a leader would shut out operators just when a cluster has none.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { type StateMachine, type User, type Users, UsersPreview } from '../../../core/kv/index.js';
-import { isCaughtUp, type LogIndex, type RaftState, successor } from '../../../core/raft/index.js';
-import type { Replica } from '../../../core/replica/index.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { type StateMachine, type User, type Users, UsersPreview } from '../../../core/kv/index.ts';
+import { isCaughtUp, type LogIndex, type RaftState, successor } from '../../../core/raft/index.ts';
+import type { Replica } from '../../../core/replica/index.ts';
 
 /** A user at some point of the log. Undefined where it does not exist, or is the unchanged default user. */
 export type UserVersion = User | undefined;

@@ -1,6 +1,6 @@
 /** Builds the internal commands that change ACL users, for the ACL command and for the cluster's owner. */
 
-import { assertPresent, type ByteString, toUtf8 } from '../../../core/base/index.js';
+import { assertPresent, type ByteString, toUtf8 } from '../../../core/base/index.ts';
 import {
   type Command,
   configuredPasswordRule,
@@ -10,11 +10,11 @@ import {
   mayDoAll,
   restoringRules,
   usesConfiguredPassword,
-} from '../../../core/kv/index.js';
-import { ownRequest } from '../node-request.js';
-import { type Passwords, passwordRules, sha256 } from './default-password.js';
-import type { KnownUsers, KnownUsersOptions } from './known-users.js';
-import { newSecret } from './peer-login.js';
+} from '../../../core/kv/index.ts';
+import { ownRequest } from '../node-request.ts';
+import { type Passwords, passwordRules, sha256 } from './default-password.ts';
+import type { KnownUsers, KnownUsersOptions } from './known-users.ts';
+import { newSecret } from './peer-login.ts';
 
 /** `rules` must give passwords as hashes. */
 export function setUserCommand(

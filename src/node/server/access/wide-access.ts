@@ -1,6 +1,6 @@
 /** Decides whether a user may do so much that a port is unprotected if that user needs no password. */
 
-import { categoriesOf, denialOf, type JudgedCommand, type User } from '../../../core/kv/index.js';
+import { categoriesOf, denialOf, type JudgedCommand, type User } from '../../../core/kv/index.ts';
 
 const everyKeyPattern = /^(%[RW])?~\?*\*[*?]*$/;
 /** These change all keys, whatever the user's key patterns are. */

@@ -4,11 +4,11 @@
  */
 
 import type { Socket } from 'node:net';
-import { type ByteString, Fifo, type Reply } from '../../../core/base/index.js';
-import { longCopyBytesMin } from '../../../core/kv/index.js';
-import { encodeReply, encodeReplyPieces, longBulksOf, sizeOfReply } from '../../resp/index.js';
-import type { Protocol } from '../node-request.js';
-import type { LongCopies } from '../sockets/long-copies.js';
+import { type ByteString, Fifo, type Reply } from '../../../core/base/index.ts';
+import { longCopyBytesMin } from '../../../core/kv/index.ts';
+import { encodeReply, encodeReplyPieces, longBulksOf, sizeOfReply } from '../../resp/index.ts';
+import type { Protocol } from '../node-request.ts';
+import type { LongCopies } from '../sockets/long-copies.ts';
 
 /** The most pending replies per connection. At the limit, no more requests are read (backpressure). */
 export const pipelineMax = 1024;

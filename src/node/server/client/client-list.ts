@@ -1,7 +1,7 @@
 /** Formats a line of CLIENT LIST. */
 
-import { descriptorOf } from '../sockets/descriptors.js';
-import type { Connection } from './connection.js';
+import { descriptorOf } from '../sockets/descriptors.ts';
+import type { Connection } from './connection.ts';
 
 /** Returns a connection's CLIENT LIST line. Clients expect all of Redis's fields, so unused ones are 0. */
 export function describeClient(connection: Connection): string {

@@ -4,20 +4,20 @@
  */
 
 import type { Socket } from 'node:net';
-import { okReply } from '../../../core/base/index.js';
+import { okReply } from '../../../core/base/index.ts';
 import {
   type Command,
   type CommandSpec,
   findCommand,
   hasRightArity,
   mayChangeKeys,
-} from '../../../core/kv/index.js';
-import type { Replica } from '../../../core/replica/index.js';
-import type { RawRequest } from '../../resp/index.js';
-import { timerMsMax } from '../server-limits.js';
-import type { ClientState } from './client-state.js';
-import type { Connection } from './connection.js';
-import type { PendingReply } from './pending-command.js';
+} from '../../../core/kv/index.ts';
+import type { Replica } from '../../../core/replica/index.ts';
+import type { RawRequest } from '../../resp/index.ts';
+import { timerMsMax } from '../server-limits.ts';
+import type { ClientState } from './client-state.ts';
+import type { Connection } from './connection.ts';
+import type { PendingReply } from './pending-command.ts';
 
 /** What CLIENT PAUSE postpones: only the commands that may change keys, or all commands. */
 type PauseScope = 'write' | 'all';

@@ -3,18 +3,18 @@
  * RAFT set it. It holds no socket and no bytes; those belong to Connection.
  */
 
-import { type ByteString, errorReply } from '../../../core/base/index.js';
-import type { FollowerMode, NodeSettings } from '../../../core/control/index.js';
-import { databaseCount, type SessionSerial } from '../../../core/kv/index.js';
-import { beforeLog, type LogIndex, type ReadMode } from '../../../core/raft/index.js';
-import type { RawRequest } from '../../resp/index.js';
-import type { ForwardedClient } from '../access/forwarded-client.js';
-import type { Caller } from '../access/gate.js';
-import type { Admission } from '../access/known-users.js';
-import type { Login } from '../access/login.js';
-import type { NodeClient, Protocol } from '../node-request.js';
-import { SubscribedNames } from '../pubsub/subscriptions.js';
-import { type TransactionQueue, Watch } from './transaction-queue.js';
+import { type ByteString, errorReply } from '../../../core/base/index.ts';
+import type { FollowerMode, NodeSettings } from '../../../core/control/index.ts';
+import { databaseCount, type SessionSerial } from '../../../core/kv/index.ts';
+import { beforeLog, type LogIndex, type ReadMode } from '../../../core/raft/index.ts';
+import type { RawRequest } from '../../resp/index.ts';
+import type { ForwardedClient } from '../access/forwarded-client.ts';
+import type { Caller } from '../access/gate.ts';
+import type { Admission } from '../access/known-users.ts';
+import type { Login } from '../access/login.ts';
+import type { NodeClient, Protocol } from '../node-request.ts';
+import { SubscribedNames } from '../pubsub/subscriptions.ts';
+import { type TransactionQueue, Watch } from './transaction-queue.ts';
 
 /** The reply to data commands that follow a failed SELECT. */
 export const noDatabaseReply = errorReply(
@@ -39,6 +39,9 @@ export function writeOrderIn(mode: FollowerMode): 'kept' | null {
 }
 
 export class ClientState implements NodeClient, Caller {
+  readonly id: number;
+  readonly openedAtMs: number;
+  readonly port: number;
   lastWriteIndex: LogIndex = beforeLog;
   readMode: ReadMode;
   followerMode: FollowerMode;
@@ -78,12 +81,15 @@ export class ClientState implements NodeClient, Caller {
   readonly subscribed = new SubscribedNames();
 
   constructor(
-    readonly id: number,
-    readonly openedAtMs: number,
-    readonly port: number,
+    id: number,
+    openedAtMs: number,
+    port: number,
     settings: ClientSettings,
     access: InitialAccess,
   ) {
+    this.id = id;
+    this.openedAtMs = openedAtMs;
+    this.port = port;
     this.readMode = settings.reads;
     this.followerMode = settings.follower;
     this.writeOrder = writeOrderIn(settings.follower);

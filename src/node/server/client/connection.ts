@@ -6,27 +6,27 @@
  */
 
 import type { Socket } from 'node:net';
-import { errorReply, Fifo, type Reply } from '../../../core/base/index.js';
-import { findCommand } from '../../../core/kv/index.js';
-import { outOfMemoryText } from '../../../core/replica/index.js';
+import { errorReply, Fifo, type Reply } from '../../../core/base/index.ts';
+import { findCommand } from '../../../core/kv/index.ts';
+import { outOfMemoryText } from '../../../core/replica/index.ts';
 import {
   type RawRequest,
   RequestDecoder,
   requestLimits,
   sizeOfReply,
   unauthenticatedLimits,
-} from '../../resp/index.js';
-import type { Login } from '../access/login.js';
-import type { LeaderRoutes } from '../forward/leader-routes.js';
-import type { Subscriber } from '../pubsub/subscriptions.js';
-import type { ClientMemory } from '../sockets/client-memory.js';
-import type { ConnectionTurns, TurnTaker } from '../sockets/connection-turns.js';
-import { endThenDestroy } from '../sockets/end-then-destroy.js';
-import { LongCopies, type RunLong } from '../sockets/long-copies.js';
-import { UndecodedBytes } from '../sockets/undecoded-bytes.js';
-import { AnswerQueue, type AnswerSlot } from './answer-queue.js';
-import type { ClientState } from './client-state.js';
-import { type CommandOrigin, PendingCommand, type Router } from './pending-command.js';
+} from '../../resp/index.ts';
+import type { Login } from '../access/login.ts';
+import type { LeaderRoutes } from '../forward/leader-routes.ts';
+import type { Subscriber } from '../pubsub/subscriptions.ts';
+import type { ClientMemory } from '../sockets/client-memory.ts';
+import type { ConnectionTurns, TurnTaker } from '../sockets/connection-turns.ts';
+import { endThenDestroy } from '../sockets/end-then-destroy.ts';
+import { LongCopies, type RunLong } from '../sockets/long-copies.ts';
+import { UndecodedBytes } from '../sockets/undecoded-bytes.ts';
+import { AnswerQueue, type AnswerSlot } from './answer-queue.ts';
+import type { ClientState } from './client-state.ts';
+import { type CommandOrigin, PendingCommand, type Router } from './pending-command.ts';
 
 /** How many requests one connection may run in a row before the next connection is served. */
 export const requestsPerSlice = 64;
@@ -68,6 +68,9 @@ interface HoldingSlot extends AnswerSlot {
 }
 
 export class Connection implements CommandOrigin, TurnTaker, Subscriber {
+  readonly socket: Socket;
+  readonly client: ClientState;
+  readonly router: Router;
   /** The number of commands for the state machine so far. */
   commandCount = 0;
   /** The number of unanswered reads. The next write waits for these reads, which must not see its effect. */
@@ -100,12 +103,10 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   /** True while a socket write is scheduled for push messages, such as those of pub/sub. */
   #hasPushed = false;
 
-  constructor(
-    readonly socket: Socket,
-    readonly client: ClientState,
-    readonly router: Router,
-    handlers: ConnectionHandlers,
-  ) {
+  constructor(socket: Socket, client: ClientState, router: Router, handlers: ConnectionHandlers) {
+    this.socket = socket;
+    this.client = client;
+    this.router = router;
     this.routes = router.newRoutes(client);
     this.#input = new UndecodedBytes(socket);
     this.#handlers = handlers;

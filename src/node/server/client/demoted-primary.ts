@@ -9,7 +9,7 @@
 
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assertPresent, type ByteString, nullReply, type Reply } from '../../../core/base/index.js';
+import { assertPresent, type ByteString, nullReply, type Reply } from '../../../core/base/index.ts';
 import {
   behalfCommands,
   type Command,
@@ -18,17 +18,17 @@ import {
   joinCommands,
   mayChangeKeys,
   transactionSpecs,
-} from '../../../core/kv/index.js';
-import type { NodeId } from '../../../core/raft/index.js';
-import type { Outcome } from '../../../core/replica/index.js';
-import { isHelp, runWithRefusal } from '../forward/follower-service.js';
-import { knownLeader, type MemberContext } from '../forward/known-leader.js';
-import { noLeaderReply, readonlyReply } from '../forward/redirection.js';
-import { type NodeRequest, ownRequest } from '../node-request.js';
-import type { ClientState } from './client-state.js';
-import type { CommandOrigin, PendingCommand } from './pending-command.js';
-import { PendingExec } from './pending-transaction.js';
-import { discarded } from './refusals.js';
+} from '../../../core/kv/index.ts';
+import type { NodeId } from '../../../core/raft/index.ts';
+import type { Outcome } from '../../../core/replica/index.ts';
+import { isHelp, runWithRefusal } from '../forward/follower-service.ts';
+import { knownLeader, type MemberContext } from '../forward/known-leader.ts';
+import { noLeaderReply, readonlyReply } from '../forward/redirection.ts';
+import { type NodeRequest, ownRequest } from '../node-request.ts';
+import type { ClientState } from './client-state.ts';
+import type { CommandOrigin, PendingCommand } from './pending-command.ts';
+import { PendingExec } from './pending-transaction.ts';
+import { discarded } from './refusals.ts';
 
 /**
  * Reads wait for an election this much longer than the longest election timeout. After that, the node is probably cut

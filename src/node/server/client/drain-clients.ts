@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Connection } from './connection.js';
+import type { Connection } from './connection.ts';
 
 const pollMs = 1;
 /** A socket that has yielded this much may hold more. Node reads at most that much at a time. */

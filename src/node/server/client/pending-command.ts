@@ -1,20 +1,20 @@
 /** Commands whose replies come later. Each holds a place in its connection's AnswerQueue. */
 
-import type { ByteString, Reply } from '../../../core/base/index.js';
+import type { ByteString, Reply } from '../../../core/base/index.ts';
 import {
   argsAfterWait,
   type Command,
   type CommandSpec,
   mayWait,
   type SessionSerial,
-} from '../../../core/kv/index.js';
-import { defaultReplicaOptions, type Outcome } from '../../../core/replica/index.js';
-import { type RawRequest, sizeOfReply } from '../../resp/index.js';
-import type { ProxiedCommand } from '../forward/leader-proxy.js';
-import type { LeaderRoutes } from '../forward/leader-routes.js';
-import type { NodeRequest, Protocol, RequestOrigin } from '../node-request.js';
-import type { AnswerSlot } from './answer-queue.js';
-import type { ClientState } from './client-state.js';
+} from '../../../core/kv/index.ts';
+import { defaultReplicaOptions, type Outcome } from '../../../core/replica/index.ts';
+import { type RawRequest, sizeOfReply } from '../../resp/index.ts';
+import type { ProxiedCommand } from '../forward/leader-proxy.ts';
+import type { LeaderRoutes } from '../forward/leader-routes.ts';
+import type { NodeRequest, Protocol, RequestOrigin } from '../node-request.ts';
+import type { AnswerSlot } from './answer-queue.ts';
+import type { ClientState } from './client-state.ts';
 
 /** Estimated memory per command argument beyond its bytes: the string object, plus a short value in the reply. */
 const wordOverheadBytes = 192;
@@ -57,6 +57,9 @@ export interface CommandOrigin extends RequestOrigin {
 
 /** A client's command that awaits its reply, from this node's state machine or, if forwarded, from the leader. */
 export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
+  readonly origin: CommandOrigin;
+  /** The id that deduplicates retries on a new leader. The client sets it, or this node does when forwarding. */
+  public session: SessionSerial | null;
   readonly client: ClientState;
   /** The words that the client sent. */
   readonly request: RawRequest | null;
@@ -73,12 +76,9 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   /** True when the command may have taken effect: this node lost leadership before it learned the outcome. */
   mayHaveHappened = false;
 
-  constructor(
-    command: Command,
-    readonly origin: CommandOrigin,
-    /** The id that deduplicates retries on a new leader. The client sets it, or this node does when forwarding. */
-    public session: SessionSerial | null,
-  ) {
+  constructor(command: Command, origin: CommandOrigin, session: SessionSerial | null) {
+    this.origin = origin;
+    this.session = session;
     this.#command = command;
     this.client = origin.client;
     this.request = origin.client.request;
@@ -205,6 +205,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
 /** An asynchronous reply, such as to an admin command. The constructor reserves its slot in the reply queue. */
 export class PendingReply implements AnswerSlot {
+  readonly mayWait: boolean;
   protocol: Protocol;
   readonly requestBytes = 0;
   readonly replyBytes = 0;
@@ -213,10 +214,8 @@ export class PendingReply implements AnswerSlot {
   #reply: Reply | null = null;
 
   /** @param mayWait True for a blocking command, such as WAIT. */
-  constructor(
-    origin: CommandOrigin,
-    readonly mayWait = false,
-  ) {
+  constructor(origin: CommandOrigin, mayWait = false) {
+    this.mayWait = mayWait;
     this.#origin = origin;
     this.#request = origin.client.request;
     this.protocol = origin.client.protocol;

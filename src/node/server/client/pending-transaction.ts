@@ -9,7 +9,7 @@ import {
   nullArrayReply,
   okReply,
   type Reply,
-} from '../../../core/base/index.js';
+} from '../../../core/base/index.ts';
 import {
   type Command,
   findCommand,
@@ -18,23 +18,25 @@ import {
   type SessionSerial,
   transactionWordsMax,
   type WatchedKey,
-} from '../../../core/kv/index.js';
-import { type CommandOrigin, PendingCommand } from './pending-command.js';
-import type { TransactionQueue, Watch } from './transaction-queue.js';
+} from '../../../core/kv/index.ts';
+import { type CommandOrigin, PendingCommand } from './pending-command.ts';
+import type { TransactionQueue, Watch } from './transaction-queue.ts';
 
 const fingerprint = assertPresent(findCommand('fingerprint'), 'no command reads fingerprints');
 
 /** A pending EXEC. An error reply means either that no command ran or that the outcome is unknown. */
 export class PendingExec extends PendingCommand {
+  readonly watched: readonly WatchedKey[];
   readonly #queue: TransactionQueue;
 
   constructor(
     queue: TransactionQueue,
-    readonly watched: readonly WatchedKey[],
+    watched: readonly WatchedKey[],
     origin: CommandOrigin,
     session: SessionSerial | null,
   ) {
     super(joinCommands({ watched, commands: queue.commands }), origin, queue.session ?? session);
+    this.watched = watched;
     this.#queue = queue;
   }
 

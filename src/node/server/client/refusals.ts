@@ -1,10 +1,10 @@
 /** Turns the refusal of a client's command into a reply and, if it is the gate's, into an entry of ACL LOG. */
 
-import { errorReply, type Reply } from '../../../core/base/index.js';
-import type { AccessLog } from '../access/access-log.js';
-import type { Refuse } from '../access/gate.js';
-import { describeClient } from './client-list.js';
-import type { Connection } from './connection.js';
+import { errorReply, type Reply } from '../../../core/base/index.ts';
+import type { AccessLog } from '../access/access-log.ts';
+import type { Refuse } from '../access/gate.ts';
+import { describeClient } from './client-list.ts';
+import type { Connection } from './connection.ts';
 
 const changedSinceMulti = errorReply(
   'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. This ' +

@@ -3,12 +3,12 @@
  * clients that wait for data, as in BLPOP, see waiting-clients.ts.
  */
 
-import { arrayReply, integerReply, type Reply } from '../../../core/base/index.js';
-import type { LogIndex } from '../../../core/raft/index.js';
-import type { Replica } from '../../../core/replica/index.js';
-import { timerMsMax } from '../server-limits.js';
-import type { CommandOrigin, PendingReply } from './pending-command.js';
-import { unblockedReply } from './waiting-clients.js';
+import { arrayReply, integerReply, type Reply } from '../../../core/base/index.ts';
+import type { LogIndex } from '../../../core/raft/index.ts';
+import type { Replica } from '../../../core/replica/index.ts';
+import { timerMsMax } from '../server-limits.ts';
+import type { CommandOrigin, PendingReply } from './pending-command.ts';
+import { unblockedReply } from './waiting-clients.ts';
 
 interface StoredGoal {
   /** The log index of the client's last write. */

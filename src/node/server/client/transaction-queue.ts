@@ -3,13 +3,13 @@
  * commands/transaction-commands.ts; src/core/kv/commands/transaction.ts runs a transaction atomically.
  */
 
-import { arrayReply, type ByteString, errorReply, type Reply } from '../../../core/base/index.js';
+import { arrayReply, type ByteString, errorReply, type Reply } from '../../../core/base/index.ts';
 import {
   type Command,
   type SessionSerial,
   transactionWordsMax,
   type WatchedKey,
-} from '../../../core/kv/index.js';
+} from '../../../core/kv/index.ts';
 
 /** The limit on a transaction's total argument size, equal to the largest value size. */
 export const transactionBytesMax = 64 * 1024 * 1024;
@@ -36,6 +36,8 @@ export class Watch {
 }
 
 export class TransactionQueue {
+  readonly session: SessionSerial | null;
+  public database: number | null;
   /** Returns an already aborted transaction, as a placeholder after a rejected MULTI. */
   static refused(): TransactionQueue {
     const queue = new TransactionQueue(null, null);
@@ -60,10 +62,10 @@ export class TransactionQueue {
    * `session` deduplicates retries of the whole transaction. `database` is the database for the next queued command, or
    * null after a failed SELECT.
    */
-  constructor(
-    readonly session: SessionSerial | null,
-    public database: number | null,
-  ) {}
+  constructor(session: SessionSerial | null, database: number | null) {
+    this.session = session;
+    this.database = database;
+  }
 
   get size(): number {
     return this.#steps.length;

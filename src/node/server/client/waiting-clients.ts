@@ -10,10 +10,10 @@ import {
   nullArrayReply,
   type Reply,
   type Wait,
-} from '../../../core/base/index.js';
-import { databaseCount, type Keyspace, type Store } from '../../../core/kv/index.js';
-import { timerMsMax } from '../server-limits.js';
-import type { CommandOrigin, PendingCommand } from './pending-command.js';
+} from '../../../core/base/index.ts';
+import { databaseCount, type Keyspace, type Store } from '../../../core/kv/index.ts';
+import { timerMsMax } from '../server-limits.ts';
+import type { CommandOrigin, PendingCommand } from './pending-command.ts';
 
 export const unblockedReply = errorReply('UNBLOCKED client unblocked via CLIENT UNBLOCK');
 

@@ -13,7 +13,7 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../core/base/index.js';
+} from '../../../core/base/index.ts';
 import {
   type Command,
   categories,
@@ -32,15 +32,15 @@ import {
   type Selector,
   type User,
   wrongArity,
-} from '../../../core/kv/index.js';
-import type { AccessControl } from '../access/access-control.js';
-import { passwordRules, sha256, withBothReadings } from '../access/default-password.js';
-import { deleteUsersCommand, setUserCommand } from '../access/user-changes.js';
-import { PendingCommand } from '../client/pending-command.js';
-import { namesMax } from '../server-limits.js';
-import { parsePaddedInteger } from './integers.js';
-import type { Args, CommandContext, CommandTable, ServerCommand } from './server-command.js';
-import { type Subcommand, withSubcommands } from './subcommands.js';
+} from '../../../core/kv/index.ts';
+import type { AccessControl } from '../access/access-control.ts';
+import { passwordRules, sha256, withBothReadings } from '../access/default-password.ts';
+import { deleteUsersCommand, setUserCommand } from '../access/user-changes.ts';
+import { PendingCommand } from '../client/pending-command.ts';
+import { namesMax } from '../server-limits.ts';
+import { parsePaddedInteger } from './integers.ts';
+import type { Args, CommandContext, CommandTable, ServerCommand } from './server-command.ts';
+import { type Subcommand, withSubcommands } from './subcommands.ts';
 
 const passwordBitsMax = 4096;
 const shownLogEntries = 10;

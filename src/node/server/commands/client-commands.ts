@@ -11,16 +11,16 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/base/index.js';
-import { fieldsReply } from '../../../core/kv/index.js';
-import { describeClient } from '../client/client-list.js';
-import type { Connection } from '../client/connection.js';
-import { PendingReply } from '../client/pending-command.js';
-import type { NodeContext } from '../node-context.js';
-import { clientTextBytesMax } from '../server-limits.js';
-import { parseInteger } from './integers.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
-import { type Subcommand, withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { fieldsReply } from '../../../core/kv/index.ts';
+import { describeClient } from '../client/client-list.ts';
+import type { Connection } from '../client/connection.ts';
+import { PendingReply } from '../client/pending-command.ts';
+import type { NodeContext } from '../node-context.ts';
+import { clientTextBytesMax } from '../server-limits.ts';
+import { parseInteger } from './integers.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
+import { type Subcommand, withSubcommands } from './subcommands.ts';
 
 /** The most words that one CLIENT LIST or CLIENT KILL takes. */
 const wordsMax = 1024;

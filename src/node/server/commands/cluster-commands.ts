@@ -10,15 +10,15 @@ import {
   integerReply,
   okReply,
   type Reply,
-} from '../../../core/base/index.js';
-import { fieldsReply } from '../../../core/kv/index.js';
-import { keySlot, slotCount } from '../forward/redirection.js';
-import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
-import type { NodeContext } from '../node-context.js';
-import { clusterFailover } from './failover-commands.js';
-import { fieldLines } from './info.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
-import { type Subcommand, withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { fieldsReply } from '../../../core/kv/index.ts';
+import { keySlot, slotCount } from '../forward/redirection.ts';
+import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.ts';
+import type { NodeContext } from '../node-context.ts';
+import { clusterFailover } from './failover-commands.ts';
+import { fieldLines } from './info.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
+import { type Subcommand, withSubcommands } from './subcommands.ts';
 
 const lastSlot = slotCount - 1;
 /** COUNTKEYSINSLOT scans every key, so it is refused above this count to avoid delaying heartbeats. */

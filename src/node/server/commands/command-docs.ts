@@ -11,7 +11,7 @@ import {
   nullReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/base/index.js';
+} from '../../../core/base/index.ts';
 import {
   argCountsOf,
   type CommandSpec,
@@ -27,9 +27,9 @@ import {
   type SubcommandSpec,
   simpleReply,
   wrongArity,
-} from '../../../core/kv/index.js';
-import { namesMax } from '../server-limits.js';
-import type { Args, CommandTable, NodeCommand } from './server-command.js';
+} from '../../../core/kv/index.ts';
+import { namesMax } from '../server-limits.ts';
+import type { Args, CommandTable, NodeCommand } from './server-command.ts';
 
 const tooManyNames = errorReply(`ERR too many names: at most ${namesMax} are allowed`);
 

@@ -7,13 +7,13 @@ import {
   okReply,
   type Reply,
   valueBytesMax,
-} from '../../../core/base/index.js';
-import { hasOnlyEventLetters, keyspaceEventLetters, size } from '../../../core/control/index.js';
-import { databaseCount, matchesGlob, wrongArity } from '../../../core/kv/index.js';
-import type { NodeContext } from '../node-context.js';
-import { namesMax } from '../server-limits.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
-import { withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { hasOnlyEventLetters, keyspaceEventLetters, size } from '../../../core/control/index.ts';
+import { databaseCount, matchesGlob, wrongArity } from '../../../core/kv/index.ts';
+import type { NodeContext } from '../node-context.ts';
+import { namesMax } from '../server-limits.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
+import { withSubcommands } from './subcommands.ts';
 
 interface Parameter {
   readonly read: (node: NodeContext) => string | number;

@@ -11,16 +11,16 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/base/index.js';
-import { defaultUserName, fieldsReply, findDatabase, wrongArity } from '../../../core/kv/index.js';
-import { loginNameIn } from '../access/login.js';
-import { describeClient } from '../client/client-list.js';
-import type { ClientState } from '../client/client-state.js';
-import { PendingReply } from '../client/pending-command.js';
-import { clientCommand, refuseName } from './client-commands.js';
-import { modeOf, redisVersion } from './info.js';
-import { parseInteger } from './integers.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
+} from '../../../core/base/index.ts';
+import { defaultUserName, fieldsReply, findDatabase, wrongArity } from '../../../core/kv/index.ts';
+import { loginNameIn } from '../access/login.ts';
+import { describeClient } from '../client/client-list.ts';
+import type { ClientState } from '../client/client-state.ts';
+import { PendingReply } from '../client/pending-command.ts';
+import { clientCommand, refuseName } from './client-commands.ts';
+import { modeOf, redisVersion } from './info.ts';
+import { parseInteger } from './integers.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
 const pong: Reply = { type: 'simple', text: 'PONG' };
 const wrongPassword = errorReply('WRONGPASS invalid username-password pair or user is disabled.');

@@ -3,12 +3,12 @@
  * replies OK when a failover begins; these commands reply when it is done.
  */
 
-import { errorReply, type Reply, syntaxErrorReply } from '../../../core/base/index.js';
-import { bestTransferTarget, type NodeId, ownHealthProblem } from '../../../core/raft/index.js';
-import { submitAdminCommand } from '../admin-reply.js';
-import { PendingReply } from '../client/pending-command.js';
-import { masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.js';
-import type { Args, CommandContext } from './server-command.js';
+import { errorReply, type Reply, syntaxErrorReply } from '../../../core/base/index.ts';
+import { bestTransferTarget, type NodeId, ownHealthProblem } from '../../../core/raft/index.ts';
+import { submitAdminCommand } from '../admin-reply.ts';
+import { PendingReply } from '../client/pending-command.ts';
+import { masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.ts';
+import type { Args, CommandContext } from './server-command.ts';
 
 export const noSuchMasterReply = errorReply('ERR No such master with that name');
 const inProgress = errorReply('INPROG Failover already in progress');

@@ -6,11 +6,11 @@
 import { createHash } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { release, totalmem, type } from 'node:os';
-import { type MemoryBudget, memoryBudget } from '../../../core/control/index.js';
-import { knownLeader } from '../forward/known-leader.js';
-import { hostAndPort } from '../forward/redirection.js';
-import type { NodeContext } from '../node-context.js';
-import { replicationSection } from './replication-report.js';
+import { type MemoryBudget, memoryBudget } from '../../../core/control/index.ts';
+import { knownLeader } from '../forward/known-leader.ts';
+import { hostAndPort } from '../forward/redirection.ts';
+import type { NodeContext } from '../node-context.ts';
+import { replicationSection } from './replication-report.ts';
 
 /** The version of Redis whose commands and texts we follow; clients adapt to it. */
 export const redisVersion = '7.2.0';

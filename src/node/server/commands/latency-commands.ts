@@ -8,13 +8,13 @@ import {
   mapReply,
   okReply,
   type Reply,
-} from '../../../core/base/index.js';
-import { fieldsReply } from '../../../core/kv/index.js';
-import type { CommandCounts } from '../statistics/command-statistics.js';
-import type { SlowCommand } from '../statistics/slow-log.js';
-import { parseInteger } from './integers.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
-import { withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { fieldsReply } from '../../../core/kv/index.ts';
+import type { CommandCounts } from '../statistics/command-statistics.ts';
+import type { SlowCommand } from '../statistics/slow-log.ts';
+import { parseInteger } from './integers.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
+import { withSubcommands } from './subcommands.ts';
 
 const slowCommandsDefault = 10;
 const anyNames = { min: 0, max: 1024 };

@@ -2,18 +2,18 @@
  * JOIN and LEAVE, which any node accepts, and RAFT JOIN and RAFT LEAVE, which only the leader does.
  */
 
-import { errorReply } from '../../../core/base/index.js';
+import { errorReply } from '../../../core/base/index.ts';
 import {
   formatAddress,
   isValidName,
   isWildcard,
   parseAddress,
-} from '../../../core/control/index.js';
-import { type AdminCommand, nodeId } from '../../../core/raft/index.js';
-import { replyToAdmin } from '../admin-reply.js';
-import { PendingReply } from '../client/pending-command.js';
-import type { NodeContext } from '../node-context.js';
-import type { Args, ServerCommand } from './server-command.js';
+} from '../../../core/control/index.ts';
+import { type AdminCommand, nodeId } from '../../../core/raft/index.ts';
+import { replyToAdmin } from '../admin-reply.ts';
+import { PendingReply } from '../client/pending-command.ts';
+import type { NodeContext } from '../node-context.ts';
+import type { Args, ServerCommand } from './server-command.ts';
 
 /** Returns the admin command of a request, or the error text of an invalid request. */
 type ParseAdminCommand = (node: NodeContext, args: Args) => AdminCommand | string;

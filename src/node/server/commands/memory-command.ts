@@ -8,14 +8,14 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/base/index.js';
-import { fieldsReply, findCommand, keyAfterSubcommand } from '../../../core/kv/index.js';
-import { noDatabaseReply } from '../client/client-state.js';
-import { PendingCommand } from '../client/pending-command.js';
-import { memoryOf } from './info.js';
-import { parsePaddedInteger } from './integers.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
-import { withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { fieldsReply, findCommand, keyAfterSubcommand } from '../../../core/kv/index.ts';
+import { noDatabaseReply } from '../client/client-state.ts';
+import { PendingCommand } from '../client/pending-command.ts';
+import { memoryOf } from './info.ts';
+import { parsePaddedInteger } from './integers.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
+import { withSubcommands } from './subcommands.ts';
 
 const memoryUsage = assertPresent(findCommand('memory_usage'), 'no command estimates memory');
 

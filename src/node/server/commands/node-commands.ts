@@ -6,13 +6,13 @@ import {
   notAnIntegerReply,
   okReply,
   type Reply,
-} from '../../../core/base/index.js';
-import { timeReply } from '../../../core/kv/index.js';
-import { PendingReply } from '../client/pending-command.js';
-import { redisVersion } from './info.js';
-import { parsePaddedInteger } from './integers.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
-import { withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { timeReply } from '../../../core/kv/index.ts';
+import { PendingReply } from '../client/pending-command.ts';
+import { redisVersion } from './info.ts';
+import { parsePaddedInteger } from './integers.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
+import { withSubcommands } from './subcommands.ts';
 
 /** Unix time minus the monotonic clock, in microseconds. It changes when the machine sleeps or its clock is set. */
 let originUs = Math.floor(performance.timeOrigin * 1000);

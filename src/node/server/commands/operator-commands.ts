@@ -10,12 +10,12 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/base/index.js';
-import { replyToAdmin } from '../admin-reply.js';
-import { PendingReply } from '../client/pending-command.js';
-import type { NodeContext } from '../node-context.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
-import { withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { replyToAdmin } from '../admin-reply.ts';
+import { PendingReply } from '../client/pending-command.ts';
+import type { NodeContext } from '../node-context.ts';
+import type { CommandContext, ServerCommand } from './server-command.ts';
+import { withSubcommands } from './subcommands.ts';
 
 /** Writes a snapshot. `onDone` also gets OK if the latest snapshot is already up to date. */
 function save(node: NodeContext, onDone: (reply: Reply) => void): void {

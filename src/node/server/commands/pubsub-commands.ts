@@ -9,14 +9,14 @@ import {
   errorReply,
   integerReply,
   type Reply,
-} from '../../../core/base/index.js';
-import { matchesGlob } from '../../../core/kv/index.js';
-import { peersOf } from '../../../core/raft/index.js';
-import type { Publication } from '../../transport/index.js';
-import type { NodeContext } from '../node-context.js';
-import { type SubscriptionKind, subscriptionsMax } from '../pubsub/subscriptions.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
-import { withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { matchesGlob } from '../../../core/kv/index.ts';
+import { peersOf } from '../../../core/raft/index.ts';
+import type { Publication } from '../../transport/index.ts';
+import type { NodeContext } from '../node-context.ts';
+import { type SubscriptionKind, subscriptionsMax } from '../pubsub/subscriptions.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
+import { withSubcommands } from './subcommands.ts';
 
 const tooManySubscriptions = errorReply(
   `ERR too many subscriptions: a client may have at most ${subscriptionsMax}`,

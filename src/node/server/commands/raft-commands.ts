@@ -9,9 +9,9 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/base/index.js';
-import { followerModes, formatAddress, readModes } from '../../../core/control/index.js';
-import { fieldsReply, sessionIdBytesMax, type Usage } from '../../../core/kv/index.js';
+} from '../../../core/base/index.ts';
+import { followerModes, formatAddress, readModes } from '../../../core/control/index.ts';
+import { fieldsReply, sessionIdBytesMax, type Usage } from '../../../core/kv/index.ts';
 import {
   type HealthProblem,
   type LogIndex,
@@ -19,17 +19,17 @@ import {
   ownHealthProblem,
   peerHealthProblem,
   type SnapshotChunk,
-} from '../../../core/raft/index.js';
-import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
-import { readClaims } from '../access/forwarded-client.js';
-import { nodeUserName } from '../access/login.js';
-import { submitAdminCommand } from '../admin-reply.js';
-import { writeOrderIn } from '../client/client-state.js';
-import { PendingReply } from '../client/pending-command.js';
-import { knownLeader } from '../forward/known-leader.js';
-import { hostAndPort } from '../forward/redirection.js';
-import { joinOnLeader, leaveOnLeader, memberCommands } from './member-commands.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
+} from '../../../core/raft/index.ts';
+import { describeEntry, entriesBetween } from '../../../core/telemetry/index.ts';
+import { readClaims } from '../access/forwarded-client.ts';
+import { nodeUserName } from '../access/login.ts';
+import { submitAdminCommand } from '../admin-reply.ts';
+import { writeOrderIn } from '../client/client-state.ts';
+import { PendingReply } from '../client/pending-command.ts';
+import { knownLeader } from '../forward/known-leader.ts';
+import { hostAndPort } from '../forward/redirection.ts';
+import { joinOnLeader, leaveOnLeader, memberCommands } from './member-commands.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
 /** How many entries one answer of RAFT LOG holds at most. */
 const logEntriesMax = 1000;

@@ -6,16 +6,16 @@ import {
   notAnIntegerReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../core/base/index.js';
-import { beforeLog, bestTransferTarget, type NodeId } from '../../../core/raft/index.js';
-import { submitAdminCommand } from '../admin-reply.js';
-import type { Connection } from '../client/connection.js';
-import { PendingReply } from '../client/pending-command.js';
-import { knownLeader } from '../forward/known-leader.js';
-import { notLeaderReply } from '../forward/redirection.js';
-import type { NodeContext } from '../node-context.js';
-import { parseInteger } from './integers.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
+} from '../../../core/base/index.ts';
+import { beforeLog, bestTransferTarget, type NodeId } from '../../../core/raft/index.ts';
+import { submitAdminCommand } from '../admin-reply.ts';
+import type { Connection } from '../client/connection.ts';
+import { PendingReply } from '../client/pending-command.ts';
+import { knownLeader } from '../forward/known-leader.ts';
+import { notLeaderReply } from '../forward/redirection.ts';
+import type { NodeContext } from '../node-context.ts';
+import { parseInteger } from './integers.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
 const onFollower = errorReply(
   'ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is ' +

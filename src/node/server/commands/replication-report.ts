@@ -1,8 +1,8 @@
 /** ROLE and the replication section of INFO. The commit index is reported as Redis's replication offset. */
 
-import { arrayReply, bulkReply, integerReply, type Reply } from '../../../core/base/index.js';
-import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
-import type { NodeContext } from '../node-context.js';
+import { arrayReply, bulkReply, integerReply, type Reply } from '../../../core/base/index.ts';
+import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.ts';
+import type { NodeContext } from '../node-context.ts';
 
 /** Like Redis, a master lists only the replicas that are connected. */
 function connectedReplicas({ replicas }: Topology): readonly RedisNode[] {

@@ -10,13 +10,13 @@ import {
   mapReply,
   nullArrayReply,
   type Reply,
-} from '../../../core/base/index.js';
-import { hexIdOf, masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.js';
-import type { NodeContext } from '../node-context.js';
-import { noSuchMasterReply, sentinelFailover } from './failover-commands.js';
-import { roleReply } from './replication-report.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
-import { type Subcommand, withSubcommands } from './subcommands.js';
+} from '../../../core/base/index.ts';
+import { hexIdOf, masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.ts';
+import type { NodeContext } from '../node-context.ts';
+import { noSuchMasterReply, sentinelFailover } from './failover-commands.ts';
+import { roleReply } from './replication-report.ts';
+import type { CommandContext, ServerCommand } from './server-command.ts';
+import { type Subcommand, withSubcommands } from './subcommands.ts';
 
 /** Redis's default priority of a replica. One with 0 is never promoted. */
 const voterPriority = 100;

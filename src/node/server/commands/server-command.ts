@@ -1,16 +1,16 @@
 /** Types for server commands, which a node handles itself instead of sending them through the log. */
 
-import type { ByteString, Reply } from '../../../core/base/index.js';
+import type { ByteString, Reply } from '../../../core/base/index.ts';
 import type {
   AccessFacts,
   CommandSpec,
   KeyPositions,
   SessionSerial,
   Usage,
-} from '../../../core/kv/index.js';
-import type { Connection } from '../client/connection.js';
-import type { PendingCommand } from '../client/pending-command.js';
-import type { NodeContext } from '../node-context.js';
+} from '../../../core/kv/index.ts';
+import type { Connection } from '../client/connection.ts';
+import type { PendingCommand } from '../client/pending-command.ts';
+import type { NodeContext } from '../node-context.ts';
 
 /** The arguments of a command, without its name. */
 export type Args = readonly ByteString[];

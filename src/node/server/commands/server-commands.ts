@@ -1,23 +1,23 @@
 /** INFO and COMMAND, and the table of all commands that do not go through the log. */
 
-import { bulkReply } from '../../../core/base/index.js';
-import { allCommands, findCommand } from '../../../core/kv/index.js';
-import { aclCommand } from './acl-commands.js';
-import { clusterCommands } from './cluster-commands.js';
-import { CommandDocs, commandSubcommands } from './command-docs.js';
-import { configCommand } from './config-commands.js';
-import { connectionCommands } from './connection-commands.js';
-import { infoText } from './info.js';
-import { latencyCommands } from './latency-commands.js';
-import { memoryCommand } from './memory-command.js';
-import { nodeCommands } from './node-commands.js';
-import { operatorCommands } from './operator-commands.js';
-import { pubsubCommands } from './pubsub-commands.js';
-import { raftCommands } from './raft-commands.js';
-import { replicaCommands } from './replica-commands.js';
-import { sentinelCommands } from './sentinel-commands.js';
-import type { CommandTable, NodeCommand, ServerCommand } from './server-command.js';
-import { transactionCommands } from './transaction-commands.js';
+import { bulkReply } from '../../../core/base/index.ts';
+import { allCommands, findCommand } from '../../../core/kv/index.ts';
+import { aclCommand } from './acl-commands.ts';
+import { clusterCommands } from './cluster-commands.ts';
+import { CommandDocs, commandSubcommands } from './command-docs.ts';
+import { configCommand } from './config-commands.ts';
+import { connectionCommands } from './connection-commands.ts';
+import { infoText } from './info.ts';
+import { latencyCommands } from './latency-commands.ts';
+import { memoryCommand } from './memory-command.ts';
+import { nodeCommands } from './node-commands.ts';
+import { operatorCommands } from './operator-commands.ts';
+import { pubsubCommands } from './pubsub-commands.ts';
+import { raftCommands } from './raft-commands.ts';
+import { replicaCommands } from './replica-commands.ts';
+import { sentinelCommands } from './sentinel-commands.ts';
+import type { CommandTable, NodeCommand, ServerCommand } from './server-command.ts';
+import { transactionCommands } from './transaction-commands.ts';
 
 const ownCommands: readonly ServerCommand[] = [
   {

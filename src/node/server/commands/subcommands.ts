@@ -1,8 +1,8 @@
 /** Dispatches Redis subcommands, such as the GET of CONFIG GET, with Redis's errors for unknown ones. */
 
-import type { Reply } from '../../../core/base/index.js';
-import { containerFields, helpReply, type SubcommandSpec } from '../../../core/kv/index.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
+import type { Reply } from '../../../core/base/index.ts';
+import { containerFields, helpReply, type SubcommandSpec } from '../../../core/kv/index.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
 export interface Subcommand extends SubcommandSpec {
   readonly run: (context: CommandContext, args: Args) => Reply | null;

@@ -1,13 +1,13 @@
 /** WATCH, UNWATCH, MULTI, EXEC and DISCARD. The commands between MULTI and EXEC are queued by dispatch.ts. */
 
-import { errorReply, nullArrayReply, okReply, type Reply } from '../../../core/base/index.js';
-import { allKeys } from '../../../core/kv/index.js';
-import { withScriptsAs } from '../access/script-permissions.js';
-import { noDatabaseReply } from '../client/client-state.js';
-import { PendingExec, PendingWatch } from '../client/pending-transaction.js';
-import { reportRefusalAtExec } from '../client/refusals.js';
-import { TransactionQueue, Watch } from '../client/transaction-queue.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
+import { errorReply, nullArrayReply, okReply, type Reply } from '../../../core/base/index.ts';
+import { allKeys } from '../../../core/kv/index.ts';
+import { withScriptsAs } from '../access/script-permissions.ts';
+import { noDatabaseReply } from '../client/client-state.ts';
+import { PendingExec, PendingWatch } from '../client/pending-transaction.ts';
+import { reportRefusalAtExec } from '../client/refusals.ts';
+import { TransactionQueue, Watch } from '../client/transaction-queue.ts';
+import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
 const nested = errorReply('ERR MULTI calls can not be nested');
 const watchInMulti = errorReply('ERR WATCH inside MULTI is not allowed');

@@ -3,8 +3,8 @@
  * follower runs scripts locally as reads, and forwards commands such as SCRIPT, because the script cache is replicated.
  */
 
-import { assertPresent, type Reply } from '../../../core/base/index.js';
-import type { FollowerMode } from '../../../core/control/index.js';
+import { assertPresent, type Reply } from '../../../core/base/index.ts';
+import type { FollowerMode } from '../../../core/control/index.ts';
 import {
   type Command,
   type CommandSpec,
@@ -12,9 +12,9 @@ import {
   mayChangeKeys,
   type ScriptRefusal,
   type Store,
-} from '../../../core/kv/index.js';
-import { knownLeader, type MemberContext } from './known-leader.js';
-import { readonlyReply } from './redirection.js';
+} from '../../../core/kv/index.ts';
+import { knownLeader, type MemberContext } from './known-leader.ts';
+import { readonlyReply } from './redirection.ts';
 
 type FollowerService = 'asRead' | 'asReadUnlessItWrites' | 'atLeader';
 

@@ -4,8 +4,8 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import { forwardedSessionPrefix } from '../../../core/control/index.js';
-import type { SessionSerial } from '../../../core/kv/index.js';
+import { forwardedSessionPrefix } from '../../../core/control/index.ts';
+import type { SessionSerial } from '../../../core/kv/index.ts';
 
 /**
  * The most forwarded writes in flight per node. Each needs a client session, and a cluster keeps at most 10,000, which

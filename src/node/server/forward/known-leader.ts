@@ -1,9 +1,9 @@
 /** What a node knows about the members of its cluster, and about which of them leads. */
 
-import type { Address, NodeSettings } from '../../../core/control/index.js';
-import type { NodeId } from '../../../core/raft/index.js';
-import type { Replica } from '../../../core/replica/index.js';
-import type { MemberHealth } from './member-health.js';
+import type { Address, NodeSettings } from '../../../core/control/index.ts';
+import type { NodeId } from '../../../core/raft/index.ts';
+import type { Replica } from '../../../core/replica/index.ts';
+import type { MemberHealth } from './member-health.ts';
 
 export interface MemberContext {
   readonly settings: NodeSettings;

@@ -3,21 +3,21 @@
  * proxy, and forwarding-sessions.ts makes it safe to resend a write.
  */
 
-import { errorReply, type Reply } from '../../../core/base/index.js';
-import { type Address, notLeaderText } from '../../../core/control/index.js';
-import type { SessionSerial } from '../../../core/kv/index.js';
-import { failureText, outOfMemoryText } from '../../../core/replica/index.js';
-import { otherRulesText } from '../access/gate.js';
-import { tooManyClients } from '../server-limits.js';
-import type { ForwardingSessions } from './forwarding-sessions.js';
-import { noLeaderReply } from './redirection.js';
+import { errorReply, type Reply } from '../../../core/base/index.ts';
+import { type Address, notLeaderText } from '../../../core/control/index.ts';
+import type { SessionSerial } from '../../../core/kv/index.ts';
+import { failureText, outOfMemoryText } from '../../../core/replica/index.ts';
+import { otherRulesText } from '../access/gate.ts';
+import { tooManyClients } from '../server-limits.ts';
+import type { ForwardingSessions } from './forwarding-sessions.ts';
+import { noLeaderReply } from './redirection.ts';
 import {
   isFullReply,
   type Login,
   Upstream,
   type UpstreamCommand,
   type UpstreamContext,
-} from './upstream.js';
+} from './upstream.ts';
 
 /** How long a command waits for a leader before it is refused. */
 export const leaderWaitMsMax = 5000;

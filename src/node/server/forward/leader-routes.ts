@@ -3,8 +3,8 @@
  * commands (JOIN, LEAVE, CLIENT UNBLOCK) use a separate proxy, because they may be slow.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { LeaderProxy, type ProxiedCommand, type ProxyContext } from './leader-proxy.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { LeaderProxy, type ProxiedCommand, type ProxyContext } from './leader-proxy.ts';
 
 /** The fields common to all forwarded admin commands. */
 const adminCommand = { database: 0, isRepeatable: true, session: null, mayHaveHappened: false };

@@ -3,10 +3,10 @@
  * the cluster does not, so it tries each voter in turn, to finish the writes that it had accepted.
  */
 
-import type { Address } from '../../../core/control/index.js';
-import { isMember } from '../../../core/raft/index.js';
-import { knownLeader, type MemberContext } from './known-leader.js';
-import { leaderWaitMsMax } from './leader-proxy.js';
+import type { Address } from '../../../core/control/index.ts';
+import { isMember } from '../../../core/raft/index.ts';
+import { knownLeader, type MemberContext } from './known-leader.ts';
+import { leaderWaitMsMax } from './leader-proxy.ts';
 
 export class LeaderSearch {
   readonly #node: MemberContext;

@@ -9,9 +9,9 @@
  * only the leader knows the health of the other members.
  */
 
-import type { ClusterClock, NodeSettings } from '../../../core/control/index.js';
-import { isMember, type NodeId, peersOf, type RaftState } from '../../../core/raft/index.js';
-import type { PeerMessage } from '../../transport/index.js';
+import type { ClusterClock, NodeSettings } from '../../../core/control/index.ts';
+import { isMember, type NodeId, peersOf, type RaftState } from '../../../core/raft/index.ts';
+import type { PeerMessage } from '../../transport/index.ts';
 
 /** How often `check` must be called, in real time. The idle interval is enough while `isSettled`. */
 export const healthCheckIntervalMs = { busy: 100, idle: 1000 } as const;

@@ -3,10 +3,10 @@
  * admin-reply.ts for admin commands.
  */
 
-import { errorReply, type Reply, unreachable } from '../../../core/base/index.js';
-import type { NodeId } from '../../../core/raft/index.js';
-import { failureText, type Outcome } from '../../../core/replica/index.js';
-import { notLeaderReply, type Redirection } from './redirection.js';
+import { errorReply, type Reply, unreachable } from '../../../core/base/index.ts';
+import type { NodeId } from '../../../core/raft/index.ts';
+import { failureText, type Outcome } from '../../../core/replica/index.ts';
+import { notLeaderReply, type Redirection } from './redirection.ts';
 
 export function replyTo(outcome: Outcome, redirect: (leader: NodeId | null) => Redirection): Reply {
   switch (outcome.type) {

@@ -3,15 +3,15 @@
  * hash slot as in Redis Cluster. Forwarding to the leader is in leader-proxy.ts.
  */
 
-import { type ByteString, errorReply, type Reply, unreachable } from '../../../core/base/index.js';
+import { type ByteString, errorReply, type Reply, unreachable } from '../../../core/base/index.ts';
 import {
   type Address,
   type FollowerMode,
   noLeaderText,
   notLeaderText,
   readonlyText,
-} from '../../../core/control/index.js';
-import type { NodeId } from '../../../core/raft/index.js';
+} from '../../../core/control/index.ts';
+import type { NodeId } from '../../../core/raft/index.ts';
 
 /** The leader, and the mode in which the client wants to be redirected to it. */
 export interface Redirection {

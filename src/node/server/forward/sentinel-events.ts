@@ -4,8 +4,8 @@
  * The steps of Sentinel's own failover, such as `+try-failover`, have no counterpart here.
  */
 
-import { hostAndPort } from './redirection.js';
-import type { RedisNode, Topology } from './topology.js';
+import { hostAndPort } from './redirection.ts';
+import type { RedisNode, Topology } from './topology.ts';
 
 export const switchMasterChannel = '+switch-master';
 

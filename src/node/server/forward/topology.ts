@@ -4,10 +4,10 @@
  */
 
 import { createHash } from 'node:crypto';
-import type { Address, NodeSettings } from '../../../core/control/index.js';
-import { usualMasterName } from '../../../core/control/index.js';
-import { majority, type NodeId } from '../../../core/raft/index.js';
-import type { MemberContext } from './known-leader.js';
+import type { Address, NodeSettings } from '../../../core/control/index.ts';
+import { usualMasterName } from '../../../core/control/index.ts';
+import { majority, type NodeId } from '../../../core/raft/index.ts';
+import type { MemberContext } from './known-leader.ts';
 
 export interface RedisNode {
   readonly id: NodeId;

@@ -7,19 +7,19 @@ import {
   Fifo,
   LetoError,
   type Reply,
-} from '../../../core/base/index.js';
-import type { Address, TlsSettings } from '../../../core/control/index.js';
-import { longCopyUs, type SessionSerial } from '../../../core/kv/index.js';
-import { readDescriptorsMax } from '../../platform/index.js';
-import { encodeRequest, encodeRequestPieces, ReplyDecoder } from '../../resp/index.js';
-import { dial, onceReady } from '../../transport/index.js';
-import type { Protocol } from '../node-request.js';
-import { tooManyClients } from '../server-limits.js';
-import type { ClientMemory } from '../sockets/client-memory.js';
-import type { ConnectionTurns, TurnTaker } from '../sockets/connection-turns.js';
-import { admit, descriptorOf } from '../sockets/descriptors.js';
-import type { RunLong } from '../sockets/long-copies.js';
-import { PacedInput } from '../sockets/paced-input.js';
+} from '../../../core/base/index.ts';
+import type { Address, TlsSettings } from '../../../core/control/index.ts';
+import { longCopyUs, type SessionSerial } from '../../../core/kv/index.ts';
+import { readDescriptorsMax } from '../../platform/index.ts';
+import { encodeRequest, encodeRequestPieces, ReplyDecoder } from '../../resp/index.ts';
+import { dial, onceReady } from '../../transport/index.ts';
+import type { Protocol } from '../node-request.ts';
+import { tooManyClients } from '../server-limits.ts';
+import type { ClientMemory } from '../sockets/client-memory.ts';
+import type { ConnectionTurns, TurnTaker } from '../sockets/connection-turns.ts';
+import { admit, descriptorOf } from '../sockets/descriptors.ts';
+import type { RunLong } from '../sockets/long-copies.ts';
+import { PacedInput } from '../sockets/paced-input.ts';
 
 /** The process's open file limit. Near it, new connections to the leader are closed to spare storage and peers. */
 const descriptorsMax = readDescriptorsMax();
@@ -77,6 +77,9 @@ interface UpstreamHandlers {
 
 /** A connection to the leader, as an ordinary client. */
 export class Upstream implements TurnTaker {
+  readonly address: Address;
+  /** The AUTH command that this connection used. Changed credentials need a new connection. */
+  readonly login: Login;
   readonly #socket: Socket;
   readonly #handlers: UpstreamHandlers;
   readonly #decoder = new ReplyDecoder();
@@ -104,12 +107,13 @@ export class Upstream implements TurnTaker {
   clientId: string | null = null;
 
   constructor(
-    readonly address: Address,
-    /** The AUTH command that this connection used. Changed credentials need a new connection. */
-    readonly login: Login,
+    address: Address,
+    login: Login,
     context: UpstreamContext,
     handlers: UpstreamHandlers,
   ) {
+    this.address = address;
+    this.login = login;
     const { tls, memory } = context;
     this.#memory = memory;
     this.#turns = context.turns;

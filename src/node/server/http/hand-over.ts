@@ -1,7 +1,7 @@
 /** Delays an HTTP redirect until a leadership transfer has produced a new leader. */
 
 import { setTimeout } from 'node:timers/promises';
-import type { RaftState } from '../../../core/raft/index.js';
+import type { RaftState } from '../../../core/raft/index.ts';
 
 /** The longest wait for a leadership transfer. It is in real time, because the user can stop the cluster's clock. */
 const waitMsMax = 1000;

@@ -3,10 +3,10 @@
 import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { type ByteString, unreachable } from '../../../core/base/index.js';
-import type { NodeStatus } from '../../../core/control/index.js';
-import type { NodeId } from '../../../core/raft/index.js';
-import { failureText, type Outcome } from '../../../core/replica/index.js';
+import { type ByteString, unreachable } from '../../../core/base/index.ts';
+import type { NodeStatus } from '../../../core/control/index.ts';
+import type { NodeId } from '../../../core/raft/index.ts';
+import { failureText, type Outcome } from '../../../core/replica/index.ts';
 
 export interface HttpAnswer {
   readonly status: number;

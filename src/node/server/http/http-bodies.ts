@@ -1,9 +1,9 @@
 /** Reads HTTP request bodies, charging them to the node's client memory budget. */
 
 import type { IncomingMessage } from 'node:http';
-import { type ByteString, valueBytesMax } from '../../../core/base/index.js';
-import type { ClientMemory } from '../sockets/client-memory.js';
-import { type HttpAnswer, textAnswer } from './http-answer.js';
+import { type ByteString, valueBytesMax } from '../../../core/base/index.ts';
+import type { ClientMemory } from '../sockets/client-memory.ts';
+import { type HttpAnswer, textAnswer } from './http-answer.ts';
 
 const tooLarge = textAnswer(413, `a value can have at most ${valueBytesMax} bytes`);
 const tooMany = textAnswer(503, 'too many large values at once; this one was not set; try again');

@@ -2,14 +2,14 @@
 
 import type { IncomingMessage } from 'node:http';
 import { isIPv4 } from 'node:net';
-import { isLoopback } from '../../../core/control/index.js';
-import { defaultUserName } from '../../../core/kv/index.js';
-import type { AccessControl } from '../access/access-control.js';
-import { type Caller, unconfirmedText } from '../access/gate.js';
-import type { Login } from '../access/login.js';
-import type { Logins } from '../access/logins.js';
-import { type HttpAnswer, textAnswer } from './http-answer.js';
-import type { HttpRoute } from './http-routes.js';
+import { isLoopback } from '../../../core/control/index.ts';
+import { defaultUserName } from '../../../core/kv/index.ts';
+import type { AccessControl } from '../access/access-control.ts';
+import { type Caller, unconfirmedText } from '../access/gate.ts';
+import type { Login } from '../access/login.ts';
+import type { Logins } from '../access/logins.ts';
+import { type HttpAnswer, textAnswer } from './http-answer.ts';
+import type { HttpRoute } from './http-routes.ts';
 
 export type HttpScheme = 'http' | 'https';
 

@@ -3,8 +3,8 @@
  * Raft key-value servers written in Go: raftd and goraft's kvapi.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { type HttpAnswer, textAnswer } from './http-answer.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { type HttpAnswer, textAnswer } from './http-answer.ts';
 
 /** A parsed request. Keys are bytes, as in RESP. */
 export type HttpRoute =

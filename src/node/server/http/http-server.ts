@@ -5,14 +5,14 @@
 
 import type { IncomingMessage, Server, ServerOptions, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { assertPresent, type ByteString, unreachable } from '../../../core/base/index.js';
+import { assertPresent, type ByteString, unreachable } from '../../../core/base/index.ts';
 import {
   type Address,
   formatAddress,
   type NodeSettings,
   type NodeStatus,
-} from '../../../core/control/index.js';
-import { type Command, findCommand } from '../../../core/kv/index.js';
+} from '../../../core/control/index.ts';
+import { type Command, findCommand } from '../../../core/kv/index.ts';
 import {
   beforeLog,
   isCaughtUp,
@@ -21,19 +21,19 @@ import {
   ownHealthProblem,
   type RaftState,
   type ReadMode,
-} from '../../../core/raft/index.js';
-import type { Outcome } from '../../../core/replica/index.js';
-import { listen, readDescriptorsMax } from '../../platform/index.js';
-import { paceHandshakes, toTlsServerOptions } from '../../transport/index.js';
-import { leaderWithAddress } from '../forward/known-leader.js';
-import type { NodeContext } from '../node-context.js';
-import type { NodeClient, RequestOrigin } from '../node-request.js';
-import { ClientPort } from '../sockets/client-port.js';
-import { ConnectionTurns } from '../sockets/connection-turns.js';
-import { keepReserve } from '../sockets/descriptors.js';
-import { PacedInput } from '../sockets/paced-input.js';
-import { ConnectionLimiter } from './connection-limiter.js';
-import { untilHandedOver } from './hand-over.js';
+} from '../../../core/raft/index.ts';
+import type { Outcome } from '../../../core/replica/index.ts';
+import { listen, readDescriptorsMax } from '../../platform/index.ts';
+import { paceHandshakes, toTlsServerOptions } from '../../transport/index.ts';
+import { leaderWithAddress } from '../forward/known-leader.ts';
+import type { NodeContext } from '../node-context.ts';
+import type { NodeClient, RequestOrigin } from '../node-request.ts';
+import { ClientPort } from '../sockets/client-port.ts';
+import { ConnectionTurns } from '../sockets/connection-turns.ts';
+import { keepReserve } from '../sockets/descriptors.ts';
+import { PacedInput } from '../sockets/paced-input.ts';
+import { ConnectionLimiter } from './connection-limiter.ts';
+import { untilHandedOver } from './hand-over.ts';
 import {
   type HttpAnswer,
   leaderWithoutHttpAnswer,
@@ -44,17 +44,17 @@ import {
   statusAnswer,
   textAnswer,
   toHttpAnswer,
-} from './http-answer.js';
-import { withBody } from './http-bodies.js';
+} from './http-answer.ts';
+import { withBody } from './http-bodies.ts';
 import {
   type HttpScheme,
   loginOf,
   refuseDenied,
   refuseForeign,
   refuseOnceConfirmed,
-} from './http-guard.js';
-import { findRoute, type HttpRoute } from './http-routes.js';
-import type { HttpModules } from './load-http.js';
+} from './http-guard.ts';
+import { findRoute, type HttpRoute } from './http-routes.ts';
+import type { HttpModules } from './load-http.ts';
 
 /** The HTTP parser is fed this many bytes at a time (about 30 tiny requests), so that it cannot delay heartbeats. */
 const parsedBytesMax = 1024;

@@ -3,7 +3,7 @@
 import type * as Http from 'node:http';
 import type * as Https from 'node:https';
 import type * as PromClient from 'prom-client';
-import type { NodeSettings } from '../../../core/control/index.js';
+import type { NodeSettings } from '../../../core/control/index.ts';
 
 export interface HttpModules {
   readonly http: typeof Http;

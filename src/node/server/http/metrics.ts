@@ -4,11 +4,11 @@
  */
 
 import type { Histogram, Registry } from 'prom-client';
-import { hasSlowDisk } from '../../../core/raft/index.js';
-import type { Answer } from '../../../core/replica/index.js';
-import type { NodeContext } from '../node-context.js';
-import type { NodeRequest } from '../node-request.js';
-import type { HttpModules } from './load-http.js';
+import { hasSlowDisk } from '../../../core/raft/index.ts';
+import type { Answer } from '../../../core/replica/index.ts';
+import type { NodeContext } from '../node-context.ts';
+import type { NodeRequest } from '../node-request.ts';
+import type { HttpModules } from './load-http.ts';
 
 /** The bucket bounds of the latency histograms, in seconds. */
 const durationBuckets = [

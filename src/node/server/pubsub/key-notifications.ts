@@ -8,8 +8,8 @@ import {
   type KeyEventKind,
   KeyEvents,
   type Keyspace,
-} from '../../../core/kv/index.js';
-import type { Subscriptions } from './subscriptions.js';
+} from '../../../core/kv/index.ts';
+import type { Subscriptions } from './subscriptions.ts';
 
 /** The event classes that `A` expands to, in Redis's order. Events of classes e, m and d never occur here. */
 const allKinds = 'g$lshzxetd';

@@ -9,9 +9,9 @@ import {
   integerReply,
   nullReply,
   type Reply,
-} from '../../../core/base/index.js';
-import { patternFinder } from '../../../core/kv/index.js';
-import type { Publication } from '../../transport/index.js';
+} from '../../../core/base/index.ts';
+import { patternFinder } from '../../../core/kv/index.ts';
+import type { Publication } from '../../transport/index.ts';
 
 /** The subscriptions made by SUBSCRIBE, PSUBSCRIBE and SSUBSCRIBE, respectively. */
 export type SubscriptionKind = 'channel' | 'pattern' | 'shard';

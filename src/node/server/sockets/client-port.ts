@@ -3,20 +3,19 @@
 import { once } from 'node:events';
 import type { Server } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import type { NodeSettings } from '../../../core/control/index.js';
-import { renewCertificates } from '../../transport/index.js';
+import type { NodeSettings } from '../../../core/control/index.ts';
+import { renewCertificates } from '../../transport/index.ts';
 
 /** How long a node that stops gracefully waits for its clients to move to the new leader. */
 const clientsLeaveMsMax = 1000;
 
 export abstract class ClientPort<S extends Server = Server> {
+  protected readonly server: S;
   readonly #settings: NodeSettings;
   #closed: Promise<unknown> | null = null;
 
-  constructor(
-    protected readonly server: S,
-    settings: NodeSettings,
-  ) {
+  constructor(server: S, settings: NodeSettings) {
+    this.server = server;
     this.#settings = settings;
   }
 

@@ -4,7 +4,7 @@
  */
 
 import type { Server, Socket } from 'node:net';
-import { clientsMax } from '../server-limits.js';
+import { clientsMax } from '../server-limits.ts';
 
 /** The most file descriptors reserved for storage, peers, the control socket and HTTP. */
 const reservedMax = 256;

@@ -3,8 +3,8 @@
  * Otherwise whoever reads one of their bytes first would stall the node without warning.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { flatten, longCopyUs } from '../../../core/kv/index.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { flatten, longCopyUs } from '../../../core/kv/index.ts';
 
 /** Calls `run` later, right after warning the peers that this node will be silent for `foreseenUs` microseconds. */
 export type RunLong = (foreseenUs: number, run: () => void) => void;

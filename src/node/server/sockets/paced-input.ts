@@ -4,7 +4,7 @@
  */
 
 import type { Socket } from 'node:net';
-import type { ConnectionTurns, TurnTaker } from './connection-turns.js';
+import type { ConnectionTurns, TurnTaker } from './connection-turns.ts';
 
 export class PacedInput implements TurnTaker {
   readonly #socket: Socket;

@@ -4,7 +4,7 @@
  */
 
 import type { Socket } from 'node:net';
-import { assertPresent } from '../../../core/base/index.js';
+import { assertPresent } from '../../../core/base/index.ts';
 
 /** A client's socket is paused when more than this many bytes are waiting to be decoded. */
 export const undecodedBytesMax = 64 * 1024;

@@ -1,6 +1,6 @@
 /** Counts the commands of a node by name: how often each ran, how long it took, and how it failed. */
 
-import type { Reply } from '../../../core/base/index.js';
+import type { Reply } from '../../../core/base/index.ts';
 
 /** The most distinct error prefixes to track, because scripts can return arbitrary ones. */
 const errorNamesMax = 128;

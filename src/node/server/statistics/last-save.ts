@@ -1,6 +1,6 @@
 /** Tracks the time of this node's last snapshot for LASTSAVE and INFO. Later writes are still durable, in the log. */
 
-import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
+import { beforeLog, type LogIndex } from '../../../core/raft/index.ts';
 
 export class LastSave {
   #snapshotIndex: LogIndex = beforeLog;

@@ -1,9 +1,9 @@
 /** The clients that sent MONITOR, and so see each command that this node receives. */
 
-import { type ByteString, escapeByte } from '../../../core/base/index.js';
-import type { Admission } from '../access/known-users.js';
-import type { Connection } from '../client/connection.js';
-import { shownWords } from './shown-words.js';
+import { type ByteString, escapeByte } from '../../../core/base/index.ts';
+import type { Admission } from '../access/known-users.ts';
+import type { Connection } from '../client/connection.ts';
+import { shownWords } from './shown-words.ts';
 
 const bellAndBackspace: Readonly<Record<string, string>> = { '\u0007': '\\a', '\b': '\\b' };
 

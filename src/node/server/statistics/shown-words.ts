@@ -1,8 +1,8 @@
 /** Redacts and truncates commands for SLOWLOG and MONITOR. Passwords are always hidden, and values optionally. */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { publicWordCount } from '../../../core/control/index.js';
-import { findCommand, firstKeyOf } from '../../../core/kv/index.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { publicWordCount } from '../../../core/control/index.ts';
+import { findCommand, firstKeyOf } from '../../../core/kv/index.ts';
 
 /** What stands for the hidden arguments, as in Redis. */
 const redacted = '(redacted)';

@@ -1,7 +1,7 @@
 /** The most recent slow commands, for SLOWLOG. */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { shownWords } from './shown-words.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { shownWords } from './shown-words.ts';
 
 interface AnsweredCommand {
   /** The command's name, followed by its arguments. */

@@ -1,9 +1,9 @@
 /** Statistics about the commands that a node has answered, for INFO, SLOWLOG and LATENCY. */
 
-import type { Reply } from '../../../core/base/index.js';
-import { CommandStatistics } from './command-statistics.js';
-import { LatencyEvents } from './latency-events.js';
-import { SlowLog } from './slow-log.js';
+import type { Reply } from '../../../core/base/index.ts';
+import { CommandStatistics } from './command-statistics.ts';
+import { LatencyEvents } from './latency-events.ts';
+import { SlowLog } from './slow-log.ts';
 
 /** Counters since the node last started. */
 export interface CommandCounters {

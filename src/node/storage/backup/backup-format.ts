@@ -10,8 +10,8 @@ import {
   jsonFields,
   LetoError,
   lineEndAdvice,
-} from '../../../core/base/index.js';
-import type { LogIndex, Term } from '../../../core/raft/index.js';
+} from '../../../core/base/index.ts';
+import type { LogIndex, Term } from '../../../core/raft/index.ts';
 
 /** The version of the backup file format. The snapshot inside is versioned separately. */
 const formatVersion = 1;

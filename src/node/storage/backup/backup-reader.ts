@@ -1,9 +1,9 @@
 /** Reads a backup file chunk by chunk, verifying its checksums. */
 
 import { type FileHandle, open } from 'node:fs/promises';
-import { crc32c } from '../../../core/base/index.js';
-import type { SnapshotChunk } from '../../../core/raft/index.js';
-import { orUnreadable, readPart } from '../../platform/index.js';
+import { crc32c } from '../../../core/base/index.ts';
+import type { SnapshotChunk } from '../../../core/raft/index.ts';
+import { orUnreadable, readPart } from '../../platform/index.ts';
 import {
   type BackupHeader,
   chunkHeadBytes,
@@ -11,7 +11,7 @@ import {
   decodeChunkHead,
   decodeHeader,
   headerBytesMax,
-} from './backup-format.js';
+} from './backup-format.ts';
 
 export class BackupReader {
   readonly header: BackupHeader;

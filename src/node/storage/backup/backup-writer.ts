@@ -7,8 +7,8 @@ import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { type FileHandle, link, open } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { assert, LetoError } from '../../../core/base/index.js';
-import type { SnapshotChunk } from '../../../core/raft/index.js';
+import { assert, LetoError } from '../../../core/base/index.ts';
+import type { SnapshotChunk } from '../../../core/raft/index.ts';
 import {
   checkPathNames,
   deleteAtExit,
@@ -18,9 +18,9 @@ import {
   orUnwritable,
   renamePath,
   syncFolderInPool,
-} from '../../platform/index.js';
-import { fileMode } from '../files/blocking-file.js';
-import { type BackupHeader, encodeChunkHead, encodeHeader } from './backup-format.js';
+} from '../../platform/index.ts';
+import { fileMode } from '../files/blocking-file.ts';
+import { type BackupHeader, encodeChunkHead, encodeHeader } from './backup-format.ts';
 
 interface WriterOptions {
   /** True to replace a file of this name. */

@@ -1,7 +1,7 @@
 /** Creates the data folder of a node from a backup, as if a leader had sent it that snapshot. */
 
 import { join } from 'node:path';
-import { LetoError } from '../../../core/base/index.js';
+import { LetoError } from '../../../core/base/index.ts';
 import {
   beforeLog,
   type Configuration,
@@ -9,16 +9,16 @@ import {
   nodeId,
   noTerm,
   type SnapshotChunk,
-} from '../../../core/raft/index.js';
-import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
-import { dataUnwritable, toDataError } from '../data-errors.js';
-import { createDatabase, type DataOptions, removeStagedDatabases } from '../data-folder.js';
-import { DiskStore } from '../disk-store.js';
-import { exists } from '../files/exists.js';
-import { identityPath, writeIdentity } from '../identity.js';
-import { databaseName, loadLevelDb } from '../leveldb/database.js';
-import { claimData } from '../leveldb/database-lock.js';
-import type { BackupReader } from './backup-reader.js';
+} from '../../../core/raft/index.ts';
+import { createFolder, deleteFile, syncFolder } from '../../platform/index.ts';
+import { dataUnwritable, toDataError } from '../data-errors.ts';
+import { createDatabase, type DataOptions, removeStagedDatabases } from '../data-folder.ts';
+import { DiskStore } from '../disk-store.ts';
+import { exists } from '../files/exists.ts';
+import { identityPath, writeIdentity } from '../identity.ts';
+import { databaseName, loadLevelDb } from '../leveldb/database.ts';
+import { claimData } from '../leveldb/database-lock.ts';
+import type { BackupReader } from './backup-reader.ts';
 
 /** The number of chunks, about 100 KB each, that go into one write. */
 const chunksPerWriteMax = 16;

@@ -1,7 +1,7 @@
 /** A file whose reads, writes and syncs block the thread, and so never queue in Node's thread pool. */
 
 import { closeSync, fstatSync, openSync, readSync, statSync, writeSync } from 'node:fs';
-import { isMissing, isSameFile, syncFile } from '../../platform/index.js';
+import { isMissing, isSameFile, syncFile } from '../../platform/index.ts';
 
 export const fileMode = 0o600;
 

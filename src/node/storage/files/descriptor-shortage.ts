@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { isDescriptorShortage } from '../../platform/index.js';
+import { isDescriptorShortage } from '../../platform/index.ts';
 
 /** How long to retry before a lack of file descriptors is treated as a failure. */
 const shortageMsMax = 60_000;

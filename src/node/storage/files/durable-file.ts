@@ -1,8 +1,8 @@
 /** File operations whose result survives a power loss once their promise resolves. */
 
 import { dirname } from 'node:path';
-import { renamePath, syncFolder } from '../../platform/index.js';
-import { BlockingFile } from './blocking-file.js';
+import { renamePath, syncFolder } from '../../platform/index.ts';
+import { BlockingFile } from './blocking-file.ts';
 
 /** Replaces the content of a file atomically: it holds either the old text or the new one. */
 export async function replaceFile(path: string, text: string): Promise<void> {

@@ -3,8 +3,8 @@
  * the node look damaged or brand new.
  */
 
-import { pathExists } from '../../platform/index.js';
-import { toDataError } from '../data-errors.js';
+import { pathExists } from '../../platform/index.ts';
+import { toDataError } from '../data-errors.ts';
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE or LETO_UNEXPECTED if the check itself fails */
 export function exists(path: string): boolean {

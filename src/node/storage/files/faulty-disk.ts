@@ -4,11 +4,11 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { type DiskFault, diskErrorTexts } from '../../../core/control/index.js';
-import { isFlushing } from '../../platform/index.js';
-import type { BatchOperation, Database } from '../leveldb/database.js';
-import type { BlockingFile, PlaceCheck } from './blocking-file.js';
-import { waitOutShortage } from './descriptor-shortage.js';
+import { type DiskFault, diskErrorTexts } from '../../../core/control/index.ts';
+import { isFlushing } from '../../platform/index.ts';
+import type { BatchOperation, Database } from '../leveldb/database.ts';
+import type { BlockingFile, PlaceCheck } from './blocking-file.ts';
+import { waitOutShortage } from './descriptor-shortage.ts';
 
 /** How many bytes a disk that fakes fsync (the `lying` fault) buffers in memory before it really writes them. */
 const unsyncedBytesMax = 64 * 1024 * 1024;

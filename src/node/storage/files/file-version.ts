@@ -6,8 +6,8 @@
  */
 
 import { open } from 'node:fs/promises';
-import { crc32c } from '../../../core/base/index.js';
-import { dataDamaged, dataOfNewerVersion } from '../data-errors.js';
+import { crc32c } from '../../../core/base/index.ts';
+import { dataDamaged, dataOfNewerVersion } from '../data-errors.ts';
 
 const fileVersion = 1;
 const magic = 'leto-version';

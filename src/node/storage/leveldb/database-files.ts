@@ -9,18 +9,18 @@
 import { readdirSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type ByteString, decodeText, describeConversion } from '../../../core/base/index.js';
-import { damaged, toBuffer, toByteString } from '../../codec/index.js';
-import { dataDamaged, toReadError } from '../data-errors.js';
-import { checkFileVersion } from '../files/file-version.js';
-import { listSegmentNames, segmentsName } from '../log/segment-file.js';
-import { markName, nothingSynced, readSynced } from '../log/synced-mark.js';
-import { chunkFileNames } from '../snapshots/chunk-files.js';
-import { type DatabaseRecord, metaKey, type RecordVisitor } from './database.js';
-import { type Manifest, readManifest } from './manifest-file.js';
-import { checkMetaVersion } from './meta-record.js';
-import { readTable } from './table-file.js';
-import { visitWrite, WriteAheadLogScan } from './write-ahead-log.js';
+import { type ByteString, decodeText, describeConversion } from '../../../core/base/index.ts';
+import { damaged, toBuffer, toByteString } from '../../codec/index.ts';
+import { dataDamaged, toReadError } from '../data-errors.ts';
+import { checkFileVersion } from '../files/file-version.ts';
+import { listSegmentNames, segmentsName } from '../log/segment-file.ts';
+import { markName, nothingSynced, readSynced } from '../log/synced-mark.ts';
+import { chunkFileNames } from '../snapshots/chunk-files.ts';
+import { type DatabaseRecord, metaKey, type RecordVisitor } from './database.ts';
+import { type Manifest, readManifest } from './manifest-file.ts';
+import { checkMetaVersion } from './meta-record.ts';
+import { readTable } from './table-file.ts';
+import { visitWrite, WriteAheadLogScan } from './write-ahead-log.ts';
 
 /** The contents of a database, as LevelDB would see them on opening it. */
 export interface StoredDatabase {

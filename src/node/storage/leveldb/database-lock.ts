@@ -9,7 +9,7 @@
 import { mkdtemp, open, realpath, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { LetoError } from '../../../core/base/index.js';
+import type { LetoError } from '../../../core/base/index.ts';
 import {
   claimFolder,
   deleteAtExit,
@@ -18,10 +18,10 @@ import {
   keepAtExit,
   type Lock,
   locksByOpening,
-} from '../../platform/index.js';
-import { dataLocked, lockUnknown, toDataError } from '../data-errors.js';
-import { exists } from '../files/exists.js';
-import { databaseName, openDatabase } from './database.js';
+} from '../../platform/index.ts';
+import { dataLocked, lockUnknown, toDataError } from '../data-errors.ts';
+import { exists } from '../files/exists.ts';
+import { databaseName, openDatabase } from './database.ts';
 
 const lockName = 'LOCK';
 const noLock: Lock = { release: async () => {} };

@@ -5,11 +5,11 @@
 
 import { join } from 'node:path';
 import type { Level } from 'level';
-import { type ByteString, LetoError, thrownMessage } from '../../../core/base/index.js';
-import type { LogIndex } from '../../../core/raft/index.js';
-import { damaged } from '../../codec/index.js';
-import { isDescriptorShortage, nativePathLengthMax, retryWhileHeld } from '../../platform/index.js';
-import { levelDbMissing, toDataError } from '../data-errors.js';
+import { type ByteString, LetoError, thrownMessage } from '../../../core/base/index.ts';
+import type { LogIndex } from '../../../core/raft/index.ts';
+import { damaged } from '../../codec/index.ts';
+import { isDescriptorShortage, nativePathLengthMax, retryWhileHeld } from '../../platform/index.ts';
+import { levelDbMissing, toDataError } from '../data-errors.ts';
 
 /**
  * The first byte of a LevelDB key gives its kind. The key of a snapshot chunk continues with its slot (0 or 1;

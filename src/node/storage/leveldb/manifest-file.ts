@@ -3,9 +3,9 @@
  * changes the set of files that make up the database.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { ByteReader, damaged } from '../../codec/index.js';
-import { WriteAheadLogScan } from './write-ahead-log.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { ByteReader, damaged } from '../../codec/index.ts';
+import { WriteAheadLogScan } from './write-ahead-log.ts';
 
 export interface Manifest {
   /** Write-ahead logs with this number or higher hold the writes that are not in a table yet. */

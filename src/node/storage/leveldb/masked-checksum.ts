@@ -1,6 +1,6 @@
 /** The form in which LevelDB stores a CRC-32C in its files. */
 
-import { crc32c } from '../../../core/base/index.js';
+import { crc32c } from '../../../core/base/index.ts';
 
 /**
  * Returns the masked CRC-32C of the bytes from `from` to `to`. LevelDB masks checksums because a

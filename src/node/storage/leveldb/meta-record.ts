@@ -3,8 +3,8 @@
  * the log begins.
  */
 
-import { crc32c } from '../../../core/base/index.js';
-import { beforeLog, type LogBase, noTerm } from '../../../core/raft/index.js';
+import { crc32c } from '../../../core/base/index.ts';
+import { beforeLog, type LogBase, noTerm } from '../../../core/raft/index.ts';
 import {
   ByteReader,
   type ByteWriter,
@@ -13,11 +13,11 @@ import {
   readText,
   writeLogBase,
   writeText,
-} from '../../codec/index.js';
-import { dataOfNewerVersion } from '../data-errors.js';
-import { firstStart, type LogStart, readLogStart, writeLogStart } from '../log/log-start.js';
-import type { Slot } from './database.js';
-import { formatVersion } from './format-version.js';
+} from '../../codec/index.ts';
+import { dataOfNewerVersion } from '../data-errors.ts';
+import { firstStart, type LogStart, readLogStart, writeLogStart } from '../log/log-start.ts';
+import type { Slot } from './database.ts';
+import { formatVersion } from './format-version.ts';
 
 const checksumBytes = 4;
 

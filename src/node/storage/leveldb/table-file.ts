@@ -4,10 +4,10 @@
  * others.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { ByteReader, damaged } from '../../codec/index.js';
-import type { RecordVisitor } from './database.js';
-import { maskedChecksum } from './masked-checksum.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { ByteReader, damaged } from '../../codec/index.ts';
+import type { RecordVisitor } from './database.ts';
+import { maskedChecksum } from './masked-checksum.ts';
 
 const footerBytes = 48;
 const magic = Buffer.from('57fb808b247547db', 'hex');

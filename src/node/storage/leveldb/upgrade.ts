@@ -5,20 +5,20 @@
  */
 
 import { join } from 'node:path';
-import type { HardState } from '../../../core/raft/index.js';
-import { ByteWriter } from '../../codec/index.js';
-import { deleteFolder, syncFolder } from '../../platform/index.js';
-import type { EncodedRun } from '../log/encoded-run.js';
-import { storeMarkOf } from '../log/log-record.js';
-import { firstStart } from '../log/log-start.js';
-import { readSegments } from '../log/read-segments.js';
-import { createSegments, segmentsName } from '../log/segment-file.js';
-import { SegmentLog } from '../log/segment-log.js';
-import { nothingSynced } from '../log/synced-mark.js';
-import type { DatabaseContent, Expected } from '../verify/verify-content.js';
-import { type BatchOperation, type Database, metaKey } from './database.js';
-import { encodeMeta } from './meta-record.js';
-import { type Version1Content, Version1Log, verifyVersion1 } from './version-1.js';
+import type { HardState } from '../../../core/raft/index.ts';
+import { ByteWriter } from '../../codec/index.ts';
+import { deleteFolder, syncFolder } from '../../platform/index.ts';
+import type { EncodedRun } from '../log/encoded-run.ts';
+import { storeMarkOf } from '../log/log-record.ts';
+import { firstStart } from '../log/log-start.ts';
+import { readSegments } from '../log/read-segments.ts';
+import { createSegments, segmentsName } from '../log/segment-file.ts';
+import { SegmentLog } from '../log/segment-log.ts';
+import { nothingSynced } from '../log/synced-mark.ts';
+import type { DatabaseContent, Expected } from '../verify/verify-content.ts';
+import { type BatchOperation, type Database, metaKey } from './database.ts';
+import { encodeMeta } from './meta-record.ts';
+import { type Version1Content, Version1Log, verifyVersion1 } from './version-1.ts';
 
 /** The upgrade copies the log out of LevelDB in batches of about this size, to keep the number of fsyncs low. */
 const recordBytesMin = 1024 * 1024;

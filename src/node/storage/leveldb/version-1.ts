@@ -3,7 +3,7 @@
  * first and last index, plus a meta record. upgrade.ts converts it to segment files.
  */
 
-import { crc32c } from '../../../core/base/index.js';
+import { crc32c } from '../../../core/base/index.ts';
 import {
   type Entry,
   type HardState,
@@ -12,19 +12,19 @@ import {
   noTerm,
   successor,
   type Term,
-} from '../../../core/raft/index.js';
-import { ByteReader, damaged, readLogBase, readText, toByteString } from '../../codec/index.js';
-import { decodeRuns, type EncodedRun } from '../log/encoded-run.js';
-import { readHardState } from '../log/hard-state.js';
+} from '../../../core/raft/index.ts';
+import { ByteReader, damaged, readLogBase, readText, toByteString } from '../../codec/index.ts';
+import { decodeRuns, type EncodedRun } from '../log/encoded-run.ts';
+import { readHardState } from '../log/hard-state.ts';
 import {
   checkStoreId,
   type DatabaseContent,
   type Expected,
   metaRecordIn,
-} from '../verify/verify-content.js';
-import { verifySnapshot } from '../verify/verify-snapshot.js';
-import { type DatabaseRecord, metaKey, parseRunKey } from './database.js';
-import { openMeta, readSnapshot, type SnapshotMeta } from './meta-record.js';
+} from '../verify/verify-content.ts';
+import { verifySnapshot } from '../verify/verify-snapshot.ts';
+import { type DatabaseRecord, metaKey, parseRunKey } from './database.ts';
+import { openMeta, readSnapshot, type SnapshotMeta } from './meta-record.ts';
 
 const checksumBytes = 4;
 

@@ -3,10 +3,10 @@
  * records, each a header (masked CRC-32C, length, type) and a fragment of a write.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
-import { ByteReader, damaged, toBuffer, toByteString } from '../../codec/index.js';
-import type { RecordVisitor } from './database.js';
-import { maskedChecksum } from './masked-checksum.js';
+import type { ByteString } from '../../../core/base/index.ts';
+import { ByteReader, damaged, toBuffer, toByteString } from '../../codec/index.ts';
+import type { RecordVisitor } from './database.ts';
+import { maskedChecksum } from './masked-checksum.ts';
 
 const blockBytes = 32 * 1024;
 const headerBytes = 7;

@@ -3,10 +3,10 @@
  * buffers only on the disk thread, because malloc retains freed memory for the thread that allocated it.
  */
 
-import type { HardState, Persist, SnapshotPersist } from '../../../core/raft/index.js';
-import type { ByteWriter } from '../../codec/index.js';
-import { type EncodedSnapshotChunk, encodeSnapshotChunk } from '../snapshots/snapshot-chunk.js';
-import { type EncodedRun, encodeRuns } from './encoded-run.js';
+import type { HardState, Persist, SnapshotPersist } from '../../../core/raft/index.ts';
+import type { ByteWriter } from '../../codec/index.ts';
+import { type EncodedSnapshotChunk, encodeSnapshotChunk } from '../snapshots/snapshot-chunk.ts';
+import { type EncodedRun, encodeRuns } from './encoded-run.ts';
 
 /** One write that Raft asks for (term and vote, entries, snapshot chunks), with the entries already encoded. */
 export interface EncodedPersist {

@@ -3,15 +3,15 @@
  * (log-record.ts) holds any number of runs.
  */
 
-import type { ByteString } from '../../../core/base/index.js';
+import type { ByteString } from '../../../core/base/index.ts';
 import {
   defaultRaftOptions,
   type Entry,
   entryBytes,
   type LogIndex,
   type Term,
-} from '../../../core/raft/index.js';
-import { ByteReader, type ByteWriter, readEntryRun, writeEntryRun } from '../../codec/index.js';
+} from '../../../core/raft/index.ts';
+import { ByteReader, type ByteWriter, readEntryRun, writeEntryRun } from '../../codec/index.ts';
 
 /**
  * The size limit of a run, a group of log entries encoded together; a larger entry gets a run to itself. It equals the

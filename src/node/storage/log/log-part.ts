@@ -3,7 +3,7 @@
  * log of a gigabyte does not become a single message.
  */
 
-import { assert } from '../../../core/base/index.js';
+import { assert } from '../../../core/base/index.ts';
 import {
   beforeLog,
   type DurableState,
@@ -11,8 +11,8 @@ import {
   type HardState,
   type LogBase,
   type LogIndex,
-} from '../../../core/raft/index.js';
-import { decodeRuns } from './encoded-run.js';
+} from '../../../core/raft/index.ts';
+import { decodeRuns } from './encoded-run.ts';
 
 /** One piece of the log as it is loaded at startup, along with the rest of Raft's persistent state. */
 export interface LogPart {

@@ -10,11 +10,11 @@
  * previous record, so a stale record is never mistaken for a new one.
  */
 
-import { crc32c } from '../../../core/base/index.js';
-import type { HardState, LogIndex } from '../../../core/raft/index.js';
-import { ByteReader, ByteWriter } from '../../codec/index.js';
-import type { EncodedRun } from './encoded-run.js';
-import { readHardState, writeHardState } from './hard-state.js';
+import { crc32c } from '../../../core/base/index.ts';
+import type { HardState, LogIndex } from '../../../core/raft/index.ts';
+import { ByteReader, ByteWriter } from '../../codec/index.ts';
+import type { EncodedRun } from './encoded-run.ts';
+import { readHardState, writeHardState } from './hard-state.ts';
 
 /**
  * A log record is a header, the hard state, a table of its runs (groups of encoded entries), and then the runs. All

@@ -1,10 +1,10 @@
 /** Encodes and decodes where the Raft log begins on disk. That position is stored with the metadata in LevelDB. */
 
-import { type HardState, noTerm } from '../../../core/raft/index.js';
-import type { ByteReader, ByteWriter } from '../../codec/index.js';
-import { readHardState, writeHardState } from './hard-state.js';
-import type { ChainEnd } from './log-record.js';
-import { firstSegment } from './segment-file.js';
+import { type HardState, noTerm } from '../../../core/raft/index.ts';
+import type { ByteReader, ByteWriter } from '../../codec/index.ts';
+import { readHardState, writeHardState } from './hard-state.ts';
+import type { ChainEnd } from './log-record.ts';
+import { firstSegment } from './segment-file.ts';
 
 /** The start of the log on disk. It advances when a snapshot compacts the log. */
 export interface LogStart {

@@ -4,10 +4,10 @@
  */
 
 import { basename, join } from 'node:path';
-import { assertPresent, type LetoError } from '../../../core/base/index.js';
-import { type HardState, successor } from '../../../core/raft/index.js';
-import { damaged } from '../../codec/index.js';
-import { exists } from '../files/exists.js';
+import { assertPresent, type LetoError } from '../../../core/base/index.ts';
+import { type HardState, successor } from '../../../core/raft/index.ts';
+import { damaged } from '../../codec/index.ts';
+import { exists } from '../files/exists.ts';
 import {
   alignRecord,
   type ChainEnd,
@@ -16,9 +16,9 @@ import {
   readRecord,
   readRecordNumber,
   sealBytes,
-} from './log-record.js';
-import type { LogStart } from './log-start.js';
-import { RunList } from './run-list.js';
+} from './log-record.ts';
+import type { LogStart } from './log-start.ts';
+import { RunList } from './run-list.ts';
 import {
   listSegments,
   readSegment,
@@ -27,8 +27,8 @@ import {
   segmentBytesMin,
   segmentBytesOf,
   segmentName,
-} from './segment-file.js';
-import type { Synced } from './synced-mark.js';
+} from './segment-file.ts';
+import type { Synced } from './synced-mark.ts';
 
 /** A segment file of the log, with the number and checksum of the last record before it. */
 export interface LogSegment extends SegmentSize {

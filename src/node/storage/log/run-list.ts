@@ -1,7 +1,7 @@
 /** An in-memory index of where each batch of log entries is on disk. Tracks truncation and compaction; does no I/O. */
 
-import { assert } from '../../../core/base/index.js';
-import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
+import { assert } from '../../../core/base/index.ts';
+import { beforeLog, type LogIndex } from '../../../core/raft/index.ts';
 
 /** The disk location of a batch of log entries. Truncating the log lowers `lastIndex` but leaves the bytes. */
 export interface Run {

@@ -6,8 +6,8 @@
 import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
-import { BlockingFile, type PlaceCheck, syncPath } from '../files/blocking-file.js';
+import { createFolder, deleteFile, syncFolder } from '../../platform/index.ts';
+import { BlockingFile, type PlaceCheck, syncPath } from '../files/blocking-file.ts';
 
 export interface SegmentSize {
   readonly number: number;

@@ -9,11 +9,11 @@
  * LevelDB can also skip a damaged record silently.
  */
 
-import { assert, assertPresent } from '../../../core/base/index.js';
-import type { HardState, SnapshotInstall } from '../../../core/raft/index.js';
-import type { PlaceCheck } from '../files/blocking-file.js';
-import { waitOutShortage } from '../files/descriptor-shortage.js';
-import type { AppendChange } from '../files/faulty-disk.js';
+import { assert, assertPresent } from '../../../core/base/index.ts';
+import type { HardState, SnapshotInstall } from '../../../core/raft/index.ts';
+import type { PlaceCheck } from '../files/blocking-file.ts';
+import { waitOutShortage } from '../files/descriptor-shortage.ts';
+import type { AppendChange } from '../files/faulty-disk.ts';
 import {
   alignRecord,
   type ChainEnd,
@@ -22,12 +22,12 @@ import {
   type LogRecord,
   type LogWrite,
   RecordEncoder,
-} from './log-record.js';
-import type { LogStart } from './log-start.js';
-import type { LogSegment, StoredLog } from './read-segments.js';
-import type { RunList } from './run-list.js';
-import { SegmentFile, segmentBytesOf } from './segment-file.js';
-import { SegmentSupply } from './segment-supply.js';
+} from './log-record.ts';
+import type { LogStart } from './log-start.ts';
+import type { LogSegment, StoredLog } from './read-segments.ts';
+import type { RunList } from './run-list.ts';
+import { SegmentFile, segmentBytesOf } from './segment-file.ts';
+import { SegmentSupply } from './segment-supply.ts';
 
 interface OpenSegment extends LogSegment {
   readonly file: SegmentFile;

@@ -3,15 +3,15 @@
  * that the log has released.
  */
 
-import { deleteFile, renamePath, syncFolder } from '../../platform/index.js';
-import type { PlaceCheck } from '../files/blocking-file.js';
+import { deleteFile, renamePath, syncFolder } from '../../platform/index.ts';
+import type { PlaceCheck } from '../files/blocking-file.ts';
 import {
   preallocateSegment,
   type SegmentSize,
   segmentBytesMax,
   segmentBytesOf,
   segmentPath,
-} from './segment-file.js';
+} from './segment-file.ts';
 
 /** Compacted segment files are kept for reuse only while there are fewer spares than this, to bound disk usage. */
 const readyMax = 16;

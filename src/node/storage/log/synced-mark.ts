@@ -19,11 +19,11 @@
 import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { crc32c } from '../../../core/base/index.js';
-import { syncFolder } from '../../platform/index.js';
-import { dataRemoved } from '../data-errors.js';
-import { BlockingFile, fileMode, type PlaceCheck } from '../files/blocking-file.js';
-import { exists } from '../files/exists.js';
+import { crc32c } from '../../../core/base/index.ts';
+import { syncFolder } from '../../platform/index.ts';
+import { dataRemoved } from '../data-errors.ts';
+import { BlockingFile, fileMode, type PlaceCheck } from '../files/blocking-file.ts';
+import { exists } from '../files/exists.ts';
 
 export const markName = 'synced.mark';
 

@@ -7,11 +7,11 @@
 import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { deleteFile, syncFolder } from '../../platform/index.js';
-import { BlockingFile, fileMode, type PlaceCheck } from '../files/blocking-file.js';
-import { exists } from '../files/exists.js';
-import type { AppendChange } from '../files/faulty-disk.js';
-import type { Slot } from '../leveldb/database.js';
+import { deleteFile, syncFolder } from '../../platform/index.ts';
+import { BlockingFile, fileMode, type PlaceCheck } from '../files/blocking-file.ts';
+import { exists } from '../files/exists.ts';
+import type { AppendChange } from '../files/faulty-disk.ts';
+import type { Slot } from '../leveldb/database.ts';
 
 /** The two files in the database folder that large snapshots are written to alternately. */
 export const chunkFileNames = ['snapshot-0.chunks', 'snapshot-1.chunks'] as const;

@@ -1,7 +1,7 @@
 /** A chunk of a snapshot in the form in which it is stored and transferred between threads. */
 
-import type { SnapshotChunk } from '../../../core/raft/index.js';
-import { toBuffer, toByteString } from '../../codec/index.js';
+import type { SnapshotChunk } from '../../../core/raft/index.ts';
+import { toBuffer, toByteString } from '../../codec/index.ts';
 
 /** A `SnapshotChunk` with its bytes in a dedicated buffer, which can be transferred to another thread. */
 export interface EncodedSnapshotChunk {

@@ -3,9 +3,9 @@
  * to a file (chunk-files.ts), and does no I/O.
  */
 
-import { type BatchOperation, chunkKey, type Slot } from '../leveldb/database.js';
-import { chunkLengthBytes, type FiledChunk } from './chunk-files.js';
-import type { EncodedSnapshotChunk } from './snapshot-chunk.js';
+import { type BatchOperation, chunkKey, type Slot } from '../leveldb/database.ts';
+import { chunkLengthBytes, type FiledChunk } from './chunk-files.ts';
+import type { EncodedSnapshotChunk } from './snapshot-chunk.ts';
 
 /**
  * Only about this much of a snapshot goes to LevelDB; the rest goes to a file. LevelDB rewrites every byte several

@@ -3,19 +3,19 @@
  * into one LevelDB batch. segment-log.ts handles the Raft log.
  */
 
-import { assert } from '../../../core/base/index.js';
-import type { LogBase, SnapshotInstall } from '../../../core/raft/index.js';
-import { ByteWriter } from '../../codec/index.js';
-import { type BatchOperation, metaKey } from '../leveldb/database.js';
+import { assert } from '../../../core/base/index.ts';
+import type { LogBase, SnapshotInstall } from '../../../core/raft/index.ts';
+import { ByteWriter } from '../../codec/index.ts';
+import { type BatchOperation, metaKey } from '../leveldb/database.ts';
 import {
   emptySnapshot,
   encodeMeta,
   type MetaRecord,
   type SnapshotMeta,
-} from '../leveldb/meta-record.js';
-import type { LogStart } from '../log/log-start.js';
-import type { VerifiedContent } from '../verify/verify-content.js';
-import { SnapshotSlots } from './snapshot-slots.js';
+} from '../leveldb/meta-record.ts';
+import type { LogStart } from '../log/log-start.ts';
+import type { VerifiedContent } from '../verify/verify-content.ts';
+import { SnapshotSlots } from './snapshot-slots.ts';
 
 export class StoreContent {
   readonly slots: SnapshotSlots;

@@ -7,19 +7,19 @@ import {
   fromErrorData,
   LetoError,
   unreachable,
-} from '../../../core/base/index.js';
+} from '../../../core/base/index.ts';
 import type {
   DurableState,
   LogIndex,
   Persist,
   SnapshotChunk,
   SnapshotDrop,
-} from '../../../core/raft/index.js';
-import { ByteWriter } from '../../codec/index.js';
-import { encodePersist } from '../log/encoded-persist.js';
-import { gatherParts, type LogPart } from '../log/log-part.js';
-import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
-import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
+} from '../../../core/raft/index.ts';
+import { ByteWriter } from '../../codec/index.ts';
+import { encodePersist } from '../log/encoded-persist.ts';
+import { gatherParts, type LogPart } from '../log/log-part.ts';
+import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.ts';
+import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.ts';
 
 /** The maximum number of snapshot chunk reads in flight, enough to send a few to each peer at once. */
 const readsMax = 32;

@@ -4,13 +4,13 @@
  */
 
 import type { MessagePort } from 'node:worker_threads';
-import type { ErrorData } from '../../../core/base/index.js';
-import type { DiskFault } from '../../../core/control/index.js';
-import type { LogIndex, SnapshotDrop } from '../../../core/raft/index.js';
-import type { DataOptions } from '../data-folder.js';
-import type { EncodedPersist } from '../log/encoded-persist.js';
-import type { LogPart } from '../log/log-part.js';
-import type { EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
+import type { ErrorData } from '../../../core/base/index.ts';
+import type { DiskFault } from '../../../core/control/index.ts';
+import type { LogIndex, SnapshotDrop } from '../../../core/raft/index.ts';
+import type { DataOptions } from '../data-folder.ts';
+import type { EncodedPersist } from '../log/encoded-persist.ts';
+import type { LogPart } from '../log/log-part.ts';
+import type { EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.ts';
 
 /**
  * A message from the supervisor to the disk thread. The supervisor must never terminate that thread, and the process

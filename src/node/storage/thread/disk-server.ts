@@ -10,12 +10,12 @@ import {
   fromErrorData,
   toErrorData,
   unreachable,
-} from '../../../core/base/index.js';
-import type { DiskFault } from '../../../core/control/index.js';
-import { DataFolder, type DataOptions } from '../data-folder.js';
-import type { DiskStore } from '../disk-store.js';
-import { waitOutShortage } from '../files/descriptor-shortage.js';
-import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-messages.js';
+} from '../../../core/base/index.ts';
+import type { DiskFault } from '../../../core/control/index.ts';
+import { DataFolder, type DataOptions } from '../data-folder.ts';
+import type { DiskStore } from '../disk-store.ts';
+import { waitOutShortage } from '../files/descriptor-shortage.ts';
+import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-messages.ts';
 
 /** How often a running node checks that its files have not been deleted. */
 const checkIntervalMs = 1000;

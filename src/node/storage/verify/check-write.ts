@@ -3,7 +3,7 @@
  * calling code; damage that is already on the disk is found by verify-content.ts.
  */
 
-import { assert, crc32c } from '../../../core/base/index.js';
+import { assert, crc32c } from '../../../core/base/index.ts';
 import {
   type HardState,
   type LogBase,
@@ -11,9 +11,9 @@ import {
   noTerm,
   type SnapshotInstall,
   type Term,
-} from '../../../core/raft/index.js';
-import type { EncodedSnapshotPersist } from '../log/encoded-persist.js';
-import type { LogWrite } from '../log/log-record.js';
+} from '../../../core/raft/index.ts';
+import type { EncodedSnapshotPersist } from '../log/encoded-persist.ts';
+import type { LogWrite } from '../log/log-record.ts';
 
 /** The part of the stored state that a write is checked against. */
 export interface StoredState {

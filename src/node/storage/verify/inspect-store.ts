@@ -3,12 +3,12 @@
  * reject the same data with the same errors.
  */
 
-import { LetoError } from '../../../core/base/index.js';
-import { toReadError } from '../data-errors.js';
-import { readDatabase, type StoredDatabase } from '../leveldb/database-files.js';
-import { lockDatabase } from '../leveldb/database-lock.js';
-import { type Version1Content, verifyVersion1 } from '../leveldb/version-1.js';
-import { type Expected, type VerifiedContent, verifyContent } from './verify-content.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { toReadError } from '../data-errors.ts';
+import { readDatabase, type StoredDatabase } from '../leveldb/database-files.ts';
+import { lockDatabase } from '../leveldb/database-lock.ts';
+import { type Version1Content, verifyVersion1 } from '../leveldb/version-1.ts';
+import { type Expected, type VerifiedContent, verifyContent } from './verify-content.ts';
 
 /** A node's verified on-disk data. `old` holds it for storage format version 1, and `content` for later versions. */
 type InspectedStore = { readonly database: StoredDatabase } & (

@@ -4,18 +4,18 @@
  */
 
 import { join } from 'node:path';
-import { successor } from '../../../core/raft/index.js';
-import { damaged } from '../../codec/index.js';
-import { dataForeign } from '../data-errors.js';
-import { type DatabaseRecord, metaKey } from '../leveldb/database.js';
-import type { StoredDatabase } from '../leveldb/database-files.js';
-import { decodeMeta, type MetaRecord } from '../leveldb/meta-record.js';
-import { storeMarkOf } from '../log/log-record.js';
-import { readSegments, type StoredLog } from '../log/read-segments.js';
-import { segmentsName } from '../log/segment-file.js';
-import { readSynced } from '../log/synced-mark.js';
-import type { StoredChunk } from '../snapshots/snapshot-slots.js';
-import { verifySnapshot } from './verify-snapshot.js';
+import { successor } from '../../../core/raft/index.ts';
+import { damaged } from '../../codec/index.ts';
+import { dataForeign } from '../data-errors.ts';
+import { type DatabaseRecord, metaKey } from '../leveldb/database.ts';
+import type { StoredDatabase } from '../leveldb/database-files.ts';
+import { decodeMeta, type MetaRecord } from '../leveldb/meta-record.ts';
+import { storeMarkOf } from '../log/log-record.ts';
+import { readSegments, type StoredLog } from '../log/read-segments.ts';
+import { segmentsName } from '../log/segment-file.ts';
+import { readSynced } from '../log/synced-mark.ts';
+import type { StoredChunk } from '../snapshots/snapshot-slots.ts';
+import { verifySnapshot } from './verify-snapshot.ts';
 
 /** The metadata of a verified store, without the bytes of its log and snapshot. */
 export interface VerifiedContent {

@@ -7,11 +7,11 @@ import {
   type HardState,
   type LogBase,
   type LogIndex,
-} from '../../../core/raft/index.js';
-import type { Identity } from '../identity.js';
-import type { SnapshotMeta } from '../leveldb/meta-record.js';
-import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
-import { type StateVisitor, visitStored } from './visit-state.js';
+} from '../../../core/raft/index.ts';
+import type { Identity } from '../identity.ts';
+import type { SnapshotMeta } from '../leveldb/meta-record.ts';
+import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.ts';
+import { type StateVisitor, visitStored } from './visit-state.ts';
 
 interface DataFolderReport {
   readonly identity: Identity;

@@ -1,11 +1,11 @@
 /** Checks the snapshot in a database and its file, chunk by chunk; used by verify-content.ts. */
 
-import { crc32c } from '../../../core/base/index.js';
-import { damaged } from '../../codec/index.js';
-import { type DatabaseRecord, parseChunkKey } from '../leveldb/database.js';
-import type { SnapshotMeta } from '../leveldb/meta-record.js';
-import { chunkFileNames, readChunkFile } from '../snapshots/chunk-files.js';
-import { databaseBytesMax, type StoredChunk } from '../snapshots/snapshot-slots.js';
+import { crc32c } from '../../../core/base/index.ts';
+import { damaged } from '../../codec/index.ts';
+import { type DatabaseRecord, parseChunkKey } from '../leveldb/database.ts';
+import type { SnapshotMeta } from '../leveldb/meta-record.ts';
+import { chunkFileNames, readChunkFile } from '../snapshots/chunk-files.ts';
+import { databaseBytesMax, type StoredChunk } from '../snapshots/snapshot-slots.ts';
 
 /**
  * Checks that the current snapshot's chunks are consecutive, and that their count, length and checksum match the meta

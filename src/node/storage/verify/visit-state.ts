@@ -3,12 +3,12 @@
  * check.
  */
 
-import { type ByteString, LetoError } from '../../../core/base/index.js';
-import { beforeLog, type Entry, type LogIndex, type Term } from '../../../core/raft/index.js';
-import { toByteString } from '../../codec/index.js';
-import { chunkKey } from '../leveldb/database.js';
-import { readChunkFile } from '../snapshots/chunk-files.js';
-import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
+import { type ByteString, LetoError } from '../../../core/base/index.ts';
+import { beforeLog, type Entry, type LogIndex, type Term } from '../../../core/raft/index.ts';
+import { toByteString } from '../../codec/index.ts';
+import { chunkKey } from '../leveldb/database.ts';
+import { readChunkFile } from '../snapshots/chunk-files.ts';
+import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.ts';
 
 export interface StateVisitor {
   /** Called with each chunk of the snapshot, in order. */

@@ -1,15 +1,15 @@
 /** Runs the program `leto-cluster`, and turns an error into a line on stderr and an exit code. */
 
 import { CommanderError } from 'commander';
-import { LetoError } from '../../../core/base/index.js';
-import { defaultClusterName } from '../../../core/control/index.js';
-import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
-import { ignoreLostErrors, onOutputLost, printError } from '../shell/output.js';
-import { checkNpmStart } from './npm-start.js';
-import { adviceOnOtherClusters } from './other-clusters.js';
-import { helpOnOwnCommand, reportOwnError } from './own-command.js';
-import { buildProgram } from './program.js';
-import { notifyParentOfFailure } from './up/up.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { defaultClusterName } from '../../../core/control/index.ts';
+import { exitCodeOf, exitCodes } from '../shell/exit-codes.ts';
+import { ignoreLostErrors, onOutputLost, printError } from '../shell/output.ts';
+import { checkNpmStart } from './npm-start.ts';
+import { adviceOnOtherClusters } from './other-clusters.ts';
+import { helpOnOwnCommand, reportOwnError } from './own-command.ts';
+import { buildProgram } from './program.ts';
+import { notifyParentOfFailure } from './up/up.ts';
 
 /** Runs `leto-cluster` with `process.argv`. Sets the exit code and lets the process exit naturally. */
 export async function main(argv: readonly string[]): Promise<void> {

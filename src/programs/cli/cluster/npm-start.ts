@@ -4,7 +4,7 @@
  */
 
 import type { Command } from 'commander';
-import { badOption } from '../../../core/base/index.js';
+import { badOption } from '../../../core/base/index.ts';
 
 const advice =
   'put your options after "node bin/leto-cluster.js up" instead, which works in every shell';

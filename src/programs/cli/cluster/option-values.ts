@@ -14,7 +14,7 @@ import {
   size,
   type ValueKind,
   wholeDuration,
-} from '../../../core/control/index.js';
+} from '../../../core/control/index.ts';
 
 type Parser<T> = (text: string) => T;
 

@@ -1,8 +1,8 @@
 /** Suggests other running clusters when the user chose none with `--name` and the default cluster is not running. */
 
-import { commandLineFor, quoteWord } from '../../../core/control/index.js';
-import { isClusterRunning, knownClusterNames } from '../../../engines/cluster/index.js';
-import { asOwnCommand } from './own-command.js';
+import { commandLineFor, quoteWord } from '../../../core/control/index.ts';
+import { isClusterRunning, knownClusterNames } from '../../../engines/cluster/index.ts';
+import { asOwnCommand } from './own-command.ts';
 
 const namesShownMax = 3;
 

@@ -1,11 +1,11 @@
 /** Names this program in the commands that it suggests. Without a global install, it is not on the PATH. */
 
 import { join } from 'node:path';
-import { LetoError, MistakeList } from '../../../core/base/index.js';
-import { verbs } from '../../../core/control/index.js';
-import { isFromNpx, isOnPath, npmProgramName, shellWord } from '../../../node/platform/index.js';
-import { packageFolder } from '../own-files.js';
-import { printError, reportError } from '../shell/output.js';
+import { LetoError, MistakeList } from '../../../core/base/index.ts';
+import { verbs } from '../../../core/control/index.ts';
+import { isFromNpx, isOnPath, npmProgramName, shellWord } from '../../../node/platform/index.ts';
+import { packageFolder } from '../own-files.ts';
+import { printError, reportError } from '../shell/output.ts';
 
 const programName = 'leto-cluster';
 

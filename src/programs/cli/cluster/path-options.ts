@@ -1,8 +1,8 @@
 /** Expands `~` in every option and argument of a subcommand that names a file or a folder. */
 
 import type { Command } from 'commander';
-import { userPath } from '../../../node/platform/index.js';
-import { printError } from '../shell/output.js';
+import { userPath } from '../../../node/platform/index.ts';
+import { printError } from '../shell/output.ts';
 
 /** Placeholder names, as in `--out <page>`, that mark an option or argument as a possible path. */
 const pathNames = ['file', 'folder', 'dir', 'page', 'lesson'];

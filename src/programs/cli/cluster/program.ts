@@ -11,37 +11,37 @@ import {
   verbGroups,
   verbs,
   withUnitsJoined,
-} from '../../../core/control/index.js';
-import { version } from '../own-files.js';
-import { printError } from '../shell/output.js';
-import { defineExercise } from './lab/exercise-verb.js';
-import { defineLab } from './lab/lab-command.js';
-import { defineLesson } from './lesson/lesson-verb.js';
-import { defineBench } from './measure/bench.js';
-import { defineCheck } from './measure/check.js';
-import { defineStress } from './measure/stress.js';
-import { takesUnit } from './option-values.js';
-import { expandPaths } from './path-options.js';
-import { defineAttach } from './show/attach.js';
-import { defineReplay } from './show/replay-verb.js';
-import { defineReport } from './show/report-verb.js';
-import { defineWorld } from './show/world-verb.js';
-import { defineUp } from './up/up-verb.js';
-import { verbDetails } from './verb-details.js';
-import { defineBackup, defineRestore } from './verbs/backup-verbs.js';
+} from '../../../core/control/index.ts';
+import { version } from '../own-files.ts';
+import { printError } from '../shell/output.ts';
+import { defineExercise } from './lab/exercise-verb.ts';
+import { defineLab } from './lab/lab-command.ts';
+import { defineLesson } from './lesson/lesson-verb.ts';
+import { defineBench } from './measure/bench.ts';
+import { defineCheck } from './measure/check.ts';
+import { defineStress } from './measure/stress.ts';
+import { takesUnit } from './option-values.ts';
+import { expandPaths } from './path-options.ts';
+import { defineAttach } from './show/attach.ts';
+import { defineReplay } from './show/replay-verb.ts';
+import { defineReport } from './show/report-verb.ts';
+import { defineWorld } from './show/world-verb.ts';
+import { defineUp } from './up/up-verb.ts';
+import { verbDetails } from './verb-details.ts';
+import { defineBackup, defineRestore } from './verbs/backup-verbs.ts';
 import {
   defineDestroy,
   defineDown,
   defineEvents,
   definePs,
   defineStatus,
-} from './verbs/cluster-verbs.js';
-import { defineExport, defineImport } from './verbs/export-verbs.js';
-import { carryOut, describeFields } from './verbs/intent-verbs.js';
-import { defineLog, defineLogs } from './verbs/log-verbs.js';
-import { defineSend } from './verbs/send-verb.js';
-import { addGlobalOptions, globalOptionsOf } from './verbs/verb.js';
-import { defineWhy } from './verbs/why-verb.js';
+} from './verbs/cluster-verbs.ts';
+import { defineExport, defineImport } from './verbs/export-verbs.ts';
+import { carryOut, describeFields } from './verbs/intent-verbs.ts';
+import { defineLog, defineLogs } from './verbs/log-verbs.ts';
+import { defineSend } from './verbs/send-verb.ts';
+import { addGlobalOptions, globalOptionsOf } from './verbs/verb.ts';
+import { defineWhy } from './verbs/why-verb.ts';
 
 /** The shell-only subcommands. Each function adds that subcommand's arguments, options and action. */
 const shellVerbs: Record<ShellVerbName, (verb: Command, argv: readonly string[]) => void> = {

@@ -1,9 +1,9 @@
 /** Starts a cluster for the `leto-cluster` CLI, which owns its process and so may change V8's global flags. */
 
-import type { ClusterOptions } from '../../../core/control/index.js';
-import { LocalCluster } from '../../../engines/cluster/index.js';
-import type { ProcessShutdown } from '../shell/process-shutdown.js';
-import { setV8Flags } from '../shell/v8-flags.js';
+import type { ClusterOptions } from '../../../core/control/index.ts';
+import { LocalCluster } from '../../../engines/cluster/index.ts';
+import type { ProcessShutdown } from '../shell/process-shutdown.ts';
+import { setV8Flags } from '../shell/v8-flags.ts';
 
 /**
  * Starts a cluster and tunes V8. `whileLoading` can use this thread's idle time while the node threads load.

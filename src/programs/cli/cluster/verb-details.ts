@@ -3,7 +3,7 @@
  * subcommands, because the browser page loads that table and never shows them.
  */
 
-import type { verbs } from '../../../core/control/index.js';
+import type { verbs } from '../../../core/control/index.ts';
 
 export const verbDetails: Readonly<Record<string, string>> = {
   up: 'The cluster runs in the foreground until you quit, or in the background with `-d`.',

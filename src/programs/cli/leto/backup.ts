@@ -1,16 +1,16 @@
 /** Implements `leto -backup`, and the step of `leto -restore` that creates the node's data. */
 
 import { randomUUID } from 'node:crypto';
-import { tools } from '../../../node/client/index.js';
-import { backupFolder, toTlsDialOptions, writeBackup } from '../../../node/runtime/index.js';
-import { version } from '../own-files.js';
-import { backupMember } from '../shell/backup-member.js';
-import { backupText, restoredText } from '../shell/backup-text.js';
-import { print } from '../shell/output.js';
-import { restoreFile } from '../shell/restore-file.js';
-import { withRespPort } from './join.js';
-import { type BackupPlan, initialMembers, type LetoPlan } from './plan.js';
-import { restoredClusterId } from './static-members.js';
+import { tools } from '../../../node/client/index.ts';
+import { backupFolder, toTlsDialOptions, writeBackup } from '../../../node/runtime/index.ts';
+import { version } from '../own-files.ts';
+import { backupMember } from '../shell/backup-member.ts';
+import { backupText, restoredText } from '../shell/backup-text.ts';
+import { print } from '../shell/output.ts';
+import { restoreFile } from '../shell/restore-file.ts';
+import { withRespPort } from './join.ts';
+import { type BackupPlan, initialMembers, type LetoPlan } from './plan.ts';
+import { restoredClusterId } from './static-members.ts';
 
 /** @throws {LetoError} whatever `writeBackup`, `backupMember` and `backupFolder` throw */
 export async function backUp(plan: BackupPlan): Promise<void> {

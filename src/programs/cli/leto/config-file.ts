@@ -9,17 +9,17 @@
  * v
  */
 
-import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.js';
-import { nearestWord } from '../../../core/control/index.js';
+import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.ts';
+import { nearestWord } from '../../../core/control/index.ts';
 import {
   type PathCare,
   readUserFile,
   textOfFile,
   typedFileBytesMax,
-} from '../../../node/platform/index.js';
-import { literalValues, parseSettingLine, type SettingLine } from './config-syntax.js';
-import { isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.js';
-import { type Flag, type FlagValues, flagNames, flags, parseSetting } from './flags.js';
+} from '../../../node/platform/index.ts';
+import { literalValues, parseSettingLine, type SettingLine } from './config-syntax.ts';
+import { isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.ts';
+import { type Flag, type FlagValues, flagNames, flags, parseSetting } from './flags.ts';
 
 const configKind = {
   label: '-config',

@@ -1,16 +1,16 @@
 /** Resolves the paths in the flags of `leto`, whether given on the command line or in a settings file. */
 
 import { sep } from 'node:path';
-import { badOption } from '../../../core/base/index.js';
+import { badOption } from '../../../core/base/index.ts';
 import {
   choosePath,
   expandHome,
   keepIfInUse,
   type PathCare,
   userPath,
-} from '../../../node/platform/index.js';
-import type { SettingLine } from './config-syntax.js';
-import { type FlagValues, findFlag, flagNames } from './flags.js';
+} from '../../../node/platform/index.ts';
+import type { SettingLine } from './config-syntax.ts';
+import { type FlagValues, findFlag, flagNames } from './flags.ts';
 
 export function isPathFlag(name: string): boolean {
   return ['file', 'folder'].includes(findFlag(name)?.argument ?? '');

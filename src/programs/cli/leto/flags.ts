@@ -4,8 +4,8 @@
  * values.
  */
 
-import { badOption, type LetoError } from '../../../core/base/index.js';
-import { checkDashes } from '../../../core/control/index.js';
+import { badOption, type LetoError } from '../../../core/base/index.ts';
+import { checkDashes } from '../../../core/control/index.ts';
 
 export interface Flag {
   readonly name: string;

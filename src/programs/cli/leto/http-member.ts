@@ -6,15 +6,15 @@
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { request as requestWithTls } from 'node:https';
-import { badOption, jsonFields, LetoError } from '../../../core/base/index.js';
+import { badOption, jsonFields, LetoError } from '../../../core/base/index.ts';
 import {
   type Address,
   formatAddress,
   parseAddress,
   type TlsSettings,
-} from '../../../core/control/index.js';
-import { type Credentials, loginAdvice, type Tool } from '../../../node/client/index.js';
-import { toTlsDialOptions } from '../../../node/runtime/index.js';
+} from '../../../core/control/index.ts';
+import { type Credentials, loginAdvice, type Tool } from '../../../node/client/index.ts';
+import { toTlsDialOptions } from '../../../node/runtime/index.ts';
 
 /** A member's Redis or HTTP address, with the login and TLS settings to connect to it. */
 export interface MemberEndpoint extends Address, Credentials {

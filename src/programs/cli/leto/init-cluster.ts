@@ -4,15 +4,15 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import { assertPresent, LetoError } from '../../../core/base/index.js';
-import { formatAddress } from '../../../core/control/index.js';
-import { DiskHandle } from '../../../engines/cluster/index.js';
-import { clusterIdIn, probePort } from '../../../node/runtime/index.js';
-import { diskWorker } from '../own-files.js';
-import { restore } from './backup.js';
-import { askForCluster, noClusterYet } from './join.js';
-import { checkOwnData } from './named-cluster.js';
-import { initialMembers, type LetoPlan } from './plan.js';
+import { assertPresent, LetoError } from '../../../core/base/index.ts';
+import { formatAddress } from '../../../core/control/index.ts';
+import { DiskHandle } from '../../../engines/cluster/index.ts';
+import { clusterIdIn, probePort } from '../../../node/runtime/index.ts';
+import { diskWorker } from '../own-files.ts';
+import { restore } from './backup.ts';
+import { askForCluster, noClusterYet } from './join.ts';
+import { checkOwnData } from './named-cluster.ts';
+import { initialMembers, type LetoPlan } from './plan.ts';
 
 /**
  * Initializes the data folder as a new single-node cluster, unless it already holds data. Returns the cluster id.

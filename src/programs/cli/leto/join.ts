@@ -7,14 +7,14 @@
  */
 
 import { setTimeout } from 'node:timers/promises';
-import { badOption, LetoError } from '../../../core/base/index.js';
+import { badOption, LetoError } from '../../../core/base/index.ts';
 import {
   type Address,
   formatAddress,
   type NodeId,
   nodeId,
   parseAddress,
-} from '../../../core/control/index.js';
+} from '../../../core/control/index.ts';
 import {
   ClientConnection,
   ConnectionClosed,
@@ -24,9 +24,9 @@ import {
   logIn,
   type RespReply,
   tools,
-} from '../../../node/client/index.js';
-import { probePort, toTlsDialOptions } from '../../../node/runtime/index.js';
-import { askForRespPort, type MemberEndpoint } from './http-member.js';
+} from '../../../node/client/index.ts';
+import { probePort, toTlsDialOptions } from '../../../node/runtime/index.ts';
+import { askForRespPort, type MemberEndpoint } from './http-member.ts';
 
 /** How long to wait for an answer before the member is asked again. */
 const answerMsMax = 5000;

@@ -7,7 +7,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
-import { LetoError } from '../../../core/base/index.js';
+import { LetoError } from '../../../core/base/index.ts';
 import {
   type Address,
   ClusterClock,
@@ -15,8 +15,8 @@ import {
   formatAddress,
   type NodePorts,
   type NodeReport,
-} from '../../../core/control/index.js';
-import { checkDescriptors, DiskHandle } from '../../../engines/cluster/index.js';
+} from '../../../core/control/index.ts';
+import { checkDescriptors, DiskHandle } from '../../../engines/cluster/index.ts';
 import {
   clusterIdIn,
   deleteUnusedData,
@@ -27,10 +27,10 @@ import {
   startNode,
   untilAllAreBlank,
   untilConversionIsSafe,
-} from '../../../node/runtime/index.js';
-import { diskWorker } from '../own-files.js';
-import type { Closable } from '../shell/process-shutdown.js';
-import { setV8Flags } from '../shell/v8-flags.js';
+} from '../../../node/runtime/index.ts';
+import { diskWorker } from '../own-files.ts';
+import type { Closable } from '../shell/process-shutdown.ts';
+import { setV8Flags } from '../shell/v8-flags.ts';
 import {
   askForAddresses,
   askForCluster,
@@ -41,14 +41,14 @@ import {
   retryUntilDeadline,
   unreachedAdvice,
   withdrawJoin,
-} from './join.js';
-import type { LetoLog } from './log.js';
-import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.js';
-import { OwnMembership } from './own-membership.js';
-import { initialMembers, type LetoPlan, toLetoNodeSettings } from './plan.js';
-import { exposureWarnings, type LetoProtection, memberAt, openEndpoints } from './protection.js';
-import { rehearseStart } from './rehearse-start.js';
-import { isClusterOf, type StaticCluster } from './static-members.js';
+} from './join.ts';
+import type { LetoLog } from './log.ts';
+import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.ts';
+import { OwnMembership } from './own-membership.ts';
+import { initialMembers, type LetoPlan, toLetoNodeSettings } from './plan.ts';
+import { exposureWarnings, type LetoProtection, memberAt, openEndpoints } from './protection.ts';
+import { rehearseStart } from './rehearse-start.ts';
+import { isClusterOf, type StaticCluster } from './static-members.ts';
 
 /** How long a node that no leader has reached yet asks to join before it gives up. */
 export const joinMsMax = 60_000;

@@ -8,9 +8,9 @@ import {
   shortMessage,
   withEscapedControls,
   withVisibleControls,
-} from '../../../core/base/index.js';
-import { describeEvent, type NodeEvent, type NodeId } from '../../../core/control/index.js';
-import { activityText, type NodeActivity, type NodeObserver } from '../../../node/runtime/index.js';
+} from '../../../core/base/index.ts';
+import { describeEvent, type NodeEvent, type NodeId } from '../../../core/control/index.ts';
+import { activityText, type NodeActivity, type NodeObserver } from '../../../node/runtime/index.ts';
 
 /** The log verbosity levels, least verbose first. Each includes the output of those before it. */
 export const logLevels = ['quiet', 'v', 'debug', 'trace'] as const;

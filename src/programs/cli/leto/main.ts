@@ -1,16 +1,16 @@
 /** The program `leto`: one node as a process. leto-node.ts runs the node itself. */
 
-import { endingSignals, reloadSignal } from '../../../node/platform/index.js';
-import { describeData, holdsNodeData } from '../../../node/runtime/index.js';
-import { exitCodeOf, exitCodes } from '../shell/exit-codes.js';
-import { ignoreLostErrors, onOutputLost, print, printError, reportError } from '../shell/output.js';
-import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.js';
-import { backUp, restore } from './backup.js';
-import { withConfigFile } from './config-file.js';
-import { parseFlags, usage } from './flags.js';
-import { initCluster } from './init-cluster.js';
-import { LetoNode } from './leto-node.js';
-import { humanLine, LetoLog } from './log.js';
+import { endingSignals, reloadSignal } from '../../../node/platform/index.ts';
+import { describeData, holdsNodeData } from '../../../node/runtime/index.ts';
+import { exitCodeOf, exitCodes } from '../shell/exit-codes.ts';
+import { ignoreLostErrors, onOutputLost, print, printError, reportError } from '../shell/output.ts';
+import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.ts';
+import { backUp, restore } from './backup.ts';
+import { withConfigFile } from './config-file.ts';
+import { parseFlags, usage } from './flags.ts';
+import { initCluster } from './init-cluster.ts';
+import { LetoNode } from './leto-node.ts';
+import { humanLine, LetoLog } from './log.ts';
 import {
   checkBeforeIndex,
   checkInit,
@@ -20,8 +20,8 @@ import {
   planLeto,
   planVerify,
   readStoredId,
-} from './plan.js';
-import { readAgain, type StartSettings } from './read-again.js';
+} from './plan.ts';
+import { readAgain, type StartSettings } from './read-again.ts';
 
 const privateMask = 0o077;
 

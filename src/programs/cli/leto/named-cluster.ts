@@ -4,9 +4,9 @@
  * indefinitely for the named one, which `leto -init` creates (init-cluster.ts).
  */
 
-import { LetoError } from '../../../core/base/index.js';
-import { formatAddress } from '../../../core/control/index.js';
-import { probePort } from '../../../node/runtime/index.js';
+import { LetoError } from '../../../core/base/index.ts';
+import { formatAddress } from '../../../core/control/index.ts';
+import { probePort } from '../../../node/runtime/index.ts';
 import {
   askForChange,
   askForStatus,
@@ -16,9 +16,9 @@ import {
   type MemberEndpoint,
   type MemberStatus,
   retryUntilDeadline,
-} from './join.js';
-import type { LetoPlan } from './plan.js';
-import { rehearseStart } from './rehearse-start.js';
+} from './join.ts';
+import type { LetoPlan } from './plan.ts';
+import { rehearseStart } from './rehearse-start.ts';
 
 /**
  * Checks that a node with -cluster-id can run. `own` is the cluster id in its data, or null without data.

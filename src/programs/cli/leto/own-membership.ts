@@ -9,13 +9,13 @@
  */
 
 import { setTimeout } from 'node:timers/promises';
-import { LetoError } from '../../../core/base/index.js';
+import { LetoError } from '../../../core/base/index.ts';
 import {
   type Address,
   formatAddress,
   type NodeId,
   type NodeReport,
-} from '../../../core/control/index.js';
+} from '../../../core/control/index.ts';
 import {
   askForChange,
   askForStatus,
@@ -26,7 +26,7 @@ import {
   type MemberStatus,
   reportedReasonsMax,
   unreachedAdvice,
-} from './join.js';
+} from './join.ts';
 
 const checkIntervalMs = 1000;
 /** How many checks of a voter may fail before it says so. An ordinary election makes a few fail. */

@@ -2,7 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
-import { badOption, type LetoError } from '../../../core/base/index.js';
+import { badOption, type LetoError } from '../../../core/base/index.ts';
 import {
   type Address,
   type ClusterOptions,
@@ -23,13 +23,13 @@ import {
   parseAddress,
   planCluster,
   type ValueKind,
-} from '../../../core/control/index.js';
-import { userPath } from '../../../node/platform/index.js';
-import { holdsNodeData, nodeIdIn } from '../../../node/runtime/index.js';
-import { printError } from '../shell/output.js';
-import { defaultValueOf, type FlagName, type FlagValues } from './flags.js';
-import type { MemberEndpoint } from './join.js';
-import { type LogLevel, logLevels } from './log.js';
+} from '../../../core/control/index.ts';
+import { userPath } from '../../../node/platform/index.ts';
+import { holdsNodeData, nodeIdIn } from '../../../node/runtime/index.ts';
+import { printError } from '../shell/output.ts';
+import { defaultValueOf, type FlagName, type FlagValues } from './flags.ts';
+import type { MemberEndpoint } from './join.ts';
+import { type LogLevel, logLevels } from './log.ts';
 import {
   type ClientPorts,
   exposureWarnings,
@@ -38,9 +38,9 @@ import {
   memberAt,
   openEndpoints,
   readProtection,
-} from './protection.js';
-import { isRaftdStyle, withRaftdFlags } from './raftd-flags.js';
-import { parseStaticCluster, type StaticCluster } from './static-members.js';
+} from './protection.ts';
+import { isRaftdStyle, withRaftdFlags } from './raftd-flags.ts';
+import { parseStaticCluster, type StaticCluster } from './static-members.ts';
 
 /** The settings of a node, read from the flags and checked. */
 export interface LetoPlan {

@@ -3,19 +3,19 @@
  * TLS files are validated in ../shell/tls-files.ts.
  */
 
-import { badOption } from '../../../core/base/index.js';
+import { badOption } from '../../../core/base/index.ts';
 import {
   type Address,
   endOverrideCommand,
   formatAddress,
   isLoopback,
   type TlsSettings,
-} from '../../../core/control/index.js';
-import type { Credentials } from '../../../node/client/index.js';
-import { checkUserName, passwordsOf, readPassword, readSecret } from '../shell/secret-files.js';
-import { readTls } from '../shell/tls-files.js';
-import type { FlagName, FlagValues } from './flags.js';
-import type { MemberEndpoint } from './http-member.js';
+} from '../../../core/control/index.ts';
+import type { Credentials } from '../../../node/client/index.ts';
+import { checkUserName, passwordsOf, readPassword, readSecret } from '../shell/secret-files.ts';
+import { readTls } from '../shell/tls-files.ts';
+import type { FlagName, FlagValues } from './flags.ts';
+import type { MemberEndpoint } from './http-member.ts';
 
 /** The contents of the password, peer secret and TLS files. Each is null if its flag was not given. */
 export interface LetoProtection {

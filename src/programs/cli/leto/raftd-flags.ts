@@ -3,9 +3,9 @@
  * no id, so the other two ports and the node id are derived deterministically.
  */
 
-import { badOption } from '../../../core/base/index.js';
-import { formatAddress, parseAddress, portMax } from '../../../core/control/index.js';
-import { type FlagValues, folderArgument, raftdPorts } from './flags.js';
+import { badOption } from '../../../core/base/index.ts';
+import { formatAddress, parseAddress, portMax } from '../../../core/control/index.ts';
+import { type FlagValues, folderArgument, raftdPorts } from './flags.ts';
 
 const idLengthMax = 64;
 

@@ -1,15 +1,15 @@
 /** Handles SIGHUP in a running `leto`: reloads the certificates, the passwords, -user and the log level. */
 
 import { statSync } from 'node:fs';
-import { badOption, toErrorData } from '../../../core/base/index.js';
-import { formatAddress, isLoopback } from '../../../core/control/index.js';
-import { holdsNodeData } from '../../../node/runtime/index.js';
-import { withConfigFile } from './config-file.js';
-import type { FlagValues } from './flags.js';
-import type { LetoNode } from './leto-node.js';
-import type { LetoLog } from './log.js';
-import { type LetoPlan, planLeto } from './plan.js';
-import { exposureWarnings, openEndpoints } from './protection.js';
+import { badOption, toErrorData } from '../../../core/base/index.ts';
+import { formatAddress, isLoopback } from '../../../core/control/index.ts';
+import { holdsNodeData } from '../../../node/runtime/index.ts';
+import { withConfigFile } from './config-file.ts';
+import type { FlagValues } from './flags.ts';
+import type { LetoNode } from './leto-node.ts';
+import type { LetoLog } from './log.ts';
+import { type LetoPlan, planLeto } from './plan.ts';
+import { exposureWarnings, openEndpoints } from './protection.ts';
 
 /** The settings with which the node was started. */
 export interface StartSettings {

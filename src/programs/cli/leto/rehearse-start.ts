@@ -3,10 +3,10 @@
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { DiskHandle } from '../../../engines/cluster/index.js';
-import { deleteFolder, deleteFolderIfEmpty, listen } from '../../../node/platform/index.js';
-import { diskWorker } from '../own-files.js';
-import { type LetoPlan, toLetoNodeSettings } from './plan.js';
+import { DiskHandle } from '../../../engines/cluster/index.ts';
+import { deleteFolder, deleteFolderIfEmpty, listen } from '../../../node/platform/index.ts';
+import { diskWorker } from '../own-files.ts';
+import { type LetoPlan, toLetoNodeSettings } from './plan.ts';
 
 /** @throws {LetoError} what the start itself would throw, such as LETO_PORT_TAKEN or LETO_DATA_UNWRITABLE */
 export async function rehearseStart(plan: LetoPlan): Promise<void> {

@@ -1,7 +1,7 @@
 /** Parses --cluster, the member list of a static cluster, in the syntax of goraft's kvapi example. */
 
 import { createHash } from 'node:crypto';
-import { badOption, type LetoError } from '../../../core/base/index.js';
+import { badOption, type LetoError } from '../../../core/base/index.ts';
 import {
   type Address,
   formatAddress,
@@ -9,7 +9,7 @@ import {
   type NodeId,
   nodeId,
   parseAddress,
-} from '../../../core/control/index.js';
+} from '../../../core/control/index.ts';
 
 /** A cluster whose members are all known from the start. */
 export interface StaticCluster {

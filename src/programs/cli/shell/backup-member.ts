@@ -8,8 +8,8 @@
  */
 
 import type { ConnectionOptions } from 'node:tls';
-import { type ByteString, LetoError } from '../../../core/base/index.js';
-import { type Address, formatAddress, nothingNewText } from '../../../core/control/index.js';
+import { type ByteString, LetoError } from '../../../core/base/index.ts';
+import { type Address, formatAddress, nothingNewText } from '../../../core/control/index.ts';
 import {
   ClientConnection,
   type Credentials,
@@ -21,8 +21,8 @@ import {
   type RespReply,
   type Tool,
   tools,
-} from '../../../node/client/index.js';
-import type { BackupHeader, BackupWriter } from '../../../node/runtime/index.js';
+} from '../../../node/client/index.ts';
+import type { BackupHeader, BackupWriter } from '../../../node/runtime/index.ts';
 
 /** How long a reply may take. A member answers SNAPSHOT within a minute. */
 const replyMsMax = 75_000;

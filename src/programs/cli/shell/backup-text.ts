@@ -1,6 +1,6 @@
 /** The messages that `leto` and `leto-cluster` print after taking or restoring a backup. */
 
-import type { BackupContent, BackupHeader } from '../../../node/runtime/index.js';
+import type { BackupContent, BackupHeader } from '../../../node/runtime/index.ts';
 
 export function backupText(file: string, { index, term }: BackupHeader, bytes: number): string {
   return `wrote ${file}: the state at index ${index} of term ${term}, ${bytes} bytes`;

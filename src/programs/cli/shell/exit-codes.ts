@@ -1,6 +1,6 @@
 /** The exit codes of `leto` and `leto-cluster`, and the mapping from errors to them. */
 
-import { type ErrorCode, LetoError } from '../../../core/base/index.js';
+import { type ErrorCode, LetoError } from '../../../core/base/index.ts';
 
 export const exitCodes = { done: 0, failed: 1, usage: 2, notFound: 3, timedOut: 4 } as const;
 

@@ -11,7 +11,7 @@ import {
   isDevice,
   unwritableError,
   writeWhole,
-} from '../../../node/platform/index.js';
+} from '../../../node/platform/index.ts';
 
 export class OutputFile {
   readonly #path: string;

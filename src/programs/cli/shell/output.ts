@@ -6,7 +6,7 @@ import {
   shortMessage,
   withEscapedControls,
   withVisibleControls,
-} from '../../../core/base/index.js';
+} from '../../../core/base/index.ts';
 
 /** Prints text to stdout. Control characters are escaped even in a pipe, which often ends in a terminal. */
 export function print(text: string): void {

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { constants } from 'node:os';
-import { endingSignals, exitNow } from '../../../node/platform/index.js';
+import { endingSignals, exitNow } from '../../../node/platform/index.ts';
 
 /**
  * For commands that can be interrupted at any time: on a signal, exits with the usual code 128 + n. The exit

@@ -7,14 +7,14 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { badOption, decodeText, textFormOf } from '../../../core/base/index.js';
+import { badOption, decodeText, textFormOf } from '../../../core/base/index.ts';
 import {
   type FileKind,
   fileError,
   isOpenToOthers,
   readUserFile,
   typedFileBytesMax,
-} from '../../../node/platform/index.js';
+} from '../../../node/platform/index.ts';
 
 /** The minimum length of the nodes' shared secret. A shorter one could be guessed from a recorded handshake. */
 const secretCharsMin = 16;

@@ -4,9 +4,9 @@
  */
 
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
-import { badOption } from '../../../core/base/index.js';
-import type { TlsSettings } from '../../../core/control/index.js';
-import { isOpenToOthers, readUserFile, textOfFile } from '../../../node/platform/index.js';
+import { badOption } from '../../../core/base/index.ts';
+import type { TlsSettings } from '../../../core/control/index.ts';
+import { isOpenToOthers, readUserFile, textOfFile } from '../../../node/platform/index.ts';
 
 /** The size limit of a PEM file. A bundle of all public CAs takes about 200 KiB. */
 export const pemBytesMax = 4 * 1024 ** 2;

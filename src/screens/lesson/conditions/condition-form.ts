@@ -3,11 +3,11 @@
  * matches a sentence against a form. The other files in this folder define the forms.
  */
 
-import type { ClusterEvent, NodeReport, NodeView } from '../../../core/control/index.js';
-import { messageKinds } from '../../picture/index.js';
-import type { Finding, Need } from '../lesson.js';
-import { type LessonScene, subjectOf } from '../lesson-scene.js';
-import { nodesCalled } from '../nouns.js';
+import type { ClusterEvent, NodeReport, NodeView } from '../../../core/control/index.ts';
+import { messageKinds } from '../../picture/index.ts';
+import type { Finding, Need } from '../lesson.ts';
+import { type LessonScene, subjectOf } from '../lesson-scene.ts';
+import { nodesCalled } from '../nouns.ts';
 
 /** Evaluates a condition against the cluster's state. `words` are the values of its placeholders, in order. */
 export type ReadCondition = (scene: LessonScene, ...words: readonly string[]) => Finding;

@@ -1,8 +1,8 @@
 /** Lesson conditions about individual log entries, and about the keys stored on nodes. */
 
-import { joinNames } from '../../../core/base/index.js';
-import type { LogEntryView } from '../../../core/control/index.js';
-import type { Finding } from '../lesson.js';
+import { joinNames } from '../../../core/base/index.ts';
+import type { LogEntryView } from '../../../core/control/index.ts';
+import type { Finding } from '../lesson.ts';
 import {
   committedIn,
   entryOf,
@@ -13,9 +13,9 @@ import {
   nodesHolding,
   runningIn,
   subjectOf,
-} from '../lesson-scene.js';
-import { idsCalled, nodesCalled } from '../nouns.js';
-import { whyNoLeader, whyNotUnited } from '../obstacles.js';
+} from '../lesson-scene.ts';
+import { idsCalled, nodesCalled } from '../nouns.ts';
+import { whyNoLeader, whyNotUnited } from '../obstacles.ts';
 import {
   type ConditionForms,
   found,
@@ -23,7 +23,7 @@ import {
   missing,
   needing,
   readEachNode,
-} from './condition-form.js';
+} from './condition-form.ts';
 
 const holds = ['holds', 'hold'] as const;
 

@@ -1,12 +1,12 @@
 /** Lesson conditions about leaders, terms and membership. */
 
-import { joinNames } from '../../../core/base/index.js';
-import { inEngineWords, majority, termOf } from '../../../core/control/index.js';
-import { type NodePhase, phaseName } from '../../picture/index.js';
-import type { Finding } from '../lesson.js';
-import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.js';
-import { nodesCalled } from '../nouns.js';
-import { whyNoLeader, whyNotUnited } from '../obstacles.js';
+import { joinNames } from '../../../core/base/index.ts';
+import { inEngineWords, majority, termOf } from '../../../core/control/index.ts';
+import { type NodePhase, phaseName } from '../../picture/index.ts';
+import type { Finding } from '../lesson.ts';
+import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.ts';
+import { nodesCalled } from '../nouns.ts';
+import { whyNoLeader, whyNotUnited } from '../obstacles.ts';
 import {
   type ConditionForms,
   countNodes,
@@ -14,7 +14,7 @@ import {
   missing,
   needing,
   readEachNode,
-} from './condition-form.js';
+} from './condition-form.ts';
 
 const forms: ConditionForms = {
   'there is a leader': needing(['election'], (scene) => {

@@ -1,10 +1,10 @@
 /** Lesson conditions about whole logs. Conditions about a single entry are in entries.ts. */
 
-import { joinNames } from '../../../core/base/index.js';
-import type { NodeReport } from '../../../core/control/index.js';
-import type { Finding } from '../lesson.js';
-import type { LessonScene } from '../lesson-scene.js';
-import { type ConditionForms, needing, readEachNode } from './condition-form.js';
+import { joinNames } from '../../../core/base/index.ts';
+import type { NodeReport } from '../../../core/control/index.ts';
+import type { Finding } from '../lesson.ts';
+import type { LessonScene } from '../lesson-scene.ts';
+import { type ConditionForms, needing, readEachNode } from './condition-form.ts';
 
 /** Only the terms of this many entries at the end of a log are compared and shown. */
 const termsShownMax = 100;

@@ -1,11 +1,11 @@
 /** Lesson conditions about the messages that are held in flight while time is stopped. */
 
-import type { MessageNote } from '../../../core/control/index.js';
-import { lessonKindOf, messagesInFlight } from '../../picture/index.js';
-import type { Finding } from '../lesson.js';
-import type { LessonScene } from '../lesson-scene.js';
-import { idsCalled } from '../nouns.js';
-import type { ConditionForms } from './condition-form.js';
+import type { MessageNote } from '../../../core/control/index.ts';
+import { lessonKindOf, messagesInFlight } from '../../picture/index.ts';
+import type { Finding } from '../lesson.ts';
+import type { LessonScene } from '../lesson-scene.ts';
+import { idsCalled } from '../nouns.ts';
+import type { ConditionForms } from './condition-form.ts';
 
 export const messageForms: ConditionForms = {
   'no message is on its way': (scene) => {

@@ -1,13 +1,13 @@
 /** Parses a sentence of a lesson file into a condition. */
 
-import { LetoError } from '../../../core/base/index.js';
-import type { Condition, Need } from '../lesson.js';
-import { type ConditionForms, patternOf, wordsIn } from './condition-form.js';
-import { entryForms } from './entries.js';
-import { leadershipForms } from './leadership.js';
-import { logForms } from './logs.js';
-import { messageForms } from './messages.js';
-import { stateForms } from './states.js';
+import { LetoError } from '../../../core/base/index.ts';
+import type { Condition, Need } from '../lesson.ts';
+import { type ConditionForms, patternOf, wordsIn } from './condition-form.ts';
+import { entryForms } from './entries.ts';
+import { leadershipForms } from './leadership.ts';
+import { logForms } from './logs.ts';
+import { messageForms } from './messages.ts';
+import { stateForms } from './states.ts';
 
 const allForms: ConditionForms = {
   ...leadershipForms,

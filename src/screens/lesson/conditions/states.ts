@@ -1,10 +1,10 @@
 /** Conditions that a lesson step can check, such as `n1 is dead`: on nodes, links, disks, time and recent events. */
 
-import type { ClusterEvent, NodeId } from '../../../core/control/index.js';
-import { speedText } from '../../../core/control/index.js';
-import type { Finding } from '../lesson.js';
-import { isCutOff, type LessonScene, newEventsIn } from '../lesson-scene.js';
-import { idsCalled, nodesCalled } from '../nouns.js';
+import type { ClusterEvent, NodeId } from '../../../core/control/index.ts';
+import { speedText } from '../../../core/control/index.ts';
+import type { Finding } from '../lesson.ts';
+import { isCutOff, type LessonScene, newEventsIn } from '../lesson-scene.ts';
+import { idsCalled, nodesCalled } from '../nouns.ts';
 import {
   type ConditionForms,
   countNodes,
@@ -12,7 +12,7 @@ import {
   missing,
   needing,
   readEachNode,
-} from './condition-form.js';
+} from './condition-form.ts';
 
 export const stateForms: ConditionForms = {
   'time is <stopped|slow|running>': ({ view: { speed } }, state) => {

@@ -1,6 +1,6 @@
 /** Raft's two comparisons of logs, the consistency check and the vote, as the nodes' messages and events show them. */
 
-import { unreachable } from '../../../core/base/index.js';
+import { unreachable } from '../../../core/base/index.ts';
 import {
   type ClusterEvent,
   type ClusterView,
@@ -9,9 +9,9 @@ import {
   type NodeId,
   type NodeView,
   type RawEvent,
-} from '../../../core/control/index.js';
-import { reportedTerm } from '../log-facts.js';
-import { messagesInFlight } from './message-kinds.js';
+} from '../../../core/control/index.ts';
+import { reportedTerm } from '../log-facts.ts';
+import { messagesInFlight } from './message-kinds.ts';
 
 type VoteReason = Extract<RawEvent, { type: 'votedFor' | 'voteRefused' }>['reason'];
 

@@ -1,7 +1,7 @@
 /** What a lesson step shows and points at. It is plain data, because a server sends it to its pages. */
 
-import type { ClusterView, NodeId, NodeReport } from '../../../core/control/index.js';
-import type { Past } from './past.js';
+import type { ClusterView, NodeId, NodeReport } from '../../../core/control/index.ts';
+import type { Past } from './past.ts';
 
 /** The details that a lesson can reveal. Without any, only the nodes and their faults are drawn. */
 export const layers = [

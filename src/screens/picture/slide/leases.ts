@@ -1,6 +1,6 @@
 /** The leaders' leases, and the followers' promises on which they rest, on one line of time (dissertation 6.4.1). */
 
-import type { ClusterView, NodeId } from '../../../core/control/index.js';
+import type { ClusterView, NodeId } from '../../../core/control/index.ts';
 
 /** A leader's `lease`, or a follower's `promise` not to vote. Times are in the cluster's milliseconds. */
 interface LeaseSpan {

@@ -1,8 +1,8 @@
 /** The groups of nodes with which a lesson shows that any two majorities share a node. */
 
-import { type ClusterView, majority, type NodeId } from '../../../core/control/index.js';
-import { reportedTerm } from '../log-facts.js';
-import type { Pointer } from './direction.js';
+import { type ClusterView, majority, type NodeId } from '../../../core/control/index.ts';
+import { reportedTerm } from '../log-facts.ts';
+import type { Pointer } from './direction.ts';
 
 export interface Majority {
   readonly nodes: readonly NodeId[];

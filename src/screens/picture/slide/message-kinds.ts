@@ -1,12 +1,12 @@
 /** Classifies Raft messages into the kinds that lessons can name. */
 
-import { unreachable } from '../../../core/base/index.js';
+import { unreachable } from '../../../core/base/index.ts';
 import {
   type ClusterView,
   isHeartbeat,
   isYes,
   type MessageNote,
-} from '../../../core/control/index.js';
+} from '../../../core/control/index.ts';
 
 export const messageKinds = [
   'heartbeat',

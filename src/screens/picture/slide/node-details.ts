@@ -7,9 +7,9 @@ import {
   majority,
   type NodeId,
   type NodeView,
-} from '../../../core/control/index.js';
-import type { Layer, StepStart } from './direction.js';
-import { type AppliedState, isLying, type Past, type Stored } from './past.js';
+} from '../../../core/control/index.ts';
+import type { Layer, StepStart } from './direction.ts';
+import { type AppliedState, isLying, type Past, type Stored } from './past.ts';
 
 /** The members according to one node's log. */
 export interface ShownConfiguration {

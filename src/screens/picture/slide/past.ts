@@ -6,10 +6,10 @@ import {
   type NodeId,
   type NodeReport,
   type NodeView,
-} from '../../../core/control/index.js';
-import { cut } from '../fit-text.js';
-import { reportedTerm } from '../log-facts.js';
-import { type Leases, leasesAfter, noLeases } from './leases.js';
+} from '../../../core/control/index.ts';
+import { cut } from '../fit-text.ts';
+import { reportedTerm } from '../log-facts.ts';
+import { type Leases, leasesAfter, noLeases } from './leases.ts';
 
 export interface Past {
   readonly leases: Leases;

@@ -13,17 +13,17 @@ import {
   type NodeId,
   type NodeView,
   type RequestNote,
-} from '../../../core/control/index.js';
-import type { IndexRange } from '../log-columns.js';
-import { dropsIn, reportedTerm } from '../log-facts.js';
-import { isInRange } from '../log-grid.js';
+} from '../../../core/control/index.ts';
+import type { IndexRange } from '../log-columns.ts';
+import { dropsIn, reportedTerm } from '../log-facts.ts';
+import { isInRange } from '../log-grid.ts';
 import {
   type Comparison,
   consistencyCheckOf,
   type Vote,
   voteCheckOf,
   votesFor,
-} from './comparisons.js';
+} from './comparisons.ts';
 import {
   type Direction,
   type Layer,
@@ -31,10 +31,10 @@ import {
   type Pointer,
   type StepStart,
   showsLayer,
-} from './direction.js';
-import { type LeaseLine, leaseLineOf } from './leases.js';
-import { isShared, type Majority, majorityOf } from './majorities.js';
-import { lessonKindOf, messagesInFlight } from './message-kinds.js';
+} from './direction.ts';
+import { type LeaseLine, leaseLineOf } from './leases.ts';
+import { isShared, type Majority, majorityOf } from './majorities.ts';
+import { lessonKindOf, messagesInFlight } from './message-kinds.ts';
 import {
   configurationOf,
   indexesOf,
@@ -42,8 +42,8 @@ import {
   type ShownIndex,
   snapshotOf,
   storedOf,
-} from './node-details.js';
-import { type AppliedState, noPast, type Past, type Stored } from './past.js';
+} from './node-details.ts';
+import { type AppliedState, noPast, type Past, type Stored } from './past.ts';
 
 /** A slide shows the latest entries of longer logs. */
 const columnsMax = 12;

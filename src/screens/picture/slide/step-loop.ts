@@ -3,9 +3,9 @@
  * played, and leaves the cluster alone, so that the lesson goes on in the same way however long the pause is.
  */
 
-import type { ClusterView } from '../../../core/control/index.js';
-import { type Direction, momentOf, stepStartOf } from './direction.js';
-import { messagesInFlight } from './message-kinds.js';
+import type { ClusterView } from '../../../core/control/index.ts';
+import { type Direction, momentOf, stepStartOf } from './direction.ts';
+import { messagesInFlight } from './message-kinds.ts';
 
 export interface LoopFrame {
   readonly view: ClusterView;

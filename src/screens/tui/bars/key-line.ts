@@ -9,13 +9,13 @@ import {
   keyRefusal,
   leaderOf,
   type Supporting,
-} from '../../../core/control/index.js';
-import { cut, dropsOf, widthOf } from '../../picture/index.js';
-import { hasHeldCursor } from '../input/decide-held.js';
-import { isViewOnly } from '../input/read-only.js';
-import { hasNodeRows, type Prompt, type Scene, selectedNode } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { keyHints, lengthOf } from '../text/format.js';
+} from '../../../core/control/index.ts';
+import { cut, dropsOf, widthOf } from '../../picture/index.ts';
+import { hasHeldCursor } from '../input/decide-held.ts';
+import { isViewOnly } from '../input/read-only.ts';
+import { hasNodeRows, type Prompt, type Scene, selectedNode } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { keyHints, lengthOf } from '../text/format.ts';
 
 /** More hints than this are not read, however wide the terminal is. */
 const hintsMax = 10;

@@ -1,10 +1,10 @@
 /** The line above a lesson's text: the latest client request and, if there is room, the messages in flight. */
 
-import { isSupported, type RequestNote } from '../../../core/control/index.js';
-import { cut, messagesInFlight, messageWords, withRequestsAfter } from '../../picture/index.js';
-import type { Scene } from '../scene.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { cutLine, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
+import { isSupported, type RequestNote } from '../../../core/control/index.ts';
+import { cut, messagesInFlight, messageWords, withRequestsAfter } from '../../picture/index.ts';
+import type { Scene } from '../scene.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { cutLine, lengthOf, oneLine, quiet, spread, strong } from '../text/format.ts';
 
 export function requestLine(scene: Scene, columns: number): Line {
   const messages = messagesText(scene);

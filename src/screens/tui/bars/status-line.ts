@@ -1,11 +1,11 @@
 /** The status line near the bottom of the screen: the open prompt, an error, or the action under way. */
 
-import { unreachable } from '../../../core/base/index.js';
-import { type ClusterView, isOutdated, namesNode, typedVerb } from '../../../core/control/index.js';
-import { cutStart, pluralize, wrap } from '../../picture/index.js';
-import { completionsOf, isForNode } from '../input/decide-command.js';
-import { digitOf, groupsOf } from '../input/decide-prompt.js';
-import { needsDiskRepair } from '../panels/node-summary.js';
+import { unreachable } from '../../../core/base/index.ts';
+import { type ClusterView, isOutdated, namesNode, typedVerb } from '../../../core/control/index.ts';
+import { cutStart, pluralize, wrap } from '../../picture/index.ts';
+import { completionsOf, isForNode } from '../input/decide-command.ts';
+import { digitOf, groupsOf } from '../input/decide-prompt.ts';
+import { needsDiskRepair } from '../panels/node-summary.ts';
 import {
   type ChoicePrompt,
   keysWritten,
@@ -14,9 +14,9 @@ import {
   type StatusNote,
   selectedNode,
   type UiState,
-} from '../scene.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { alert, oneLine, quiet, strong } from '../text/format.js';
+} from '../scene.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { alert, oneLine, quiet, strong } from '../text/format.ts';
 
 const linesMax = 3;
 

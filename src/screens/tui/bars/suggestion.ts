@@ -1,10 +1,10 @@
 /** The line that suggests what to try next, and names its key. */
 
-import { keyOf } from '../../../core/control/index.js';
-import { type Suggestion, suggestionFor } from '../../picture/index.js';
-import { type Scene, selectedNode } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { firstThatFits, quiet, strong } from '../text/format.js';
+import { keyOf } from '../../../core/control/index.ts';
+import { type Suggestion, suggestionFor } from '../../picture/index.ts';
+import { type Scene, selectedNode } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { firstThatFits, quiet, strong } from '../text/format.ts';
 
 export function suggestionOf({ view, ui, isReadOnly, isGuided }: Scene): Suggestion | null {
   if (isReadOnly || isGuided || ui.isHelpOpen || ui.entryHistory) return null;

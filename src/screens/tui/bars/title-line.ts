@@ -6,7 +6,7 @@ import {
   leadershipOf,
   speedText,
   toStatus,
-} from '../../../core/control/index.js';
+} from '../../../core/control/index.ts';
 import {
   asReplayed,
   cut,
@@ -14,10 +14,10 @@ import {
   pluralize,
   wrap,
   writeVerdictOf,
-} from '../../picture/index.js';
-import type { Scene } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { alert, lengthOf, oneLine, quiet, spread, strong, tintTerms } from '../text/format.js';
+} from '../../picture/index.ts';
+import type { Scene } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { alert, lengthOf, oneLine, quiet, spread, strong, tintTerms } from '../text/format.ts';
 
 const gap = { text: '   ' };
 const nameColumnsMax = 24;

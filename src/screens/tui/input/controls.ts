@@ -4,7 +4,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { Listeners, toErrorData } from '../../../core/base/index.js';
+import { Listeners, toErrorData } from '../../../core/base/index.ts';
 import {
   type Act,
   actionOf,
@@ -18,11 +18,11 @@ import {
   shownCommand,
   situationOf,
   verbLineOf,
-} from '../../../core/control/index.js';
-import { BackgroundWriter, HistoryReader, type LogGrid } from '../../picture/index.js';
-import type { ExternalStore } from '../external-store.js';
-import type { Band } from '../layout/arrange.js';
-import { followGuide, wantsPanels } from '../layout/focus.js';
+} from '../../../core/control/index.ts';
+import { BackgroundWriter, HistoryReader, type LogGrid } from '../../picture/index.ts';
+import type { ExternalStore } from '../external-store.ts';
+import type { Band } from '../layout/arrange.ts';
+import { followGuide, wantsPanels } from '../layout/focus.ts';
 import {
   type ClientExchange,
   exchangesKeptMax,
@@ -31,17 +31,17 @@ import {
   type StatusNote,
   selectedNode,
   type UiState,
-} from '../scene.js';
-import type { MouseInput } from '../terminal/input-parser.js';
-import type { TuiOptions } from '../tui-options.js';
-import { actsOnSelected, decide } from './decide.js';
-import { decideMouse } from './decide-mouse.js';
-import { decidePaste } from './decide-prompt.js';
-import { Inspector } from './inspector.js';
-import { LogReader } from './log-reader.js';
-import { asWatcher, decideAsWatcher, decideInPlayback } from './read-only.js';
-import { typedKeysOf } from './typed-keys.js';
-import { refuse, type UiDecision } from './ui-decision.js';
+} from '../scene.ts';
+import type { MouseInput } from '../terminal/input-parser.ts';
+import type { TuiOptions } from '../tui-options.ts';
+import { actsOnSelected, decide } from './decide.ts';
+import { decideMouse } from './decide-mouse.ts';
+import { decidePaste } from './decide-prompt.ts';
+import { Inspector } from './inspector.ts';
+import { LogReader } from './log-reader.ts';
+import { asWatcher, decideAsWatcher, decideInPlayback } from './read-only.ts';
+import { typedKeysOf } from './typed-keys.ts';
+import { refuse, type UiDecision } from './ui-decision.ts';
 
 type ControlOptions = Omit<TuiOptions, 'stdin' | 'stdout' | 'hasMouse' | 'colour' | 'version'>;
 

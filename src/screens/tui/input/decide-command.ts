@@ -3,7 +3,7 @@
  * else is sent to a node as a Redis command. core/control/verbs/typed-line.ts parses the line.
  */
 
-import { LetoError } from '../../../core/base/index.js';
+import { LetoError } from '../../../core/base/index.ts';
 import {
   type ClusterView,
   checkSupported,
@@ -12,10 +12,10 @@ import {
   readClientLine,
   typedVerb,
   verbCompletions,
-} from '../../../core/control/index.js';
-import { showBelow } from '../layout/focus.js';
-import { historyLinesMax, selectedNode, type UiState } from '../scene.js';
-import { dispatchIntent, quit, refuse, type UiDecision, updateUi } from './ui-decision.js';
+} from '../../../core/control/index.ts';
+import { showBelow } from '../layout/focus.ts';
+import { historyLinesMax, selectedNode, type UiState } from '../scene.ts';
+import { dispatchIntent, quit, refuse, type UiDecision, updateUi } from './ui-decision.ts';
 
 /** Commands that exist only in the terminal UI. */
 const uiWords: readonly string[] = ['help', 'q', 'quit'];

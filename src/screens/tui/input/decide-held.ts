@@ -9,9 +9,9 @@ import {
   heldName,
   isSupported,
   unsupportedText,
-} from '../../../core/control/index.js';
-import type { UiState } from '../scene.js';
-import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
+} from '../../../core/control/index.ts';
+import type { UiState } from '../scene.ts';
+import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.ts';
 
 /** True while the messages panel shows a cursor in its list of pending messages and timers. */
 export function hasHeldCursor({ focus }: UiState, { speed, held }: ClusterView): boolean {

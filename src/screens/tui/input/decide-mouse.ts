@@ -3,15 +3,15 @@
  * never changes the cluster.
  */
 
-import type { Band, PlacedPanel } from '../layout/arrange.js';
-import { focusOn } from '../layout/focus.js';
-import { scrollBy } from '../layout/scroll.js';
-import { pickNode } from '../panels/node-rows.js';
-import type { PanelCell } from '../panels/panel.js';
-import { hasNodeRows, panelNames, type Scene } from '../scene.js';
-import type { MouseInput } from '../terminal/input-parser.js';
-import { frameColumns, frameRows } from '../text/frame.js';
-import { type UiDecision, updateUi } from './ui-decision.js';
+import type { Band, PlacedPanel } from '../layout/arrange.ts';
+import { focusOn } from '../layout/focus.ts';
+import { scrollBy } from '../layout/scroll.ts';
+import { pickNode } from '../panels/node-rows.ts';
+import type { PanelCell } from '../panels/panel.ts';
+import { hasNodeRows, panelNames, type Scene } from '../scene.ts';
+import type { MouseInput } from '../terminal/input-parser.ts';
+import { frameColumns, frameRows } from '../text/frame.ts';
+import { type UiDecision, updateUi } from './ui-decision.ts';
 
 const wheelLines = 3;
 

@@ -9,12 +9,12 @@ import {
   isCutFrom,
   isLinkCut,
   nodeId,
-} from '../../../core/control/index.js';
-import { diskChoices } from '../../picture/index.js';
-import type { ChoicePrompt, TextPrompt, UiState } from '../scene.js';
-import { isChar } from '../terminal/keys.js';
-import { complete, decideCommand } from './decide-command.js';
-import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
+} from '../../../core/control/index.ts';
+import { diskChoices } from '../../picture/index.ts';
+import type { ChoicePrompt, TextPrompt, UiState } from '../scene.ts';
+import { isChar } from '../terminal/keys.ts';
+import { complete, decideCommand } from './decide-command.ts';
+import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.ts';
 
 export function decidePrompt(key: string, ui: UiState, view: ClusterView): UiDecision {
   const { prompt } = ui;

@@ -14,14 +14,14 @@ import {
   keyRefusal,
   type NodeView,
   unsupportedText,
-} from '../../../core/control/index.js';
-import { diskChoices } from '../../picture/index.js';
-import { closePanel, focusOn, focusOnNext, openPanel } from '../layout/focus.js';
-import { openEntryHistory, scrollBy } from '../layout/scroll.js';
-import { hasNodeRows, hasPanel, panelNames, selectedNode, type UiState } from '../scene.js';
-import { decideHeld } from './decide-held.js';
-import { decidePrompt, emptyPrompt } from './decide-prompt.js';
-import { dispatchIntent, quit, refuse, type UiDecision, updateUi } from './ui-decision.js';
+} from '../../../core/control/index.ts';
+import { diskChoices } from '../../picture/index.ts';
+import { closePanel, focusOn, focusOnNext, openPanel } from '../layout/focus.ts';
+import { openEntryHistory, scrollBy } from '../layout/scroll.ts';
+import { hasNodeRows, hasPanel, panelNames, selectedNode, type UiState } from '../scene.ts';
+import { decideHeld } from './decide-held.ts';
+import { decidePrompt, emptyPrompt } from './decide-prompt.ts';
+import { dispatchIntent, quit, refuse, type UiDecision, updateUi } from './ui-decision.ts';
 
 /** Decides what a key does in the given state. `key` is a key name from terminal/keys.ts. */
 export function decide(key: string, ui: UiState, view: ClusterView): UiDecision {

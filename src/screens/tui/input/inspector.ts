@@ -1,8 +1,8 @@
 /** Polls a node for its log output and its keys, which the inspector panel shows. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { ClusterHandle } from '../../../core/control/index.js';
-import type { Inspection } from '../scene.js';
+import type { ClusterHandle } from '../../../core/control/index.ts';
+import type { Inspection } from '../scene.ts';
 
 const askEveryMs = 1000;
 /** The maximum number of keys fetched per poll. */

@@ -1,7 +1,7 @@
 /** Fetches and caches the commands of the entries that the log panel shows. */
 
-import type { ClusterHandle, ClusterView } from '../../../core/control/index.js';
-import { EntryCommands, type LogGrid } from '../../picture/index.js';
+import type { ClusterHandle, ClusterView } from '../../../core/control/index.ts';
+import { EntryCommands, type LogGrid } from '../../picture/index.ts';
 
 export class LogReader {
   readonly #newCache: () => EntryCommands;

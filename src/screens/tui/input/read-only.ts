@@ -1,10 +1,10 @@
 /** Handles input in a terminal that must not change the cluster: during a replay, and with `attach --watch`. */
 
-import { actionOf, type ClusterView, type KeyAction } from '../../../core/control/index.js';
-import type { UiState } from '../scene.js';
-import type { Playback } from '../tui-options.js';
-import { decide } from './decide.js';
-import { refuse, type UiDecision, updateUi } from './ui-decision.js';
+import { actionOf, type ClusterView, type KeyAction } from '../../../core/control/index.ts';
+import type { UiState } from '../scene.ts';
+import type { Playback } from '../tui-options.ts';
+import { decide } from './decide.ts';
+import { refuse, type UiDecision, updateUi } from './ui-decision.ts';
 
 /** The actions that change nothing in a cluster. They work in a recording too. */
 const viewOnlyActions: ReadonlySet<KeyAction> = new Set([

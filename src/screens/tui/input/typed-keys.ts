@@ -3,10 +3,10 @@
  * Navigation and prompt text are harmless either way. Keys that change the cluster, especially kills, must look typed.
  */
 
-import { actionOf, type KeyAction } from '../../../core/control/index.js';
-import type { Scene } from '../scene.js';
-import { decide } from './decide.js';
-import type { UiDecision } from './ui-decision.js';
+import { actionOf, type KeyAction } from '../../../core/control/index.ts';
+import type { Scene } from '../scene.ts';
+import { decide } from './decide.ts';
+import type { UiDecision } from './ui-decision.ts';
 
 /**
  * A key that changes the cluster counts as typed, not pasted, if it is among this many last keys of one stdin read. Two

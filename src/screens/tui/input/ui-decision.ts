@@ -1,7 +1,7 @@
 /** What the terminal UI's input handlers (decide*.ts) return: an action for the `Controls` class to execute. */
 
-import type { ClientLine, ClusterView, Intent } from '../../../core/control/index.js';
-import { keysWritten, type UiState } from '../scene.js';
+import type { ClientLine, ClusterView, Intent } from '../../../core/control/index.ts';
+import { keysWritten, type UiState } from '../scene.ts';
 
 /** What to do in response to user input. Variants with `ui` also replace the UI state. */
 export type UiDecision =

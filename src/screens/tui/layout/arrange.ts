@@ -1,13 +1,13 @@
 /** Decides which panels are visible at a terminal size, and where. */
 
-import type { ClusterView } from '../../../core/control/index.js';
-import { cardRows, nodeCard } from '../panels/node-card.js';
-import type { Panel } from '../panels/panel.js';
-import { panels } from '../panels/panels.js';
-import type { Scene, ShownName } from '../scene.js';
-import { frameRows } from '../text/frame.js';
-import { allocateRows, evenShares, type Size } from './layout.js';
-import { lowerPanels, parts, rowRequests, rowsNeeded } from './row-requests.js';
+import type { ClusterView } from '../../../core/control/index.ts';
+import { cardRows, nodeCard } from '../panels/node-card.ts';
+import type { Panel } from '../panels/panel.ts';
+import { panels } from '../panels/panels.ts';
+import type { Scene, ShownName } from '../scene.ts';
+import { frameRows } from '../text/frame.ts';
+import { allocateRows, evenShares, type Size } from './layout.ts';
+import { lowerPanels, parts, rowRequests, rowsNeeded } from './row-requests.ts';
 
 export interface PlacedPanel extends Size {
   readonly name: ShownName;

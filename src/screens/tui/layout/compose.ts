@@ -1,23 +1,23 @@
 /** Puts one whole screen together: the title, the panels, a lesson's text, the status line and the keys. */
 
-import { shownCommand } from '../../../core/control/index.js';
-import { slideOf } from '../../picture/index.js';
-import { keyLine, lessonKeyLine } from '../bars/key-line.js';
-import { requestLine } from '../bars/request-line.js';
-import { statusLines } from '../bars/status-line.js';
-import { suggestionLine, suggestionOf } from '../bars/suggestion.js';
-import { titleLines } from '../bars/title-line.js';
-import { type GuideText, guidePage, preparing, slideText } from '../panels/guide.js';
-import { tallyLine } from '../panels/timeline-panel.js';
-import type { Scene } from '../scene.js';
-import { figureLines } from '../slide/figure.js';
-import { titleSlideLines } from '../slide/title.js';
-import type { Line } from '../terminal/paint.js';
-import { oneLine, quiet } from '../text/format.js';
-import { type Frame, frameColumns, frameRows } from '../text/frame.js';
-import { arrange, type Band, type PlacedPanel } from './arrange.js';
-import { wantsPanels } from './focus.js';
-import type { Size } from './layout.js';
+import { shownCommand } from '../../../core/control/index.ts';
+import { slideOf } from '../../picture/index.ts';
+import { keyLine, lessonKeyLine } from '../bars/key-line.ts';
+import { requestLine } from '../bars/request-line.ts';
+import { statusLines } from '../bars/status-line.ts';
+import { suggestionLine, suggestionOf } from '../bars/suggestion.ts';
+import { titleLines } from '../bars/title-line.ts';
+import { type GuideText, guidePage, preparing, slideText } from '../panels/guide.ts';
+import { tallyLine } from '../panels/timeline-panel.ts';
+import type { Scene } from '../scene.ts';
+import { figureLines } from '../slide/figure.ts';
+import { titleSlideLines } from '../slide/title.ts';
+import type { Line } from '../terminal/paint.ts';
+import { oneLine, quiet } from '../text/format.ts';
+import { type Frame, frameColumns, frameRows } from '../text/frame.ts';
+import { arrange, type Band, type PlacedPanel } from './arrange.ts';
+import { wantsPanels } from './focus.ts';
+import type { Size } from './layout.ts';
 
 /** The blank columns on each side of the lines that have no frame. */
 export const marginColumns = 1;

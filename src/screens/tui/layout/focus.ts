@@ -1,5 +1,5 @@
-import type { Supporting } from '../../../core/control/index.js';
-import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.js';
+import type { Supporting } from '../../../core/control/index.ts';
+import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.ts';
 
 /** Focuses a panel, which is shown for as long as it has the focus. An entry's history closes when the logs lose it. */
 export function focusOn(ui: UiState, focus: PanelName): UiState {

@@ -1,8 +1,8 @@
 /** Decides which parts of the screen matter most at the moment, and how many rows each would like. */
 
-import { type GuideLook, hasPanel, type Scene, type ShownName } from '../scene.js';
-import { frameRows } from '../text/frame.js';
-import type { RowRequest } from './layout.js';
+import { type GuideLook, hasPanel, type Scene, type ShownName } from '../scene.ts';
+import { frameRows } from '../text/frame.ts';
+import type { RowRequest } from './layout.ts';
 
 /** The parts of the screen, from top to bottom. The events and the panels that the user opened share `lower`. */
 export const parts = ['nodes', 'log', 'keys', 'timeline', 'lower'] as const;

@@ -1,10 +1,10 @@
 /** Scrolls the focused panel within its content, and moves the cursor in the log panel. */
 
-import { unreachable } from '../../../core/base/index.js';
-import { type ClusterView, lastIndexOf, ledgerEntriesMin } from '../../../core/control/index.js';
-import { eventRuns } from '../../picture/index.js';
-import type { PanelName, UiState } from '../scene.js';
-import { focusOn } from './focus.js';
+import { unreachable } from '../../../core/base/index.ts';
+import { type ClusterView, lastIndexOf, ledgerEntriesMin } from '../../../core/control/index.ts';
+import { eventRuns } from '../../picture/index.ts';
+import type { PanelName, UiState } from '../scene.ts';
+import { focusOn } from './focus.ts';
 
 /** Scrolls the focused panel back `by` lines (forward if negative). In the log panel, moves the cursor instead. */
 export function scrollBy(ui: UiState, view: ClusterView, by: number): UiState {

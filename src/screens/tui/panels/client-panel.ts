@@ -1,12 +1,12 @@
 /** The panel of commands sent to nodes and their replies, as redis-cli shows them. */
 
-import { cut, wrap } from '../../picture/index.js';
-import { type ClientExchange, type Scene, selectedNode } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { alert, oneLine, quiet, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import type { Panel } from './panel.js';
-import { scrollLabel, visibleItems } from './visible-items.js';
+import { cut, wrap } from '../../picture/index.ts';
+import { type ClientExchange, type Scene, selectedNode } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { alert, oneLine, quiet, strong } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import type { Panel } from './panel.ts';
+import { scrollLabel, visibleItems } from './visible-items.ts';
 
 export const clientPanel: Panel = { draw };
 

@@ -7,10 +7,10 @@ import {
   episodesOf,
   timeOfDay,
   wrap,
-} from '../../picture/index.js';
-import type { Scene } from '../scene.js';
-import { type Line, paintPlain } from '../terminal/paint.js';
-import { alert, oneLine, quiet, strong, tintTerms } from '../text/format.js';
+} from '../../picture/index.ts';
+import type { Scene } from '../scene.ts';
+import { type Line, paintPlain } from '../terminal/paint.ts';
+import { alert, oneLine, quiet, strong, tintTerms } from '../text/format.ts';
 
 const timeColumns = '12:34:56'.length;
 const gap = '  ';

@@ -1,6 +1,6 @@
 /** The panel of cluster events, such as elections and crashes: a summary, or the full list while it has the focus. */
 
-import type { ClusterEvent } from '../../../core/control/index.js';
+import type { ClusterEvent } from '../../../core/control/index.ts';
 import {
   type EventRun,
   eventRuns,
@@ -8,14 +8,14 @@ import {
   runWords,
   timeOfDay,
   wrap,
-} from '../../picture/index.js';
-import { hasPanel, type PanelName, panelNames, type Scene, type UiState } from '../scene.js';
-import type { Line, Tone } from '../terminal/paint.js';
-import { keyHints, labelled, oneLine, quiet, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import { episodeLines } from './episode-lines.js';
-import type { Panel } from './panel.js';
-import { visibleWholeItems } from './visible-items.js';
+} from '../../picture/index.ts';
+import { hasPanel, type PanelName, panelNames, type Scene, type UiState } from '../scene.ts';
+import type { Line, Tone } from '../terminal/paint.ts';
+import { keyHints, labelled, oneLine, quiet, strong } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import { episodeLines } from './episode-lines.ts';
+import type { Panel } from './panel.ts';
+import { visibleWholeItems } from './visible-items.ts';
 
 const linesPerEventMax = 3;
 

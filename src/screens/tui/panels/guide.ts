@@ -3,13 +3,13 @@
  * content.
  */
 
-import { keyOf } from '../../../core/control/index.js';
-import { type Direction, widthOf, wrap } from '../../picture/index.js';
-import type { ExternalStore } from '../external-store.js';
-import type { Size } from '../layout/layout.js';
-import { type Line, paintPlain } from '../terminal/paint.js';
-import { headLine, strong, tintTerms } from '../text/format.js';
-import { type Frame, frameColumns, frameRows } from '../text/frame.js';
+import { keyOf } from '../../../core/control/index.ts';
+import { type Direction, widthOf, wrap } from '../../picture/index.ts';
+import type { ExternalStore } from '../external-store.ts';
+import type { Size } from '../layout/layout.ts';
+import { type Line, paintPlain } from '../terminal/paint.ts';
+import { headLine, strong, tintTerms } from '../text/format.ts';
+import { type Frame, frameColumns, frameRows } from '../text/frame.ts';
 
 export interface GuideText {
   readonly heading: string;

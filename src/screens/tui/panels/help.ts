@@ -6,14 +6,14 @@ import {
   type KeyTopic,
   keyBindings,
   type Supporting,
-} from '../../../core/control/index.js';
-import { isViewOnly } from '../input/read-only.js';
-import type { PanelName, QuitMode, Scene } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { glyphLegend, quiet, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import type { Panel } from './panel.js';
-import { scrolledLines } from './visible-items.js';
+} from '../../../core/control/index.ts';
+import { isViewOnly } from '../input/read-only.ts';
+import type { PanelName, QuitMode, Scene } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { glyphLegend, quiet, strong } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import type { Panel } from './panel.ts';
+import { scrolledLines } from './visible-items.ts';
 
 export const helpPanel: Panel = { draw };
 

@@ -1,13 +1,13 @@
 /** The panel below the log that shows what happened to one entry. core/control/why builds that history. */
 
-import type { Biography, EntryBiography } from '../../../core/control/index.js';
-import { exactTimeOfDay, wrap } from '../../picture/index.js';
-import type { Scene } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { labelled, oneLine, quiet, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import type { Panel } from './panel.js';
-import { scrolledLines } from './visible-items.js';
+import type { Biography, EntryBiography } from '../../../core/control/index.ts';
+import { exactTimeOfDay, wrap } from '../../picture/index.ts';
+import type { Scene } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { labelled, oneLine, quiet, strong } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import type { Panel } from './panel.ts';
+import { scrolledLines } from './visible-items.ts';
 
 export const historyPanel: Panel = { draw };
 

@@ -8,11 +8,11 @@ import {
   type NodeView,
   type PeerReport,
   type Supporting,
-} from '../../../core/control/index.js';
-import { phaseText, pluralize, wrap } from '../../picture/index.js';
-import type { Line } from '../terminal/paint.js';
-import { addressOf, labelled, noValue, oneLine, quiet, stateWord } from '../text/format.js';
-import { bytesText, durationText } from '../text/quantities.js';
+} from '../../../core/control/index.ts';
+import { phaseText, pluralize, wrap } from '../../picture/index.ts';
+import type { Line } from '../terminal/paint.ts';
+import { addressOf, labelled, noValue, oneLine, quiet, stateWord } from '../text/format.ts';
+import { bytesText, durationText } from '../text/quantities.ts';
 
 /** The maximum number of lines per fact. A longer one is cut. */
 const factLinesMax = 3;

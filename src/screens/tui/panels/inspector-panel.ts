@@ -3,15 +3,15 @@
  * input/inspector.ts fetches its keys and log output.
  */
 
-import { isSupported, type NodeView, type Supporting } from '../../../core/control/index.js';
-import { cut, pluralize } from '../../picture/index.js';
-import { type Inspection, type Scene, selectedNode } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { cutLine, headLine, oneLine, quiet, spread, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import { factLines } from './inspector-facts.js';
-import type { Panel } from './panel.js';
-import { scrollLabel, visibleItems } from './visible-items.js';
+import { isSupported, type NodeView, type Supporting } from '../../../core/control/index.ts';
+import { cut, pluralize } from '../../picture/index.ts';
+import { type Inspection, type Scene, selectedNode } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { cutLine, headLine, oneLine, quiet, spread, strong } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import { factLines } from './inspector-facts.ts';
+import type { Panel } from './panel.ts';
+import { scrollLabel, visibleItems } from './visible-items.ts';
 
 export const inspectorPanel: Panel = { draw };
 

@@ -1,12 +1,12 @@
 /** The keys panel, used in lessons: the most recently written keys on each node, with their values. */
 
-import type { NodeView } from '../../../core/control/index.js';
-import type { Scene } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { oneLine, quiet, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import { rowStart, rowsTitle, visibleNodeRows } from './node-rows.js';
-import type { Panel } from './panel.js';
+import type { NodeView } from '../../../core/control/index.ts';
+import type { Scene } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { oneLine, quiet, strong } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import { rowStart, rowsTitle, visibleNodeRows } from './node-rows.ts';
+import type { Panel } from './panel.ts';
 
 export const keysPanel: Panel = { draw };
 

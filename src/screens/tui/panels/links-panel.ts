@@ -8,15 +8,15 @@ import {
   isSupported,
   type LinkFault,
   type NodeView,
-} from '../../../core/control/index.js';
-import { cut, wrap } from '../../picture/index.js';
-import type { Scene } from '../scene.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { alert, noValue, quiet, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import { shortNumber } from '../text/quantities.js';
-import { nodeWithGlyph, visibleNodeRows } from './node-rows.js';
-import type { Panel } from './panel.js';
+} from '../../../core/control/index.ts';
+import { cut, wrap } from '../../picture/index.ts';
+import type { Scene } from '../scene.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { alert, noValue, quiet, strong } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import { shortNumber } from '../text/quantities.ts';
+import { nodeWithGlyph, visibleNodeRows } from './node-rows.ts';
+import type { Panel } from './panel.ts';
 
 export const linksPanel: Panel = { draw };
 

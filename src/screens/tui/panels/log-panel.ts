@@ -12,14 +12,14 @@ import {
   logLabels,
   termDigitsOf,
   widthOf,
-} from '../../picture/index.js';
-import type { Scene, UiState } from '../scene.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { entryLegend, entryLook } from '../text/entry-look.js';
-import { alert, firstThatFits, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import { rowStart, rowsTitle, visibleNodeRows } from './node-rows.js';
-import type { Panel, PanelCell } from './panel.js';
+} from '../../picture/index.ts';
+import type { Scene, UiState } from '../scene.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { entryLegend, entryLook } from '../text/entry-look.ts';
+import { alert, firstThatFits, lengthOf, oneLine, quiet, spread, strong } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import { rowStart, rowsTitle, visibleNodeRows } from './node-rows.ts';
+import type { Panel, PanelCell } from './panel.ts';
 
 export const logPanel: Panel = { draw, pick: pickEntry };
 

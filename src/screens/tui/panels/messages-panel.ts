@@ -6,18 +6,18 @@ import {
   heldName,
   isHeartbeat,
   type MessageNote,
-} from '../../../core/control/index.js';
-import { cut, leaderTimerName, wrap } from '../../picture/index.js';
-import { hasHeldCursor, heldCursor } from '../input/decide-held.js';
-import type { Scene, UiState } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { headLine, labelled, oneLine, quiet, strong, tintTerms } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import { shortNumber } from '../text/quantities.js';
-import { selectionMark } from './node-rows.js';
-import { type NoteRun, noteRuns } from './note-runs.js';
-import type { Panel, PanelCell } from './panel.js';
-import { scrollLabel, visibleWholeItems } from './visible-items.js';
+} from '../../../core/control/index.ts';
+import { cut, leaderTimerName, wrap } from '../../picture/index.ts';
+import { hasHeldCursor, heldCursor } from '../input/decide-held.ts';
+import type { Scene, UiState } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { headLine, labelled, oneLine, quiet, strong, tintTerms } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import { shortNumber } from '../text/quantities.ts';
+import { selectionMark } from './node-rows.ts';
+import { type NoteRun, noteRuns } from './note-runs.ts';
+import type { Panel, PanelCell } from './panel.ts';
+import { scrollLabel, visibleWholeItems } from './visible-items.ts';
 
 export const messagesPanel: Panel = { draw, pick: pickHeld };
 

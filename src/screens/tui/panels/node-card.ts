@@ -5,13 +5,13 @@ import {
   inEngineWords,
   isSupported,
   type NodeView,
-} from '../../../core/control/index.js';
-import { type Scene, selectedNode } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { firstThatFits, lengthOf, portOf, quiet, spread, strong } from '../text/format.js';
-import { type Border, type Frame, frameColumns, frameRows } from '../text/frame.js';
-import { faultLine } from './node-faults.js';
-import { selectionMark } from './node-rows.js';
+} from '../../../core/control/index.ts';
+import { type Scene, selectedNode } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { firstThatFits, lengthOf, portOf, quiet, spread, strong } from '../text/format.ts';
+import { type Border, type Frame, frameColumns, frameRows } from '../text/frame.ts';
+import { faultLine } from './node-faults.ts';
+import { selectionMark } from './node-rows.ts';
 import {
   activityLine,
   indexesOf,
@@ -20,8 +20,8 @@ import {
   isUrgent,
   roleSpan,
   termSpan,
-} from './node-summary.js';
-import type { Panel } from './panel.js';
+} from './node-summary.ts';
+import type { Panel } from './panel.ts';
 
 /** The least room inside a card with two facts on a line, and inside one with a single fact on each. */
 const wide = { columns: 20, rows: 3 };

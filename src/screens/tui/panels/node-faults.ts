@@ -10,10 +10,10 @@ import {
   type NodeView,
   shownProblemOf,
   toStatus,
-} from '../../../core/control/index.js';
-import { partitionOf } from '../../picture/index.js';
-import type { Line } from '../terminal/paint.js';
-import { alert, firstThatFits, quiet } from '../text/format.js';
+} from '../../../core/control/index.ts';
+import { partitionOf } from '../../picture/index.ts';
+import type { Line } from '../terminal/paint.ts';
+import { alert, firstThatFits, quiet } from '../text/format.ts';
 
 /** The wordings of one fault, from the longest to the shortest. */
 type Wordings = readonly [string, string?, string?];

@@ -1,11 +1,11 @@
 /** What the panels with one row for each node have in common: the start of a row, scrolling and clicks. */
 
-import { type ClusterView, inEngineWords, type NodeView } from '../../../core/control/index.js';
-import { phaseGlyphs, phaseOf } from '../../picture/index.js';
-import { type Scene, selectedNode, type UiState } from '../scene.js';
-import { type Line, paintPlain, type Span } from '../terminal/paint.js';
-import { alert, quiet, spread, strong } from '../text/format.js';
-import { isDown, isLeading, roleSpan, termSpan } from './node-summary.js';
+import { type ClusterView, inEngineWords, type NodeView } from '../../../core/control/index.ts';
+import { phaseGlyphs, phaseOf } from '../../picture/index.ts';
+import { type Scene, selectedNode, type UiState } from '../scene.ts';
+import { type Line, paintPlain, type Span } from '../terminal/paint.ts';
+import { alert, quiet, spread, strong } from '../text/format.ts';
+import { isDown, isLeading, roleSpan, termSpan } from './node-summary.ts';
 
 export const selectionMark: Span = { text: '▸', tone: 'accent' };
 

@@ -12,12 +12,12 @@ import {
   type NodeReport,
   type NodeView,
   nodeToRestart,
-} from '../../../core/control/index.js';
-import { cut, phaseGlyphs, phaseName, phaseOf, pluralize } from '../../picture/index.js';
-import { type Scene, selectedNode } from '../scene.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { bar } from '../text/bar.js';
-import { alert, firstThatFits, noValue, quiet, strong } from '../text/format.js';
+} from '../../../core/control/index.ts';
+import { cut, phaseGlyphs, phaseName, phaseOf, pluralize } from '../../picture/index.ts';
+import { type Scene, selectedNode } from '../scene.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { bar } from '../text/bar.ts';
+import { alert, firstThatFits, noValue, quiet, strong } from '../text/format.ts';
 
 /** True for a node that does nothing until someone brings it back. */
 export function isDown(node: NodeView): boolean {

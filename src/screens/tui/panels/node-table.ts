@@ -1,14 +1,14 @@
 /** The table of nodes, which takes the place of their cards where those do not fit. */
 
-import type { NodeView } from '../../../core/control/index.js';
-import type { Scene } from '../scene.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { lengthOf, portOf, quiet, spread } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
-import { faultLine } from './node-faults.js';
-import { nodeWithRole, roleHeading, visibleNodeRows } from './node-rows.js';
-import { activityLine, indexesOf, isUrgent } from './node-summary.js';
-import type { Panel } from './panel.js';
+import type { NodeView } from '../../../core/control/index.ts';
+import type { Scene } from '../scene.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { lengthOf, portOf, quiet, spread } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
+import { faultLine } from './node-faults.ts';
+import { nodeWithRole, roleHeading, visibleNodeRows } from './node-rows.ts';
+import { activityLine, indexesOf, isUrgent } from './node-summary.ts';
+import type { Panel } from './panel.ts';
 
 export const nodeTable: Panel = { draw };
 

@@ -1,6 +1,6 @@
 /** For the messages panel, collapses repeats of a Raft message, such as a heartbeat, into one counted item. */
 
-import type { MessageNote } from '../../../core/control/index.js';
+import type { MessageNote } from '../../../core/control/index.ts';
 
 /** A Raft message, and how many times in a row it was sent from one node to another. */
 export interface NoteRun {

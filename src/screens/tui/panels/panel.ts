@@ -1,8 +1,8 @@
 /** The interface that every panel of the terminal UI implements. */
 
-import type { Size } from '../layout/layout.js';
-import type { Scene, UiState } from '../scene.js';
-import type { Frame } from '../text/frame.js';
+import type { Size } from '../layout/layout.ts';
+import type { Scene, UiState } from '../scene.ts';
+import type { Frame } from '../text/frame.ts';
 
 /** A position in a panel's content, with the content's size. The first cell inside the frame's padding is at 0, 0. */
 export interface PanelCell extends Size {

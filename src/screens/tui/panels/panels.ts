@@ -1,18 +1,18 @@
 /** The registry of the terminal UI's panels. */
 
-import type { ShownName } from '../scene.js';
-import { clientPanel } from './client-panel.js';
-import { eventsPanel } from './events-panel.js';
-import { helpPanel } from './help.js';
-import { historyPanel } from './history-panel.js';
-import { inspectorPanel } from './inspector-panel.js';
-import { keysPanel } from './keys-panel.js';
-import { linksPanel } from './links-panel.js';
-import { logPanel } from './log-panel.js';
-import { messagesPanel } from './messages-panel.js';
-import { nodeTable } from './node-table.js';
-import type { Panel } from './panel.js';
-import { timelinePanel } from './timeline-panel.js';
+import type { ShownName } from '../scene.ts';
+import { clientPanel } from './client-panel.ts';
+import { eventsPanel } from './events-panel.ts';
+import { helpPanel } from './help.ts';
+import { historyPanel } from './history-panel.ts';
+import { inspectorPanel } from './inspector-panel.ts';
+import { keysPanel } from './keys-panel.ts';
+import { linksPanel } from './links-panel.ts';
+import { logPanel } from './log-panel.ts';
+import { messagesPanel } from './messages-panel.ts';
+import { nodeTable } from './node-table.ts';
+import type { Panel } from './panel.ts';
+import { timelinePanel } from './timeline-panel.ts';
 
 export const panels: Readonly<Record<ShownName, Panel>> = {
   nodes: nodeTable,

@@ -1,13 +1,13 @@
 /** The panel that shows who led when, with the gap of each failover, and the rate of writes below. */
 
-import { inEngineWords } from '../../../core/control/index.js';
-import { type LeaderTimeline, tallyText } from '../../picture/index.js';
-import type { Scene } from '../scene.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { alert, quiet, strong } from '../text/format.js';
-import { type Frame, frameColumns } from '../text/frame.js';
-import { shortNumber } from '../text/quantities.js';
-import type { Panel } from './panel.js';
+import { inEngineWords } from '../../../core/control/index.ts';
+import { type LeaderTimeline, tallyText } from '../../picture/index.ts';
+import type { Scene } from '../scene.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { alert, quiet, strong } from '../text/format.ts';
+import { type Frame, frameColumns } from '../text/frame.ts';
+import { shortNumber } from '../text/quantities.ts';
+import type { Panel } from './panel.ts';
 
 export const timelinePanel: Panel = { draw };
 

@@ -1,6 +1,6 @@
-import type { Line } from '../terminal/paint.js';
-import { quiet } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
+import type { Line } from '../terminal/paint.ts';
+import { quiet } from '../text/format.ts';
+import type { Frame } from '../text/frame.ts';
 
 /** Returns the visible part of a list that is scrolled up `back` items from its end, at one item per row. */
 export function visibleItems<T>(items: readonly T[], rows: number, back: number): T[] {

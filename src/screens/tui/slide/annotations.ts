@@ -1,9 +1,9 @@
 /** Finds a place for each note and label of a slide: beside its node if possible, and otherwise in the caption. */
 
-import type { Slide } from '../../picture/index.js';
-import type { Line } from '../terminal/paint.js';
-import { cutLine, oneLine, strong } from '../text/format.js';
-import { type Blocks, blankLines, placeNote } from './blocks.js';
+import type { Slide } from '../../picture/index.ts';
+import type { Line } from '../terminal/paint.ts';
+import { cutLine, oneLine, strong } from '../text/format.ts';
+import { type Blocks, blankLines, placeNote } from './blocks.ts';
 
 type Label = Slide['labels'][number];
 

@@ -1,9 +1,9 @@
 /** Draws a slide's messages as one vertical line, with a branch to each sender and an arrowhead at each receiver. */
 
-import type { Slide } from '../../picture/index.js';
-import type { Line } from '../terminal/paint.js';
-import { strong } from '../text/format.js';
-import type { Column } from './blocks.js';
+import type { Slide } from '../../picture/index.ts';
+import type { Line } from '../terminal/paint.ts';
+import { strong } from '../text/format.ts';
+import type { Column } from './blocks.ts';
 
 export function arrowColumn(slide: Slide, blockRows: number, nameLine: number): Column {
   const tips = slide.rows.map(({ node }) => tipAt(slide, node.id));

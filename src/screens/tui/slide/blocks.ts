@@ -1,7 +1,7 @@
 /** The canvas of a slide's picture: a block of lines for each node, which grows to the right. */
 
-import type { Line } from '../terminal/paint.js';
-import { lengthOf, spread } from '../text/format.js';
+import type { Line } from '../terminal/paint.ts';
+import { lengthOf, spread } from '../text/format.ts';
 
 /** The lines that one part of the picture, such as the role, adds to each node's block. */
 export type Column = readonly (readonly Line[])[];

@@ -7,18 +7,18 @@
  *                            ↑ a label                    the caption
  */
 
-import { commandsIn, type Slide, slideCommand, widthOf } from '../../picture/index.js';
-import type { Size } from '../layout/layout.js';
-import type { Scene } from '../scene.js';
-import { type Line, paintPlain } from '../terminal/paint.js';
-import { entryLegend, hollowLegend } from '../text/entry-look.js';
-import { firstThatFits, oneLine, quiet, spread, strong } from '../text/format.js';
-import { annotate } from './annotations.js';
-import { arrowColumn } from './arrows.js';
-import { Blocks, blankLines, type Column } from './blocks.js';
-import { notesOf } from './notes.js';
-import { Rings } from './rings.js';
-import { roleColumn, timerColumn } from './status.js';
+import { commandsIn, type Slide, slideCommand, widthOf } from '../../picture/index.ts';
+import type { Size } from '../layout/layout.ts';
+import type { Scene } from '../scene.ts';
+import { type Line, paintPlain } from '../terminal/paint.ts';
+import { entryLegend, hollowLegend } from '../text/entry-look.ts';
+import { firstThatFits, oneLine, quiet, spread, strong } from '../text/format.ts';
+import { annotate } from './annotations.ts';
+import { arrowColumn } from './arrows.ts';
+import { Blocks, blankLines, type Column } from './blocks.ts';
+import { notesOf } from './notes.ts';
+import { Rings } from './rings.ts';
+import { roleColumn, timerColumn } from './status.ts';
 import {
   diskColumn,
   diskHeading,
@@ -26,8 +26,8 @@ import {
   leaseHeading,
   majorityColumn,
   majorityLegend,
-} from './subject-columns.js';
-import { type CommandAt, gapColumns, logColumns, margins, nameTile } from './tiles.js';
+} from './subject-columns.ts';
+import { type CommandAt, gapColumns, logColumns, margins, nameTile } from './tiles.ts';
 
 const blockRowsMax = 4;
 const headingAndCaptionRows = 2;

@@ -3,16 +3,16 @@
  * function returns a list of them, which is empty if there is nothing to say.
  */
 
-import { termOf } from '../../../core/control/index.js';
-import { numberedCommand, type Slide, type SlideRow } from '../../picture/index.js';
-import { outcomeSpan, requestsIn } from '../bars/request-line.js';
-import { pairSpans } from '../panels/keys-panel.js';
-import type { Scene } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { alert, oneLine, quiet, strong } from '../text/format.js';
-import type { CommandAt } from './tiles.js';
-import { answerSpan, withEmphasis } from './tones.js';
-import { trafficNotes } from './traffic-notes.js';
+import { termOf } from '../../../core/control/index.ts';
+import { numberedCommand, type Slide, type SlideRow } from '../../picture/index.ts';
+import { outcomeSpan, requestsIn } from '../bars/request-line.ts';
+import { pairSpans } from '../panels/keys-panel.ts';
+import type { Scene } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { alert, oneLine, quiet, strong } from '../text/format.ts';
+import type { CommandAt } from './tiles.ts';
+import { answerSpan, withEmphasis } from './tones.ts';
+import { trafficNotes } from './traffic-notes.ts';
 
 const requestsMax = 3;
 

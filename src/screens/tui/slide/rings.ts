@@ -9,7 +9,7 @@
  *             ┗━━━┛
  */
 
-import type { Slide } from '../../picture/index.js';
+import type { Slide } from '../../picture/index.ts';
 
 /** Indexed by the lines that leave a corner: 8 for up, 4 for down, 2 for left and 1 for right. */
 const corners = '   ━ ┏┓  ┗┛ ┃  ╋';

@@ -1,14 +1,14 @@
 /** The columns between a node's name and its log on a slide: its role, term and election timer. */
 
-import { type ClusterView, inEngineWords } from '../../../core/control/index.js';
-import { phaseOf, phaseText, type Slide, type SlideRow } from '../../picture/index.js';
-import { isDown, termSpan } from '../panels/node-summary.js';
-import type { Scene } from '../scene.js';
-import type { Line } from '../terminal/paint.js';
-import { bar } from '../text/bar.js';
-import { alert, quiet, spread, strong } from '../text/format.js';
-import type { Column } from './blocks.js';
-import { withEmphasis } from './tones.js';
+import { type ClusterView, inEngineWords } from '../../../core/control/index.ts';
+import { phaseOf, phaseText, type Slide, type SlideRow } from '../../picture/index.ts';
+import { isDown, termSpan } from '../panels/node-summary.ts';
+import type { Scene } from '../scene.ts';
+import type { Line } from '../terminal/paint.ts';
+import { bar } from '../text/bar.ts';
+import { alert, quiet, spread, strong } from '../text/format.ts';
+import type { Column } from './blocks.ts';
+import { withEmphasis } from './tones.ts';
 
 /** Roles and terms are padded to these widths, so that an election moves nothing. */
 const roleColumns = 11;

@@ -1,10 +1,10 @@
 /** The columns of a slide that show majorities, leases and disks. */
 
-import type { LeaseLine, LeaseRow, Majority, Slide, SlideRow } from '../../picture/index.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { entryLook } from '../text/entry-look.js';
-import { alert, oneLine, quiet, spread, strong } from '../text/format.js';
-import type { Column } from './blocks.js';
+import type { LeaseLine, LeaseRow, Majority, Slide, SlideRow } from '../../picture/index.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { entryLook } from '../text/entry-look.ts';
+import { alert, oneLine, quiet, spread, strong } from '../text/format.ts';
+import type { Column } from './blocks.ts';
 
 const leaseColumns = 28;
 const clockColumns = 11;

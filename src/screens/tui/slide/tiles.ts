@@ -1,11 +1,11 @@
 /** The tiles of a slide: one for each node, and one for each entry of its log. */
 
-import { type Slide, type SlideCell, type SlideRow, widthOf } from '../../picture/index.js';
-import type { Size } from '../layout/layout.js';
-import { isDown } from '../panels/node-summary.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { entryLook } from '../text/entry-look.js';
-import { quiet, strong } from '../text/format.js';
+import { type Slide, type SlideCell, type SlideRow, widthOf } from '../../picture/index.ts';
+import type { Size } from '../layout/layout.ts';
+import { isDown } from '../panels/node-summary.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { entryLook } from '../text/entry-look.ts';
+import { quiet, strong } from '../text/format.ts';
 
 export type CommandAt = (entry: Pick<SlideCell, 'index' | 'term'>) => string;
 

@@ -1,10 +1,10 @@
 /** The first slide of a lesson, which has its question in place of a picture. */
 
-import { widthOf, wrap } from '../../picture/index.js';
-import type { Size } from '../layout/layout.js';
-import type { Line } from '../terminal/paint.js';
-import { oneLine, quiet, strong } from '../text/format.js';
-import { blankLines } from './blocks.js';
+import { widthOf, wrap } from '../../picture/index.ts';
+import type { Size } from '../layout/layout.ts';
+import type { Line } from '../terminal/paint.ts';
+import { oneLine, quiet, strong } from '../text/format.ts';
+import { blankLines } from './blocks.ts';
 
 /** Returns exactly `rows` lines, which are blank if the title is empty. */
 export function titleSlideLines(title: string, { columns, rows }: Size): Line[] {

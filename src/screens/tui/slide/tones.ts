@@ -1,8 +1,8 @@
 /** The styles that several parts of a slide share. */
 
-import type { SlideRow } from '../../picture/index.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { alert, quiet } from '../text/format.js';
+import type { SlideRow } from '../../picture/index.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { alert, quiet } from '../text/format.ts';
 
 /** A dimmed node loses all its colours, so that the eye goes to the nodes that the step is about. */
 export function withEmphasis(line: Line, emphasis: SlideRow['emphasis']): Line {

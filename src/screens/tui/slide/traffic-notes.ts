@@ -1,9 +1,9 @@
 /** The notes that explain a slide's arrows: what a node has sent, and how it answers a request. */
 
-import { type Comparison, messageWords, type Slide } from '../../picture/index.js';
-import type { Line, Span } from '../terminal/paint.js';
-import { quiet, strong } from '../text/format.js';
-import { answerSpan } from './tones.js';
+import { type Comparison, messageWords, type Slide } from '../../picture/index.ts';
+import type { Line, Span } from '../terminal/paint.ts';
+import { quiet, strong } from '../text/format.ts';
+import { answerSpan } from './tones.ts';
 
 export function trafficNotes(slide: Slide, id: string): Line[] {
   const comparisonNotes = slide.comparisons.flatMap((comparison) => {

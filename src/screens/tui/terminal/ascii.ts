@@ -1,6 +1,6 @@
 /** Draws the screen in ASCII, for terminals that cannot show its symbols. */
 
-import type { Paint } from './paint.js';
+import type { Paint } from './paint.ts';
 
 /** Each ASCII character, and the symbols that it replaces. No two roles or states of a node share one. */
 const symbolsByAscii: Readonly<Record<string, string>> = {

@@ -3,7 +3,7 @@
  * terminal-reader.ts) and knows nothing about key bindings.
  */
 
-import { keyNames, keyOfSequence } from './keys.js';
+import { keyNames, keyOfSequence } from './keys.ts';
 
 export type TerminalInput =
   /** Key presses by name, such as `a`, `Enter` or `Ctrl-C` (see keys.ts). */

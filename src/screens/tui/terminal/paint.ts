@@ -1,7 +1,7 @@
 /** Lines of styled text, and their escape sequences for a terminal. */
 
-import { termColour, widthOf } from '../../picture/index.js';
-import { type Colours, coloursFor, type Hue, type Theme } from './theme.js';
+import { termColour, widthOf } from '../../picture/index.ts';
+import { type Colours, coloursFor, type Hue, type Theme } from './theme.ts';
 
 /**
  * A text style. Styles only add emphasis: all information must also be readable in plain text.

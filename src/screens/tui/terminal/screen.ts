@@ -3,9 +3,9 @@
 import { Writable } from 'node:stream';
 import { type Instance, render } from 'ink';
 import type { ReactNode } from 'react';
-import type { TuiOptions } from '../tui-options.js';
-import { holdErrors } from './held-errors.js';
-import { terminalSizeOf } from './terminal-size.js';
+import type { TuiOptions } from '../tui-options.ts';
+import { holdErrors } from './held-errors.ts';
+import { terminalSizeOf } from './terminal-size.ts';
 
 /** Switches to the alternate screen, disables line wrapping, hides the cursor and enables bracketed paste. */
 const acquireSequence = '\x1b[?1049h\x1b[?7l\x1b[?25l\x1b[?2004h';

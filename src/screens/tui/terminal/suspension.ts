@@ -1,6 +1,6 @@
 /** Job control: restores the terminal when the program is suspended (Ctrl-Z), and redraws when it resumes. */
 
-import { hasJobControl } from '../../../node/platform/index.js';
+import { hasJobControl } from '../../../node/platform/index.ts';
 
 interface Suspended {
   /** Called before the process is suspended, to restore the terminal for the shell. */

@@ -1,7 +1,7 @@
 /** Reads stdin, parses it with input-parser.ts, and passes the inputs to listeners. */
 
-import { Listeners } from '../../../core/base/index.js';
-import { InputParser, type TerminalInput } from './input-parser.js';
+import { Listeners } from '../../../core/base/index.ts';
+import { InputParser, type TerminalInput } from './input-parser.ts';
 
 /** How long to wait after Esc for the rest of an escape sequence, allowing for slow connections. */
 const escMs = 50;

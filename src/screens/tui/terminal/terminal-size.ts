@@ -1,7 +1,7 @@
 /** Tracks the size of the terminal. */
 
-import type { ExternalStore } from '../external-store.js';
-import type { Size } from '../layout/layout.js';
+import type { ExternalStore } from '../external-store.ts';
+import type { Size } from '../layout/layout.ts';
 
 /** The size to assume when a terminal does not report its own. */
 const defaultSize: Size = { columns: 80, rows: 24 };

@@ -1,6 +1,6 @@
 /** The colours of the screen, for a dark and for a light background, at each colour depth. paint.ts uses them. */
 
-import { onTermFill, palettes, termFills } from '../../picture/index.js';
+import { onTermFill, palettes, termFills } from '../../picture/index.ts';
 
 /** `mono` has no colours, only bold and inverse text, as for a projector or a printout. */
 export type Theme = 'light' | 'dark' | 'mono';

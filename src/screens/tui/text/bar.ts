@@ -1,4 +1,4 @@
-import type { Line } from '../terminal/paint.js';
+import type { Line } from '../terminal/paint.ts';
 
 /** Draws `left` of `total` as a thin bar of `width` cells that empties from the right. */
 export function bar(left: number, total: number, width: number): Line {

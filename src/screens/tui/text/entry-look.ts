@@ -1,7 +1,7 @@
 /** How the log panel and the slides draw an entry: filled if its node knows that it is committed, and otherwise hollow. */
 
-import type { Line, Span } from '../terminal/paint.js';
-import { quiet } from './format.js';
+import type { Line, Span } from '../terminal/paint.ts';
+import { quiet } from './format.ts';
 
 /** The style of a log cell's text, and its two ends. The brackets appear only where there can be no fill. */
 export function entryLook(term: number, isCommitted: boolean) {

@@ -6,9 +6,9 @@ import {
   type NodeState,
   type NodeView,
   type Supporting,
-} from '../../../core/control/index.js';
-import { cut, phaseText, widthOf } from '../../picture/index.js';
-import type { Line, Span, Tone } from '../terminal/paint.js';
+} from '../../../core/control/index.ts';
+import { cut, phaseText, widthOf } from '../../picture/index.ts';
+import type { Line, Span, Tone } from '../terminal/paint.ts';
 
 export const noValue = '-';
 

@@ -2,9 +2,9 @@
 
 import { Box, Text, Transform } from 'ink';
 import { createContext, memo, type ReactNode, use } from 'react';
-import { withoutControls } from '../../../core/base/index.js';
-import { type Line, type Paint, paintPlain } from '../terminal/paint.js';
-import { cutLine } from './format.js';
+import { withoutControls } from '../../../core/base/index.ts';
+import { type Line, type Paint, paintPlain } from '../terminal/paint.ts';
+import { cutLine } from './format.ts';
 
 export const PaintContext = createContext<Paint>(paintPlain);
 

@@ -9,33 +9,33 @@ import {
   isSupported,
   keyTip,
   lessonActionOf,
-} from '../../../core/control/index.js';
-import type { DeskState } from '../../lesson/index.js';
+} from '../../../core/control/index.ts';
+import type { DeskState } from '../../lesson/index.ts';
 import {
   type WriteTally,
   withBackgroundWritesNamed,
   withRequestsAfter,
-} from '../../picture/index.js';
-import { ClusterPicture, dashboardLayers, drawnIn } from './cluster-picture.js';
-import type { ClusterProps } from './cluster-props.js';
-import { useBackgroundWrites } from './input/use-background-writes.js';
-import { type PageControls, useControls } from './input/use-controls.js';
-import { useSide } from './input/use-side.js';
-import { LeftLesson } from './lesson/left-lesson.js';
-import { LessonAtPresent } from './lesson/lesson-at-present.js';
-import { LessonPanel } from './lesson/lesson-panel.js';
-import { LessonPicker } from './lesson/lesson-picker.js';
-import { usePacedView } from './motion/use-paced-view.js';
-import { useStepLoop } from './motion/use-step-loop.js';
-import { useDiagram } from './panels/diagram-tabs.js';
-import { Header } from './panels/header.js';
-import { Help } from './panels/help.js';
-import { SideColumn } from './panels/side-column.js';
-import { StoryBand } from './panels/story-band.js';
-import { applyStoredTheme, ThemeButton, useIsProjected } from './panels/theme-button.js';
-import { Welcome } from './panels/welcome.js';
-import type { TeachingCluster } from './sources/shown-cluster.js';
-import { Timeline } from './time/timeline.js';
+} from '../../picture/index.ts';
+import { ClusterPicture, dashboardLayers, drawnIn } from './cluster-picture.tsx';
+import type { ClusterProps } from './cluster-props.ts';
+import { useBackgroundWrites } from './input/use-background-writes.ts';
+import { type PageControls, useControls } from './input/use-controls.ts';
+import { useSide } from './input/use-side.ts';
+import { LeftLesson } from './lesson/left-lesson.tsx';
+import { LessonAtPresent } from './lesson/lesson-at-present.tsx';
+import { LessonPanel } from './lesson/lesson-panel.tsx';
+import { LessonPicker } from './lesson/lesson-picker.tsx';
+import { usePacedView } from './motion/use-paced-view.ts';
+import { useStepLoop } from './motion/use-step-loop.ts';
+import { useDiagram } from './panels/diagram-tabs.tsx';
+import { Header } from './panels/header.tsx';
+import { Help } from './panels/help.tsx';
+import { SideColumn } from './panels/side-column.tsx';
+import { StoryBand } from './panels/story-band.tsx';
+import { applyStoredTheme, ThemeButton, useIsProjected } from './panels/theme-button.tsx';
+import { Welcome } from './panels/welcome.tsx';
+import type { TeachingCluster } from './sources/shown-cluster.ts';
+import { Timeline } from './time/timeline.tsx';
 
 export function ClusterPage(props: ClusterProps): ReactNode {
   const { cluster, mayAct, present, onReturn, isNew, timeline } = props;

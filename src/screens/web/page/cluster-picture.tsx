@@ -4,7 +4,7 @@
  */
 
 import type { ReactNode } from 'react';
-import { type ClusterView, isSupported } from '../../../core/control/index.js';
+import { type ClusterView, isSupported } from '../../../core/control/index.ts';
 import {
   type Direction,
   type Layer,
@@ -12,23 +12,23 @@ import {
   showsLayer,
   slideOf,
   stepStartOf,
-} from '../../picture/index.js';
-import { dashboardFont, slideWidthEms, type WantedFont } from './font-size.js';
-import { LogFigure } from './logs/log-figure.js';
-import { smallLogsHeights } from './logs/log-layout.js';
-import { boxesOf } from './logs/log-motion.js';
-import type { Drawn } from './motion/transition.js';
-import { useCut } from './motion/use-cut.js';
-import type { ShownCluster } from './sources/shown-cluster.js';
-import { hasRoomOnBands, MajorityKey } from './stage/majority-bands.js';
-import { hasRoomForSentences, sentencesOf } from './stage/node-label.js';
-import { NodeStage, type StageProps, showsClient, useStageLayout } from './stage/node-stage.js';
-import { Client, TravellingRequest, useLines } from './stage/stage-client.js';
-import { crowdMin, type PixelSize } from './stage/stage-layout.js';
-import { DiskFigure } from './subjects/disk-figure.js';
-import { LeaseFigure, leaseHeights } from './subjects/lease-figure.js';
-import { useSize } from './use-size.js';
-import { variables } from './variables.js';
+} from '../../picture/index.ts';
+import { dashboardFont, slideWidthEms, type WantedFont } from './font-size.ts';
+import { LogFigure } from './logs/log-figure.tsx';
+import { smallLogsHeights } from './logs/log-layout.ts';
+import { boxesOf } from './logs/log-motion.tsx';
+import type { Drawn } from './motion/transition.ts';
+import { useCut } from './motion/use-cut.ts';
+import type { ShownCluster } from './sources/shown-cluster.ts';
+import { hasRoomOnBands, MajorityKey } from './stage/majority-bands.tsx';
+import { hasRoomForSentences, sentencesOf } from './stage/node-label.tsx';
+import { NodeStage, type StageProps, showsClient, useStageLayout } from './stage/node-stage.tsx';
+import { Client, TravellingRequest, useLines } from './stage/stage-client.tsx';
+import { crowdMin, type PixelSize } from './stage/stage-layout.ts';
+import { DiskFigure } from './subjects/disk-figure.tsx';
+import { LeaseFigure, leaseHeights } from './subjects/lease-figure.tsx';
+import { useSize } from './use-size.ts';
+import { variables } from './variables.ts';
 
 /** A picture at least this much wider than high has its logs beside the stage, and otherwise below it. */
 const besideRatioMin = 1.5;

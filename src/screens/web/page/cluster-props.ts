@@ -1,9 +1,9 @@
 /** What the main screen is given. It passes the same on to its panels, with the view of the moment that it shows. */
 
 import type { ReactNode } from 'react';
-import type { ClusterView } from '../../../core/control/index.js';
-import type { ShownCluster, TeachingCluster } from './sources/shown-cluster.js';
-import type { TimelineProps } from './time/timeline.js';
+import type { ClusterView } from '../../../core/control/index.ts';
+import type { ShownCluster, TeachingCluster } from './sources/shown-cluster.ts';
+import type { TimelineProps } from './time/timeline.tsx';
 
 export interface ClusterProps {
   readonly cluster: ShownCluster;

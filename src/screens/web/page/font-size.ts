@@ -1,7 +1,7 @@
 /** The size of text in the picture. Its other lengths are in em, so the text grows with the picture. */
 
 import type { CSSProperties } from 'react';
-import { variables } from './variables.js';
+import { variables } from './variables.ts';
 
 /** The picture of a lesson is at most this many em wide, so that the last row of a class can read it. */
 export const slideWidthEms = 53;

@@ -1,14 +1,14 @@
 /** Opens the simulation that the URL describes, and shows a progress bar while a shared run is replayed. */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { thrownMessage } from '../../../core/base/index.js';
-import type { Lesson } from '../../lesson/index.js';
-import { damagedLinkError, fieldsOfLink } from '../../picture/index.js';
-import { SimulatedPage } from './panels/simulation.js';
-import { fromLessonLink } from './sources/lesson-link.js';
-import { SimulatedCluster } from './sources/simulated-cluster.js';
-import { SlicedReplay } from './sources/sliced-replay.js';
-import { fromWorldLink, replayOfLink } from './sources/world-link.js';
+import { thrownMessage } from '../../../core/base/index.ts';
+import type { Lesson } from '../../lesson/index.ts';
+import { damagedLinkError, fieldsOfLink } from '../../picture/index.ts';
+import { SimulatedPage } from './panels/simulation.tsx';
+import { fromLessonLink } from './sources/lesson-link.ts';
+import { SimulatedCluster } from './sources/simulated-cluster.ts';
+import { SlicedReplay } from './sources/sliced-replay.ts';
+import { fromWorldLink, replayOfLink } from './sources/world-link.ts';
 
 interface LinkedPageProps {
   readonly fragment: string;

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { freeKeysAfterClicks } from './input/use-keys.js';
-import { SiteBar } from './panels/site-bar.js';
-import { showControlsIn } from './visible-controls.js';
+import { freeKeysAfterClicks } from './input/use-keys.ts';
+import { SiteBar } from './panels/site-bar.tsx';
+import { showControlsIn } from './visible-controls.ts';
 
 export function mountPage(contents: ReactNode): void {
   freeKeysAfterClicks();

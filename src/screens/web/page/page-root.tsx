@@ -1,12 +1,12 @@
 /** The web UI's root component. Shows a live cluster, its recorded past, or a recording file dropped on the page. */
 
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
-import { ClusterPage } from './cluster-page.js';
-import { Problem } from './panels/problem.js';
-import type { LiveCluster } from './sources/live-cluster.js';
-import { useRecording } from './sources/use-recording.js';
-import { playbackTimeline } from './time/playback.js';
-import type { TimelineProps, WholeRun } from './time/timeline.js';
+import { ClusterPage } from './cluster-page.tsx';
+import { Problem } from './panels/problem.tsx';
+import type { LiveCluster } from './sources/live-cluster.ts';
+import { useRecording } from './sources/use-recording.ts';
+import { playbackTimeline } from './time/playback.tsx';
+import type { TimelineProps, WholeRun } from './time/timeline.tsx';
 
 /** The name of the recording that the page makes of the live cluster. */
 const tapeName = 'tape';

@@ -1,14 +1,14 @@
 /** The page's entry point. Shows a recording, a simulation or a live cluster, depending on the URL and document. */
 
 import type { ReactNode } from 'react';
-import { type Lesson, parseLesson } from '../../lesson/index.js';
-import { lessonsId } from '../lessons-id.js';
-import { LinkedPage } from './linked-page.js';
-import { mountPage } from './mount-page.js';
-import { PageRoot } from './page-root.js';
-import { RecordedPage, recordingId } from './recorded-page.js';
-import { LiveCluster } from './sources/live-cluster.js';
-import { tokenOfTab } from './sources/tab-token.js';
+import { type Lesson, parseLesson } from '../../lesson/index.ts';
+import { lessonsId } from '../lessons-id.ts';
+import { LinkedPage } from './linked-page.tsx';
+import { mountPage } from './mount-page.tsx';
+import { PageRoot } from './page-root.tsx';
+import { RecordedPage, recordingId } from './recorded-page.tsx';
+import { LiveCluster } from './sources/live-cluster.ts';
+import { tokenOfTab } from './sources/tab-token.ts';
 
 function contents(): ReactNode {
   const recording = document.getElementById(recordingId);

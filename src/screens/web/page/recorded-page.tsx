@@ -1,10 +1,10 @@
 /** The pages that play a recording when there is no live cluster. */
 
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
-import { ClusterPage } from './cluster-page.js';
-import { RecordedCluster } from './sources/recorded-cluster.js';
-import { unpackedText } from './sources/unpacked-text.js';
-import { type PlaybackProps, playbackTimeline } from './time/playback.js';
+import { ClusterPage } from './cluster-page.tsx';
+import { RecordedCluster } from './sources/recorded-cluster.ts';
+import { unpackedText } from './sources/unpacked-text.ts';
+import { type PlaybackProps, playbackTimeline } from './time/playback.tsx';
 
 /** The id of the element in which a report embeds its recording, gzipped and in base64. */
 export const recordingId = 'recording';

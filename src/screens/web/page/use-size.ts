@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useRef, useState } from 'react';
-import type { PixelSize } from './stage/stage-layout.js';
+import type { PixelSize } from './stage/stage-layout.ts';
 
 /** Returns a ref to attach to an element, and that element's size in CSS pixels (0 until measured). */
 export function useSize<T extends Element>(): [RefObject<T | null>, PixelSize] {

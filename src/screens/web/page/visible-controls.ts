@@ -3,7 +3,7 @@
  * passes on a bidirectional override, which makes a command read differently from what it does.
  */
 
-import { withVisibleControls } from '../../../core/base/index.js';
+import { withVisibleControls } from '../../../core/base/index.ts';
 
 const textAttributes = ['title', 'aria-label'];
 

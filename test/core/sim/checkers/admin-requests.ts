@@ -5,13 +5,13 @@ import type {
   Configuration,
   NodeId,
   RaftState,
-} from '../../../../src/core/raft/index.js';
-import type { AdminAnswer, Replica } from '../../../../src/core/replica/index.js';
-import { adminRequestText, isForced, memberOf, type SimAdminRequest } from '../admin-request.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
-import type { Committed } from './committed.js';
-import type { Elections } from './elections.js';
+} from '../../../../src/core/raft/index.ts';
+import type { AdminAnswer, Replica } from '../../../../src/core/replica/index.ts';
+import { adminRequestText, isForced, memberOf, type SimAdminRequest } from '../admin-request.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
+import type { Committed } from './committed.ts';
+import type { Elections } from './elections.ts';
 
 /** Checks that an operator is answered once, in time, and truthfully. */
 export class AdminRequests {

@@ -4,9 +4,9 @@
  * that nothing would have been missed.
  */
 
-import type { Effects } from '../../../../src/core/replica/index.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
+import type { Effects } from '../../../../src/core/replica/index.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
 
 /**
  * Checks that a replica that reported no pending work really has none. The `hasMore` flag may be set, because a

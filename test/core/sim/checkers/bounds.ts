@@ -8,13 +8,13 @@ import {
   type NodeId,
   type RaftState,
   type SnapshotChunk,
-} from '../../../../src/core/raft/index.js';
-import type { Effects, ReplicaOptions } from '../../../../src/core/replica/index.js';
-import type { SimNode } from '../node.js';
-import type { Operation } from '../operation.js';
-import { longTurnMsMaxOf } from '../settings.js';
-import { violate } from '../violation.js';
-import { isWithinBytes } from './durability.js';
+} from '../../../../src/core/raft/index.ts';
+import type { Effects, ReplicaOptions } from '../../../../src/core/replica/index.ts';
+import type { SimNode } from '../node.ts';
+import type { Operation } from '../operation.ts';
+import { longTurnMsMaxOf } from '../settings.ts';
+import { violate } from '../violation.ts';
+import { isWithinBytes } from './durability.ts';
 
 type Limits = Omit<ReplicaOptions, 'id' | 'prngSeed'>;
 

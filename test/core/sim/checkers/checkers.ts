@@ -5,30 +5,30 @@ import type {
   Configuration,
   Message,
   Persist,
-} from '../../../../src/core/raft/index.js';
-import type { AdminAnswer, Answer, Effects, Replica } from '../../../../src/core/replica/index.js';
-import type { SimAdminRequest } from '../admin-request.js';
-import type { SimNode } from '../node.js';
-import type { Operation } from '../operation.js';
-import { firstMachine, type Settings } from '../settings.js';
-import { AdminRequests } from './admin-requests.js';
-import { Bounds } from './bounds.js';
-import { Clients } from './clients.js';
-import { Committed } from './committed.js';
-import { Dates } from './dates.js';
-import { Durability } from './durability.js';
-import { Elections } from './elections.js';
-import { HardStates } from './hard-state.js';
-import { Heartbeats } from './heartbeats.js';
-import { Leases } from './leases.js';
-import { Lifetimes } from './lifetimes.js';
-import { LogTimes } from './log-times.js';
-import { Logs } from './logs.js';
-import { Memberships } from './memberships.js';
-import { ProgressChecker } from './progress.js';
-import { SnapshotProgressChecker } from './snapshot-progress.js';
-import { Snapshots } from './snapshots.js';
-import { StateMachines } from './state-machine.js';
+} from '../../../../src/core/raft/index.ts';
+import type { AdminAnswer, Answer, Effects, Replica } from '../../../../src/core/replica/index.ts';
+import type { SimAdminRequest } from '../admin-request.ts';
+import type { SimNode } from '../node.ts';
+import type { Operation } from '../operation.ts';
+import { firstMachine, type Settings } from '../settings.ts';
+import { AdminRequests } from './admin-requests.ts';
+import { Bounds } from './bounds.ts';
+import { Clients } from './clients.ts';
+import { Committed } from './committed.ts';
+import { Dates } from './dates.ts';
+import { Durability } from './durability.ts';
+import { Elections } from './elections.ts';
+import { HardStates } from './hard-state.ts';
+import { Heartbeats } from './heartbeats.ts';
+import { Leases } from './leases.ts';
+import { Lifetimes } from './lifetimes.ts';
+import { LogTimes } from './log-times.ts';
+import { Logs } from './logs.ts';
+import { Memberships } from './memberships.ts';
+import { ProgressChecker } from './progress.ts';
+import { SnapshotProgressChecker } from './snapshot-progress.ts';
+import { Snapshots } from './snapshots.ts';
+import { StateMachines } from './state-machine.ts';
 
 /** Describes how the nodes' clocks behave in this run. */
 export interface Clocks {

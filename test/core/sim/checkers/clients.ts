@@ -3,23 +3,23 @@
  * For the answers to operators see admin-requests.ts.
  */
 
-import type { Reply } from '../../../../src/core/base/index.js';
+import type { Reply } from '../../../../src/core/base/index.ts';
 import {
   CommandParts,
   decodeCommand,
   decodePart,
   decodeTime,
   type SessionSerial,
-} from '../../../../src/core/kv/index.js';
-import { sessionTtlMs } from '../../../../src/core/kv/machine/sessions.js';
-import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.js';
-import type { Answer } from '../../../../src/core/replica/index.js';
-import type { SimNode } from '../node.js';
-import type { Operation } from '../operation.js';
-import { type Invariant, violate } from '../violation.js';
-import type { Committed } from './committed.js';
-import { isSameAnswer, isSameReply, isWaiting, replyText } from './replies.js';
-import { isRightReply } from './right-replies.js';
+} from '../../../../src/core/kv/index.ts';
+import { sessionTtlMs } from '../../../../src/core/kv/machine/sessions.ts';
+import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.ts';
+import type { Answer } from '../../../../src/core/replica/index.ts';
+import type { SimNode } from '../node.ts';
+import type { Operation } from '../operation.ts';
+import { type Invariant, violate } from '../violation.ts';
+import type { Committed } from './committed.ts';
+import { isSameAnswer, isSameReply, isWaiting, replyText } from './replies.ts';
+import { isRightReply } from './right-replies.ts';
 
 /** The answer that a client received for the latest write of its session. */
 interface SessionAnswer {

@@ -3,8 +3,8 @@
  * commit of a node is checked against it. Uncommitted entries are checked in logs.ts.
  */
 
-import type { Reply } from '../../../../src/core/base/index.js';
-import type { StateMachine } from '../../../../src/core/kv/index.js';
+import type { Reply } from '../../../../src/core/base/index.ts';
+import type { StateMachine } from '../../../../src/core/kv/index.ts';
 import {
   type Configuration,
   decodeConfiguration,
@@ -12,15 +12,15 @@ import {
   type LogIndex,
   type Persist,
   type RaftState,
-} from '../../../../src/core/raft/index.js';
-import type { IndexedConfiguration } from '../../../../src/core/raft/memory/memory-disk.js';
-import { majority } from '../../../../src/core/raft/quorum.js';
-import { noMembers } from '../../../../src/engines/world/virtual-node.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
-import { isSame } from './logs.js';
-import { copyOf } from './machine-copy.js';
-import { SessionModel } from './session-model.js';
+} from '../../../../src/core/raft/index.ts';
+import type { IndexedConfiguration } from '../../../../src/core/raft/memory/memory-disk.ts';
+import { majority } from '../../../../src/core/raft/quorum.ts';
+import { noMembers } from '../../../../src/engines/world/virtual-node.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
+import { isSame } from './logs.ts';
+import { copyOf } from './machine-copy.ts';
+import { SessionModel } from './session-model.ts';
 
 interface CommittedEntry {
   readonly entry: Entry;

@@ -8,11 +8,11 @@ import {
   decodeLogTime,
   decodePart,
   decodeTime,
-} from '../../../../src/core/kv/index.js';
-import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.js';
-import type { Replica } from '../../../../src/core/replica/index.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
+} from '../../../../src/core/kv/index.ts';
+import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.ts';
+import type { Replica } from '../../../../src/core/replica/index.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
 
 /** How far an entry's wall-clock timestamp may be ahead of (early) or behind (late) its leader's wall clock. */
 const earlyMsMax = 1;

@@ -12,9 +12,9 @@ import {
   type Persist,
   type RaftState,
   type TimeoutNow,
-} from '../../../../src/core/raft/index.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
+} from '../../../../src/core/raft/index.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
 
 /**
  * Checks messages against their sender's disk, and checks that a stored term or vote is never

@@ -1,10 +1,10 @@
 /** Checks elections and votes, across crashes. The vote in memory is checked in hard-state.ts. */
 
-import type { Message, NodeId, RaftState } from '../../../../src/core/raft/index.js';
-import { majority } from '../../../../src/core/raft/quorum.js';
-import type { SimNode } from '../node.js';
-import { nodesMax } from '../settings.js';
-import { violate } from '../violation.js';
+import type { Message, NodeId, RaftState } from '../../../../src/core/raft/index.ts';
+import { majority } from '../../../../src/core/raft/quorum.ts';
+import type { SimNode } from '../node.ts';
+import { nodesMax } from '../settings.ts';
+import { violate } from '../violation.ts';
 
 /** What a node knew before it handled a PreVote. */
 interface LeaderContact {

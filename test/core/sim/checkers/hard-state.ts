@@ -1,8 +1,8 @@
 /** Checks term and vote in the memory of a node. For those on disk see durability.ts. */
 
-import type { NodeId, RaftState } from '../../../../src/core/raft/index.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
+import type { NodeId, RaftState } from '../../../../src/core/raft/index.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
 
 interface Seen {
   currentTerm: number;

@@ -3,11 +3,11 @@
  * hear nothing for an election timeout depose it (3.4).
  */
 
-import type { Message, NodeId, Progress, RaftState } from '../../../../src/core/raft/index.js';
-import type { SimNode } from '../node.js';
-import { type Settings, timerLateMsMax } from '../settings.js';
-import { sharesTime } from '../time-faults.js';
-import { violate } from '../violation.js';
+import type { Message, NodeId, Progress, RaftState } from '../../../../src/core/raft/index.ts';
+import type { SimNode } from '../node.ts';
+import { type Settings, timerLateMsMax } from '../settings.ts';
+import { sharesTime } from '../time-faults.ts';
+import { violate } from '../violation.ts';
 
 /**
  * When a leader last sent a heartbeat to a peer, and for how long it has since warned the peer that slow commands will

@@ -3,11 +3,11 @@
  * the moment in which a lease is wrong. The results of reads are checked in clients.ts.
  */
 
-import { hasLease } from '../../../../src/core/raft/extensions/read-index.js';
-import type { RaftState } from '../../../../src/core/raft/index.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
-import type { Committed } from './committed.js';
+import { hasLease } from '../../../../src/core/raft/extensions/read-index.ts';
+import type { RaftState } from '../../../../src/core/raft/index.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
+import type { Committed } from './committed.ts';
 
 /** The heartbeat rounds that the checker has seen from one leader. */
 interface SeenRounds {

@@ -3,12 +3,12 @@
  * ("log time"), which log-times.ts checks.
  */
 
-import { assertPresent } from '../../../../src/core/base/index.js';
-import { decodeLogTime, decodePart, type Keyspace } from '../../../../src/core/kv/index.js';
-import type { Entry, RaftState } from '../../../../src/core/raft/index.js';
-import { violate } from '../violation.js';
-import type { Clocks } from './checkers.js';
-import type { Committed } from './committed.js';
+import { assertPresent } from '../../../../src/core/base/index.ts';
+import { decodeLogTime, decodePart, type Keyspace } from '../../../../src/core/kv/index.ts';
+import type { Entry, RaftState } from '../../../../src/core/raft/index.ts';
+import { violate } from '../violation.ts';
+import type { Clocks } from './checkers.ts';
+import type { Committed } from './committed.ts';
 
 /** How long a key may outlive its deadline, in addition to the time without a leader. */
 const lateMsMax = 1000;

@@ -3,11 +3,11 @@
  * which keys expire. Whether they expire on time is checked in lifetimes.ts.
  */
 
-import type { AppendEntries, Message, RaftState } from '../../../../src/core/raft/index.js';
-import type { Replica } from '../../../../src/core/replica/index.js';
-import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
+import type { AppendEntries, Message, RaftState } from '../../../../src/core/raft/index.ts';
+import type { Replica } from '../../../../src/core/replica/index.ts';
+import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
 
 /** The tolerance for floating-point rounding. */
 const roundingMs = 0.001;

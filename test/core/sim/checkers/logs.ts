@@ -1,14 +1,14 @@
 /** Checks each node's log, entry by entry. The committed entries are checked in committed.ts. */
 
-import { decodePart, decodeTime } from '../../../../src/core/kv/index.js';
-import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.js';
-import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.js';
-import type { SimNode } from '../node.js';
-import type { Operation } from '../operation.js';
-import { violate } from '../violation.js';
-import type { Committed } from './committed.js';
-import type { Elections } from './elections.js';
-import type { Memberships } from './memberships.js';
+import { decodePart, decodeTime } from '../../../../src/core/kv/index.ts';
+import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.ts';
+import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.ts';
+import type { SimNode } from '../node.ts';
+import type { Operation } from '../operation.ts';
+import { violate } from '../violation.ts';
+import type { Committed } from './committed.ts';
+import type { Elections } from './elections.ts';
+import type { Memberships } from './memberships.ts';
 
 /** The entries that the leader of one term created, which have consecutive indexes. */
 interface TermEntries {

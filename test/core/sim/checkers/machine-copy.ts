@@ -1,13 +1,13 @@
 /** Copies state machines, so that checkers can try commands without changing the original. */
 
-import { CommandParts, StateMachine } from '../../../../src/core/kv/index.js';
-import { Sessions } from '../../../../src/core/kv/machine/sessions.js';
-import { Keyspace } from '../../../../src/core/kv/store/keyspace.js';
-import { ScriptCache } from '../../../../src/core/kv/store/script-cache.js';
-import type { Store } from '../../../../src/core/kv/store/store.js';
-import { Users } from '../../../../src/core/kv/store/users.js';
-import { sha1 } from '../../../../src/core/lua/index.js';
-import { entriesOf } from '../../kv/content.js';
+import { CommandParts, StateMachine } from '../../../../src/core/kv/index.ts';
+import { Sessions } from '../../../../src/core/kv/machine/sessions.ts';
+import { Keyspace } from '../../../../src/core/kv/store/keyspace.ts';
+import { ScriptCache } from '../../../../src/core/kv/store/script-cache.ts';
+import type { Store } from '../../../../src/core/kv/store/store.ts';
+import { Users } from '../../../../src/core/kv/store/users.ts';
+import { sha1 } from '../../../../src/core/lua/index.ts';
+import { entriesOf } from '../../kv/content.ts';
 
 /** Returns a copy of a state machine, with log time advanced to `logTimeMs`. */
 export function copyOf(

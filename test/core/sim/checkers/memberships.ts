@@ -6,11 +6,11 @@ import {
   type Entry,
   type NodeId,
   type RaftState,
-} from '../../../../src/core/raft/index.js';
-import { memberOf } from '../admin-request.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
-import type { Committed } from './committed.js';
+} from '../../../../src/core/raft/index.ts';
+import { memberOf } from '../admin-request.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
+import type { Committed } from './committed.ts';
 
 /**
  * A configuration entry that a leader has appended, the log before it, and the index of the

@@ -1,8 +1,8 @@
 /** Checks the matchIndexes of leaders against the disks of their peers. */
 
-import type { NodeId, Progress, RaftState } from '../../../../src/core/raft/index.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
+import type { NodeId, Progress, RaftState } from '../../../../src/core/raft/index.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
 
 /**
  * Checks that a peer's disk holds the entry at its matchIndex. Within a term, matchIndex may

@@ -1,8 +1,8 @@
 /** Compares and prints replies. */
 
-import type { Reply, Wait } from '../../../../src/core/base/index.js';
-import { keptReplyBytesMax } from '../../../../src/core/kv/machine/sessions.js';
-import { encodeSessionReply, replyTypeBytes } from '../../../../src/core/kv/replies/reply-codec.js';
+import type { Reply, Wait } from '../../../../src/core/base/index.ts';
+import { keptReplyBytesMax } from '../../../../src/core/kv/machine/sessions.ts';
+import { encodeSessionReply, replyTypeBytes } from '../../../../src/core/kv/replies/reply-codec.ts';
 
 export function isSameReply(a: Reply, b: Reply): boolean {
   switch (a.type) {

@@ -3,10 +3,10 @@
  * depend on the time or are random.
  */
 
-import type { Reply } from '../../../../src/core/base/index.js';
-import { type Command, findCommand, type StateMachine } from '../../../../src/core/kv/index.js';
-import { startDateMs } from '../node-clock.js';
-import { isSameReply } from './replies.js';
+import type { Reply } from '../../../../src/core/base/index.ts';
+import { type Command, findCommand, type StateMachine } from '../../../../src/core/kv/index.ts';
+import { startDateMs } from '../node-clock.ts';
+import { isSameReply } from './replies.ts';
 
 /**
  * How far the reply to EXPIRETIME or PEXPIRETIME may differ from the expected time. The tolerance is large because a

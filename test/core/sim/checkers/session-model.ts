@@ -1,18 +1,18 @@
 /** A simple model of sessions, which checks that each write runs once (6.3). */
 
-import type { Reply } from '../../../../src/core/base/index.js';
+import type { Reply } from '../../../../src/core/base/index.ts';
 import {
   CommandParts,
   decodeCommand,
   decodePart,
   decodeTime,
   type StateMachine,
-} from '../../../../src/core/kv/index.js';
-import { sessionTtlMs } from '../../../../src/core/kv/machine/sessions.js';
-import { violate } from '../violation.js';
-import { copyOf } from './machine-copy.js';
-import { isSameAnswer, isSameReply, isWaiting, replyText } from './replies.js';
-import { isSameKeyspace } from './state-machine.js';
+} from '../../../../src/core/kv/index.ts';
+import { sessionTtlMs } from '../../../../src/core/kv/machine/sessions.ts';
+import { violate } from '../violation.ts';
+import { copyOf } from './machine-copy.ts';
+import { isSameAnswer, isSameReply, isWaiting, replyText } from './replies.ts';
+import { isSameKeyspace } from './state-machine.ts';
 
 /** The latest write of a session. */
 interface Latest {

@@ -4,9 +4,9 @@
  * checks that members do catch up.
  */
 
-import type { Persist, Progress, RaftState } from '../../../../src/core/raft/index.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
+import type { Persist, Progress, RaftState } from '../../../../src/core/raft/index.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
 
 /**
  * A peer counts as making progress while it acknowledges a chunk within this many minimum election

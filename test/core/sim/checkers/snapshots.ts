@@ -1,20 +1,20 @@
 /** Checks that snapshots hold the committed state and configuration of their index. */
 
-import { LetoError } from '../../../../src/core/base/errors.js';
-import { type StateMachine, StateMachineRestorer } from '../../../../src/core/kv/index.js';
+import { LetoError } from '../../../../src/core/base/errors.ts';
+import { type StateMachine, StateMachineRestorer } from '../../../../src/core/kv/index.ts';
 import type {
   LogBase,
   Persist,
   SnapshotChunk,
   SnapshotInstall,
-} from '../../../../src/core/raft/index.js';
-import type { Replica } from '../../../../src/core/replica/index.js';
-import { noMembers } from '../../../../src/engines/world/virtual-node.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
-import type { Committed } from './committed.js';
-import { isSameConfiguration } from './memberships.js';
-import { isSameState } from './state-machine.js';
+} from '../../../../src/core/raft/index.ts';
+import type { Replica } from '../../../../src/core/replica/index.ts';
+import { noMembers } from '../../../../src/engines/world/virtual-node.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
+import type { Committed } from './committed.ts';
+import { isSameConfiguration } from './memberships.ts';
+import { isSameState } from './state-machine.ts';
 
 /** Compares each snapshot with the committed log (5). */
 export class Snapshots {

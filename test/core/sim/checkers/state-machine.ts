@@ -1,18 +1,18 @@
 /** Compares the state machines of nodes with that of the committed log. */
 
-import type { StateMachine } from '../../../../src/core/kv/index.js';
-import type { Session } from '../../../../src/core/kv/machine/sessions.js';
-import type { Keyspace } from '../../../../src/core/kv/store/keyspace.js';
-import type { ScriptCache } from '../../../../src/core/kv/store/script-cache.js';
-import type { Store } from '../../../../src/core/kv/store/store.js';
-import type { Users } from '../../../../src/core/kv/store/users.js';
-import type { RaftState } from '../../../../src/core/raft/index.js';
-import type { Replica } from '../../../../src/core/replica/index.js';
-import { entriesOf, isSameContent } from '../../kv/content.js';
-import type { SimNode } from '../node.js';
-import { violate } from '../violation.js';
-import type { Committed } from './committed.js';
-import { isSameReply } from './replies.js';
+import type { StateMachine } from '../../../../src/core/kv/index.ts';
+import type { Session } from '../../../../src/core/kv/machine/sessions.ts';
+import type { Keyspace } from '../../../../src/core/kv/store/keyspace.ts';
+import type { ScriptCache } from '../../../../src/core/kv/store/script-cache.ts';
+import type { Store } from '../../../../src/core/kv/store/store.ts';
+import type { Users } from '../../../../src/core/kv/store/users.ts';
+import type { RaftState } from '../../../../src/core/raft/index.ts';
+import type { Replica } from '../../../../src/core/replica/index.ts';
+import { entriesOf, isSameContent } from '../../kv/content.ts';
+import type { SimNode } from '../node.ts';
+import { violate } from '../violation.ts';
+import type { Committed } from './committed.ts';
+import { isSameReply } from './replies.ts';
 
 /** Checks that a node's state equals the committed state at the index it has applied (3.6.3). */
 export class StateMachines {

@@ -1,16 +1,16 @@
 /** Planted bugs in reads, replies, sessions and limits. */
 
-import { okReply } from '../../../../src/core/base/index.js';
-import { encodeCommand, findCommand, type StateMachine } from '../../../../src/core/kv/index.js';
-import { beforeLog } from '../../../../src/core/raft/index.js';
+import { okReply } from '../../../../src/core/base/index.ts';
+import { encodeCommand, findCommand, type StateMachine } from '../../../../src/core/kv/index.ts';
+import { beforeLog } from '../../../../src/core/raft/index.ts';
 import type {
   Answer,
   Effects,
   Input,
   Outcome,
   Request,
-} from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.js';
+} from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.ts';
 
 /** Serves every read locally, without confirming its leadership. */
 class ReadsLocally extends HookedReplica {

@@ -1,9 +1,9 @@
 /** Planted bugs in disk writes, and in what a node reports as written. */
 
-import type { LogIndex, Message } from '../../../../src/core/raft/index.js';
-import { maxIndex } from '../../../../src/core/raft/types.js';
-import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.js';
+import type { LogIndex, Message } from '../../../../src/core/raft/index.ts';
+import { maxIndex } from '../../../../src/core/raft/types.ts';
+import type { Effects, Input } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.ts';
 
 /** Confirms writes without writing anything. */
 class WritesNothing extends HookedReplica {

@@ -1,9 +1,9 @@
 /** Planted bugs in elections, votes and terms. */
 
-import { type Message, nodeId, noTerm, type Term } from '../../../../src/core/raft/index.js';
-import type { OutgoingMessage } from '../../../../src/core/raft/state.js';
-import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant } from './mutant.js';
+import { type Message, nodeId, noTerm, type Term } from '../../../../src/core/raft/index.ts';
+import type { OutgoingMessage } from '../../../../src/core/raft/state.ts';
+import type { Effects, Input } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant } from './mutant.ts';
 
 /** Forgets its vote in the middle of a term. */
 class VotesAgain extends HookedReplica {

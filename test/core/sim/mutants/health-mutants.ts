@@ -1,13 +1,13 @@
 /** Planted bugs in how nodes assess the health of members, and in how they resend messages. */
 
-import type { Progress } from '../../../../src/core/raft/index.js';
+import type { Progress } from '../../../../src/core/raft/index.ts';
 import {
   defaultRequestPolicy,
   type Effects,
   type Input,
   type RequestPolicy,
-} from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, plantAtStart } from './mutant.js';
+} from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, plantAtStart } from './mutant.ts';
 
 class IsAlwaysCaughtUp extends HookedReplica {
   override handle(input: Input): void {

@@ -1,8 +1,8 @@
 /** Planted bugs in read leases, and in the rules that keep nodes from deposing a healthy leader (4.2.3, 6.4.1, 9.6). */
 
-import type { Message, NodeId, Progress, RaftState } from '../../../../src/core/raft/index.js';
-import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, startingAt, under } from './mutant.js';
+import type { Message, NodeId, Progress, RaftState } from '../../../../src/core/raft/index.ts';
+import type { Effects, Input } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, startingAt, under } from './mutant.ts';
 
 /** A base class for mutants that shift the time at which a lease starts. */
 class ShiftsLeaseStart extends HookedReplica {

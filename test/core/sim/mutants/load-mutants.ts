@@ -1,9 +1,9 @@
 /** Planted bugs that appear under load, such as doing unbounded work without yielding, and delaying heartbeats. */
 
-import type { Message } from '../../../../src/core/raft/index.js';
-import { isWindowFull } from '../../../../src/core/raft/progress.js';
-import type { Request } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.js';
+import type { Message } from '../../../../src/core/raft/index.ts';
+import { isWindowFull } from '../../../../src/core/raft/progress.ts';
+import type { Request } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.ts';
 
 /** Sends no heartbeat to a peer that has not answered the entries in flight to it. */
 class SkipsHeartbeatsWhenWindowIsFull extends HookedReplica {

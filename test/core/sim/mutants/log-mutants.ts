@@ -1,6 +1,6 @@
 /** Planted bugs in the log, its replication and its commitment. */
 
-import { decodeTime, encodeCommand, findCommand } from '../../../../src/core/kv/index.js';
+import { decodeTime, encodeCommand, findCommand } from '../../../../src/core/kv/index.ts';
 import {
   type AppendEntries,
   beforeLog,
@@ -9,11 +9,11 @@ import {
   type LogIndex,
   type Message,
   successor,
-} from '../../../../src/core/raft/index.js';
-import { truncateFrom } from '../../../../src/core/raft/log-changes.js';
-import { predecessor } from '../../../../src/core/raft/types.js';
-import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, under } from './mutant.js';
+} from '../../../../src/core/raft/index.ts';
+import { truncateFrom } from '../../../../src/core/raft/log-changes.ts';
+import { predecessor } from '../../../../src/core/raft/types.ts';
+import type { Effects, Input } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, under } from './mutant.ts';
 
 /** As leader, removes an entry that it has neither stored nor sent. */
 class TruncatesAsLeader extends HookedReplica {

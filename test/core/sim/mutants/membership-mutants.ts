@@ -1,11 +1,11 @@
 /** Planted bugs in membership changes, leadership transfers and the answers to admin commands. */
 
-import { encodeConfiguration, isVoter } from '../../../../src/core/raft/configuration.js';
+import { encodeConfiguration, isVoter } from '../../../../src/core/raft/configuration.ts';
 import {
   type MembershipChange,
   proposeChange,
-} from '../../../../src/core/raft/extensions/membership.js';
-import { sendTimeoutNow } from '../../../../src/core/raft/extensions/transfer.js';
+} from '../../../../src/core/raft/extensions/membership.ts';
+import { sendTimeoutNow } from '../../../../src/core/raft/extensions/transfer.ts';
 import {
   type AdminCommand,
   beforeLog,
@@ -13,12 +13,12 @@ import {
   type LogIndex,
   type Message,
   type NodeId,
-} from '../../../../src/core/raft/index.js';
-import { majority } from '../../../../src/core/raft/quorum.js';
-import { appendToOwnLog } from '../../../../src/core/raft/replication.js';
-import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { memberOf } from '../admin-request.js';
-import { HookedReplica, type Mutant, plant, under } from './mutant.js';
+} from '../../../../src/core/raft/index.ts';
+import { majority } from '../../../../src/core/raft/quorum.ts';
+import { appendToOwnLog } from '../../../../src/core/raft/replication.ts';
+import type { Effects, Input } from '../../../../src/core/replica/index.ts';
+import { memberOf } from '../admin-request.ts';
+import { HookedReplica, type Mutant, plant, under } from './mutant.ts';
 
 /** A base class for mutants that use a configuration other than the latest in their log. */
 class UsesOtherConfiguration extends HookedReplica {

@@ -3,16 +3,16 @@
  * themselves are in the *-mutants.ts files; mutants.nightly.test.ts runs them.
  */
 
-import type { Message, RaftState } from '../../../../src/core/raft/index.js';
+import type { Message, RaftState } from '../../../../src/core/raft/index.ts';
 import {
   type Effects,
   type Input,
   Replica,
   type Request,
-} from '../../../../src/core/replica/index.js';
-import { type CreateReplica, createRealReplica } from '../cluster.js';
-import type { FaultKind } from '../settings.js';
-import type { Invariant } from '../violation.js';
+} from '../../../../src/core/replica/index.ts';
+import { type CreateReplica, createRealReplica } from '../cluster.ts';
+import type { FaultKind } from '../settings.ts';
+import type { Invariant } from '../violation.ts';
 
 /** A planted bug. It wraps the real Replica, and alters its inputs, its outputs or its state. */
 export interface Mutant {

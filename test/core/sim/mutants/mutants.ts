@@ -1,19 +1,19 @@
 /** The list of all planted bugs. */
 
-import { clientMutants } from './client-mutants.js';
-import { durabilityMutants } from './durability-mutants.js';
-import { electionMutants } from './election-mutants.js';
-import { healthMutants } from './health-mutants.js';
-import { leaseMutants } from './lease-mutants.js';
-import { loadMutants } from './load-mutants.js';
-import { logMutants } from './log-mutants.js';
-import { membershipMutants } from './membership-mutants.js';
-import type { Mutant } from './mutant.js';
-import { readMutants } from './read-mutants.js';
-import { slowDiskMutants } from './slow-disk-mutants.js';
-import { snapshotMutants } from './snapshot-mutants.js';
-import { stateMutants } from './state-mutants.js';
-import { timeMutants } from './time-mutants.js';
+import { clientMutants } from './client-mutants.ts';
+import { durabilityMutants } from './durability-mutants.ts';
+import { electionMutants } from './election-mutants.ts';
+import { healthMutants } from './health-mutants.ts';
+import { leaseMutants } from './lease-mutants.ts';
+import { loadMutants } from './load-mutants.ts';
+import { logMutants } from './log-mutants.ts';
+import { membershipMutants } from './membership-mutants.ts';
+import type { Mutant } from './mutant.ts';
+import { readMutants } from './read-mutants.ts';
+import { slowDiskMutants } from './slow-disk-mutants.ts';
+import { snapshotMutants } from './snapshot-mutants.ts';
+import { stateMutants } from './state-mutants.ts';
+import { timeMutants } from './time-mutants.ts';
 
 export const mutants: readonly Mutant[] = [
   ...durabilityMutants,

@@ -1,10 +1,10 @@
 /** Planted bugs in ReadIndex (6.4): in the ids of reads and in the rounds that confirm them. */
 
-import { confirmRounds } from '../../../../src/core/raft/extensions/read-index.js';
-import type { Message, NodeId } from '../../../../src/core/raft/index.js';
-import { majority } from '../../../../src/core/raft/quorum.js';
-import type { Effects } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, plantAtStart, startingAt, under } from './mutant.js';
+import { confirmRounds } from '../../../../src/core/raft/extensions/read-index.ts';
+import type { Message, NodeId } from '../../../../src/core/raft/index.ts';
+import { majority } from '../../../../src/core/raft/quorum.ts';
+import type { Effects } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, plantAtStart, startingAt, under } from './mutant.ts';
 
 /**
  * Lets a read join a heartbeat round that began before the read arrived. Replies to that round do

@@ -1,8 +1,8 @@
 /** Planted bugs in the handling of slow disks. */
 
-import { isLateVoteWarning, type Message } from '../../../../src/core/raft/index.js';
-import type { Input } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant } from './mutant.js';
+import { isLateVoteWarning, type Message } from '../../../../src/core/raft/index.ts';
+import type { Input } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant } from './mutant.ts';
 
 class IgnoresOwnDelayedVote extends HookedReplica {
   override handle(input: Input): void {

@@ -1,20 +1,20 @@
 /** Planted bugs in taking, sending and installing snapshots. */
 
-import { crc32cOfString } from '../../../../src/core/base/crc.js';
-import { StateMachine } from '../../../../src/core/kv/index.js';
-import { Sessions } from '../../../../src/core/kv/machine/sessions.js';
+import { crc32cOfString } from '../../../../src/core/base/crc.ts';
+import { StateMachine } from '../../../../src/core/kv/index.ts';
+import { Sessions } from '../../../../src/core/kv/machine/sessions.ts';
 import type {
   InstallSnapshot,
   LogBase,
   LogIndex,
   Message,
   SnapshotInstall,
-} from '../../../../src/core/raft/index.js';
-import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { noMembers } from '../../../../src/engines/world/virtual-node.js';
-import { entriesOf } from '../../kv/content.js';
-import { copyOf } from '../checkers/machine-copy.js';
-import { HookedReplica, type Mutant, plant, plantAtStart, startingAt } from './mutant.js';
+} from '../../../../src/core/raft/index.ts';
+import type { Effects, Input } from '../../../../src/core/replica/index.ts';
+import { noMembers } from '../../../../src/engines/world/virtual-node.ts';
+import { entriesOf } from '../../kv/content.ts';
+import { copyOf } from '../checkers/machine-copy.ts';
+import { HookedReplica, type Mutant, plant, plantAtStart, startingAt } from './mutant.ts';
 
 function withoutSessions(machine: StateMachine): StateMachine {
   return new StateMachine(copyOf(machine).keyspace, new Sessions());

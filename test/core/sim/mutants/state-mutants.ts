@@ -1,7 +1,7 @@
 /** Planted bugs that make a node's state, or the hash of that state, depend on something that only this node has done. */
 
-import type { Request } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, plantAtStart, startingAt } from './mutant.js';
+import type { Request } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, plantAtStart, startingAt } from './mutant.ts';
 
 class RemembersReadOnlyScripts extends HookedReplica {
   protected override handleRequest(request: Request): void {

@@ -3,9 +3,9 @@
  * expiry.
  */
 
-import type { Message, RaftState } from '../../../../src/core/raft/index.js';
-import type { Input } from '../../../../src/core/replica/index.js';
-import { HookedReplica, type Mutant, plant, under } from './mutant.js';
+import type { Message, RaftState } from '../../../../src/core/raft/index.ts';
+import type { Input } from '../../../../src/core/replica/index.ts';
+import { HookedReplica, type Mutant, plant, under } from './mutant.ts';
 
 /** Keeps its read lease after it is told that its clock was unreliable, for example because of a pause (6.4.1). */
 class KeepsLeases extends HookedReplica {

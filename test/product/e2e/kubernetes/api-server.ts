@@ -10,8 +10,8 @@ import { type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { until } from '../../../helpers/leto.js';
-import { type CleanupScope, endWithTest, temporaryFolder } from '../../../helpers/resources.js';
+import { until } from '../../../helpers/leto.ts';
+import { type CleanupScope, endWithTest, temporaryFolder } from '../../../helpers/resources.ts';
 
 const run = promisify(execFile);
 const server = 'https://127.0.0.1:6443';

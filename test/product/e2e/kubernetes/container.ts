@@ -8,8 +8,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { type CleanupScope, endWithTest } from '../../../helpers/resources.js';
-import { root } from '../../style/source-files.js';
+import { type CleanupScope, endWithTest } from '../../../helpers/resources.ts';
+import { root } from '../../style/source-files.ts';
 
 /** The parts of a pod that the fake kubelet reads. */
 export interface Pod {

@@ -7,10 +7,10 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:
 import { get } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { atEnd, type CleanupScope, temporaryFolder } from '../../../helpers/resources.js';
-import type { Hosts } from '../hosts.js';
-import type { ApiServer } from './api-server.js';
-import { Container, type MountedFiles, type Pod } from './container.js';
+import { atEnd, type CleanupScope, temporaryFolder } from '../../../helpers/resources.ts';
+import type { Hosts } from '../hosts.ts';
+import type { ApiServer } from './api-server.ts';
+import { Container, type MountedFiles, type Pod } from './container.ts';
 
 const roundIntervalMs = 200;
 const restartMsMin = 2000;

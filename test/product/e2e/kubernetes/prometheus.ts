@@ -4,8 +4,8 @@ import { execFile, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type CleanupScope, endWithTest, temporaryFolder } from '../../../helpers/resources.js';
-import { blocksOfDocument, readDocument } from '../../docs/documents.js';
+import { type CleanupScope, endWithTest, temporaryFolder } from '../../../helpers/resources.ts';
+import { blocksOfDocument, readDocument } from '../../docs/documents.ts';
 
 const run = promisify(execFile);
 const page = 'docs/operating/deploy.md';

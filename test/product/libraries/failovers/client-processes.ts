@@ -3,19 +3,16 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { type CleanupScope, endWithTest } from '../../../helpers/resources.js';
-import type { ClientRow, ClientTask } from './client-rows.js';
+import { type CleanupScope, endWithTest } from '../../../helpers/resources.ts';
+import type { ClientRow, ClientTask } from './client-rows.ts';
 
 /** Debian installs python3-redis for its own Python, which may not be the first on PATH. */
 export const pythonWithRedis = ['python3', '/usr/bin/python3'].find(
   (python) => spawnSync(python, ['-c', 'import redis.cluster']).status === 0,
 );
 
-const nodeClients = new URL('node-clients.js', import.meta.url);
-const pythonClients = new URL(
-  '../../../../../test/product/libraries/failovers/python-clients.py',
-  import.meta.url,
-);
+const nodeClients = new URL('node-clients.ts', import.meta.url);
+const pythonClients = new URL('python-clients.py', import.meta.url);
 
 export interface RunningClient {
   readonly row: ClientRow;

@@ -8,7 +8,7 @@
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Cluster, Redis } from 'ioredis';
-import type { ClientTask } from './client-rows.js';
+import type { ClientTask } from './client-rows.ts';
 
 const host = '127.0.0.1';
 const roundIntervalMs = 50;

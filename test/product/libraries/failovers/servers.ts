@@ -4,17 +4,17 @@
  */
 
 import { spawn } from 'node:child_process';
-import { type StartOptions, startCluster } from '../../../../src/programs/library/index.js';
-import { until } from '../../../helpers/leto.js';
-import { reservePorts } from '../../../helpers/ports.js';
+import { type StartOptions, startCluster } from '../../../../src/programs/library/index.ts';
+import { until } from '../../../helpers/leto.ts';
+import { reservePorts } from '../../../helpers/ports.ts';
 import {
   atEnd,
   type CleanupScope,
   endWithTest,
   temporaryFolder,
-} from '../../../helpers/resources.js';
-import { redisCli } from '../../../helpers/tools.js';
-import type { ClientMode } from './client-rows.js';
+} from '../../../helpers/resources.ts';
+import { redisCli } from '../../../helpers/tools.ts';
+import type { ClientMode } from './client-rows.ts';
 
 export const tableFaults = ['kill', 'pause', 'isolate', 'dead follower'] as const;
 export type TableFault = (typeof tableFaults)[number];

@@ -1,12 +1,12 @@
 /** Measures, writes and reads the table of clients and faults in docs/guides/clients.md. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { Cleanups } from '../../../helpers/resources.js';
-import { type ClientRow, clientRows } from './client-rows.js';
-import { type Setup, setups, type TableFault, tableFaults } from './servers.js';
-import { type RecoveryTimeout, runTrials, type TableCell } from './trial.js';
+import { Cleanups } from '../../../helpers/resources.ts';
+import { type ClientRow, clientRows } from './client-rows.ts';
+import { type Setup, setups, type TableFault, tableFaults } from './servers.ts';
+import { type RecoveryTimeout, runTrials, type TableCell } from './trial.ts';
 
-const page = new URL('../../../../../docs/guides/clients.md', import.meta.url);
+const page = new URL('../../../../docs/guides/clients.md', import.meta.url);
 const tablePattern = /(?<=<!-- npm run tool -- failovers writes this table -->\n)(\|.*\n)*/;
 
 export function documentedTable(): string {

@@ -5,11 +5,11 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
-import { connectTo } from '../../../helpers/load.js';
-import type { CleanupScope } from '../../../helpers/resources.js';
-import { type RunningClient, startClientProcesses } from './client-processes.js';
-import { type ClientRow, clientRows } from './client-rows.js';
-import type { Setup, TableFault } from './servers.js';
+import { connectTo } from '../../../helpers/load.ts';
+import type { CleanupScope } from '../../../helpers/resources.ts';
+import { type RunningClient, startClientProcesses } from './client-processes.ts';
+import { type ClientRow, clientRows } from './client-rows.ts';
+import type { Setup, TableFault } from './servers.ts';
 
 /**
  * A client counts as working after this many error-free write-and-read rounds, which is enough to reach every replica

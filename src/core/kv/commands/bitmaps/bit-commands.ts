@@ -1,18 +1,18 @@
 /** SETBIT, GETBIT, BITCOUNT, BITPOS and BITOP. Bit 0 is the most significant bit of the first byte. */
 
-import { type ByteString, integerReply, type Reply, valueBytesMax } from '../../../base/index.js';
-import { type Args, checkBy, numberOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { wholeKeys } from '../../costs/element-estimates.js';
-import { bitsCombined, bitsWritten, readTexts } from '../../costs/size-estimates.js';
+import { type ByteString, integerReply, type Reply, valueBytesMax } from '../../../base/index.ts';
+import { type Args, checkBy, numberOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { wholeKeys } from '../../costs/element-estimates.ts';
+import { bitsCombined, bitsWritten, readTexts } from '../../costs/size-estimates.ts';
 import {
   redisValueBytesMax,
   refuseAtLimit,
   refuseCommand,
   refuseSyntax,
-} from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
-import { isPastEnd, readBitmapBytes, writeBytes } from './bytes.js';
+} from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
+import { isPastEnd, readBitmapBytes, writeBytes } from './bytes.ts';
 
 const { read, write } = basesOf('bitmap');
 

@@ -6,14 +6,14 @@ import {
   integerReply,
   nullReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy, integerOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { bitsWritten } from '../../costs/size-estimates.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
-import { offsetOf } from './bit-commands.js';
-import { isPastEnd, readBitmapBytes, writeBytes } from './bytes.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy, integerOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { bitsWritten } from '../../costs/size-estimates.ts';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
+import { offsetOf } from './bit-commands.ts';
+import { isPastEnd, readBitmapBytes, writeBytes } from './bytes.ts';
 
 type Overflow = 'wrap' | 'sat' | 'fail';
 

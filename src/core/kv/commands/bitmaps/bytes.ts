@@ -1,8 +1,8 @@
 /** Reads and writes byte ranges of string values, for the bitmap commands. */
 
-import type { ByteString } from '../../../base/index.js';
-import type { Store } from '../../store/store.js';
-import { ChunkedString, textLengthOf, wholeBytesMax } from '../../values/chunked-string.js';
+import type { ByteString } from '../../../base/index.ts';
+import type { Store } from '../../store/store.ts';
+import { ChunkedString, textLengthOf, wholeBytesMax } from '../../values/chunked-string.ts';
 
 /** Returns `count` bytes of a key's string, starting at `position`. Bytes past the end read as zero. */
 export function readBitmapBytes(

@@ -6,12 +6,12 @@ import {
   bulkReply,
   doubleReply,
   type Reply,
-} from '../../../base/index.js';
-import { parseDouble } from '../../numbers/doubles.js';
-import { formatLongDouble, longDoubleOf } from '../../numbers/long-doubles.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import { latitudeMax, longitudeMax, type Place } from './geohash.js';
+} from '../../../base/index.ts';
+import { parseDouble } from '../../numbers/doubles.ts';
+import { formatLongDouble, longDoubleOf } from '../../numbers/long-doubles.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import { latitudeMax, longitudeMax, type Place } from './geohash.ts';
 
 const metersPerUnit: Readonly<Record<string, number>> = { m: 1, km: 1000, ft: 0.3048, mi: 1609.34 };
 

@@ -7,18 +7,18 @@ import {
   nullArrayReply,
   nullReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { comparedArguments, encodedPlaces } from '../../costs/size-estimates.js';
-import { refuseSyntax } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { SortedSet } from '../../values/sorted-set.js';
-import { addTo, readAddition } from '../sorted-sets/add-command.js';
-import { distanceReply, placeReply, readPlace, readUnit } from './arguments.js';
-import { cellOf, geohashText, placeOf, scoresIn, stepMax } from './geohash.js';
-import { distanceM } from './search-area.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { comparedArguments, encodedPlaces } from '../../costs/size-estimates.ts';
+import { refuseSyntax } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { SortedSet } from '../../values/sorted-set.ts';
+import { addTo, readAddition } from '../sorted-sets/add-command.ts';
+import { distanceReply, placeReply, readPlace, readUnit } from './arguments.ts';
+import { cellOf, geohashText, placeOf, scoresIn, stepMax } from './geohash.ts';
+import { distanceM } from './search-area.ts';
 
 const { read, write } = basesOf('geo');
 

@@ -3,7 +3,7 @@
  * numbers, and a sorted set can hold them as scores.
  */
 
-import type { ByteString } from '../../../base/index.js';
+import type { ByteString } from '../../../base/index.ts';
 
 export interface Place {
   /** Longitude and latitude are in degrees. */

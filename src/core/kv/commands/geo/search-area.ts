@@ -1,8 +1,8 @@
 /** Finds the members of a sorted set that lie in a circle or a box on earth. */
 
-import type { Scored, SortedSet } from '../../values/sorted-set.js';
-import { bordersOf, type Cell, cellOf, type Place, placeOf, scoresIn, stepMax } from './geohash.js';
-import { arcsine, cosine, sine } from './trigonometry.js';
+import type { Scored, SortedSet } from '../../values/sorted-set.ts';
+import { bordersOf, type Cell, cellOf, type Place, placeOf, scoresIn, stepMax } from './geohash.ts';
+import { arcsine, cosine, sine } from './trigonometry.ts';
 
 const earthRadiusM = 6_372_797.560856;
 /** Half the width of the Mercator world map in metres, which Redis uses to pick a search's geohash cell size. */

@@ -6,18 +6,18 @@ import {
   bulkReply,
   integerReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, numberOf, type OptionReaders, readOptions } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
-import { longElementsOfKey, longElementsOfKeys } from '../../costs/size-estimates.js';
-import { int64Min } from '../../numbers/integers.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { SortedSet } from '../../values/sorted-set.js';
-import { distanceReply, placeReply, readLength, readPlace, readUnit } from './arguments.js';
-import { type Place, placeOf } from './geohash.js';
-import { type Area, countNear, type Found, findIn } from './search-area.js';
+} from '../../../base/index.ts';
+import { type Args, numberOf, type OptionReaders, readOptions } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.ts';
+import { longElementsOfKey, longElementsOfKeys } from '../../costs/size-estimates.ts';
+import { int64Min } from '../../numbers/integers.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { SortedSet } from '../../values/sorted-set.ts';
+import { distanceReply, placeReply, readLength, readPlace, readUnit } from './arguments.ts';
+import { type Place, placeOf } from './geohash.ts';
+import { type Area, countNear, type Found, findIn } from './search-area.ts';
 
 /** The syntax of one geo search command, such as GEOSEARCH or GEORADIUS. */
 interface Form extends Required<Pick<CommandSpec, 'name' | 'arity' | 'since' | 'summary'>> {

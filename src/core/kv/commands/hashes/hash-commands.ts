@@ -9,27 +9,27 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy, integerOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { drawnCount, wholeKeys } from '../../costs/element-estimates.js';
-import { addedFieldDigits } from '../../costs/size-estimates.js';
-import { isInt64 } from '../../numbers/integers.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy, integerOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { drawnCount, wholeKeys } from '../../costs/element-estimates.ts';
+import { addedFieldDigits } from '../../costs/size-estimates.ts';
+import { isInt64 } from '../../numbers/integers.ts';
 import {
   addLongDoubles,
   formatLongDouble,
   isInfinite,
   parseLongDouble,
-} from '../../numbers/long-doubles.js';
-import { wrongArity } from '../../replies/command-errors.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import { bulkOrNull } from '../../replies/reply-forms.js';
-import type { RuleSet } from '../../rule-sets.js';
-import { drawPositions, readDraw } from '../../store/random.js';
-import type { Store } from '../../store/store.js';
-import { type Field, Hash } from '../../values/hash.js';
-import { counting, deleting } from '../collections.js';
-import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.js';
+} from '../../numbers/long-doubles.ts';
+import { wrongArity } from '../../replies/command-errors.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import { bulkOrNull } from '../../replies/reply-forms.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import { drawPositions, readDraw } from '../../store/random.ts';
+import type { Store } from '../../store/store.ts';
+import { type Field, Hash } from '../../values/hash.ts';
+import { counting, deleting } from '../collections.ts';
+import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.ts';
 
 const { read, write, removal } = basesOf('hash');
 

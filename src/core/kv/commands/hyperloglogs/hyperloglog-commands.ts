@@ -1,17 +1,17 @@
 /** PFADD, PFCOUNT and PFMERGE. */
 
-import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import { allKeys, basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { wholeKeys } from '../../costs/element-estimates.js';
+import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import { allKeys, basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { wholeKeys } from '../../costs/element-estimates.ts';
 import {
   copiedText,
   hashedArguments,
   mergedCounters,
   oneCounter,
-} from '../../costs/size-estimates.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
+} from '../../costs/size-estimates.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
 import {
   decodeRegisters,
   encodeRegisters,
@@ -20,7 +20,7 @@ import {
   isHyperLogLog,
   registerCount,
   registerPlaceOf,
-} from './registers.js';
+} from './registers.ts';
 
 const { read, write } = basesOf('hyperloglog');
 

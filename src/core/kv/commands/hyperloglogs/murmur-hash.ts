@@ -1,6 +1,6 @@
 /** MurmurHash64A with Redis's seed. It computes with halves of 32 bits, which is many times faster than BigInt. */
 
-import type { ByteString } from '../../../base/index.js';
+import type { ByteString } from '../../../base/index.ts';
 
 const seed = 0xadc83b19;
 const multiplierHigh = 0xc6a4a793;

@@ -3,8 +3,8 @@
  * dense (6 bits per register) or sparse (run-length encoded).
  */
 
-import type { ByteString } from '../../../base/index.js';
-import { murmurHash64 } from './murmur-hash.js';
+import type { ByteString } from '../../../base/index.ts';
+import { murmurHash64 } from './murmur-hash.ts';
 
 const registerBits = 14;
 export const registerCount = 2 ** registerBits;

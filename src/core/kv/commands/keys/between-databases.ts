@@ -1,13 +1,13 @@
 /** MOVE, COPY and SWAPDB, which concern two databases. */
 
-import { integerReply, okReply, type Reply } from '../../../base/index.js';
-import { type Args, checkBy, readOptions } from '../../arguments/arguments.js';
-import { databaseOf, existing, int32Of } from '../../arguments/database-number.js';
-import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
-import { copiedKey, forkedKey } from '../../costs/size-estimates.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
-import { replaceKey } from './key-commands.js';
+import { integerReply, okReply, type Reply } from '../../../base/index.ts';
+import { type Args, checkBy, readOptions } from '../../arguments/arguments.ts';
+import { databaseOf, existing, int32Of } from '../../arguments/database-number.ts';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.ts';
+import { copiedKey, forkedKey } from '../../costs/size-estimates.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
+import { replaceKey } from './key-commands.ts';
 
 const { write, removal } = basesOf('generic');
 

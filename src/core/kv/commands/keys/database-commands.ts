@@ -8,19 +8,19 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
-} from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { scannedKeys } from '../../costs/element-estimates.js';
-import { allMaps, searchedMaps } from '../../costs/size-estimates.js';
-import { refuseAtLimit } from '../../replies/refusal.js';
-import { bulkOrNull } from '../../replies/reply-forms.js';
-import { globMatcher } from '../../store/glob.js';
-import type { Store } from '../../store/store.js';
-import { WorkMeter } from '../../store/work-meter.js';
-import { scanOptionsOf, scanReply } from '../scanning.js';
-import { allKeysSteps, keyScanSteps, randomKeySteps } from '../scripts/command-steps.js';
-import { typeOf } from './key-commands.js';
+} from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { scannedKeys } from '../../costs/element-estimates.ts';
+import { allMaps, searchedMaps } from '../../costs/size-estimates.ts';
+import { refuseAtLimit } from '../../replies/refusal.ts';
+import { bulkOrNull } from '../../replies/reply-forms.ts';
+import { globMatcher } from '../../store/glob.ts';
+import type { Store } from '../../store/store.ts';
+import { WorkMeter } from '../../store/work-meter.ts';
+import { scanOptionsOf, scanReply } from '../scanning.ts';
+import { allKeysSteps, keyScanSteps, randomKeySteps } from '../scripts/command-steps.ts';
+import { typeOf } from './key-commands.ts';
 
 const read = { ...basesOf('generic').read, keys: null };
 

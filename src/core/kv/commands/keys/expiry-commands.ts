@@ -4,13 +4,13 @@
  * (lifetime.ts). The expiry options of SET are in set-command.ts.
  */
 
-import { type ByteString, integerReply, type Reply } from '../../../base/index.js';
-import { type Args, checkBy } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { forkedKey } from '../../costs/size-estimates.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
-import { dateAheadOf, epochMsOf, lifetimeOf } from './lifetime.js';
+import { type ByteString, integerReply, type Reply } from '../../../base/index.ts';
+import { type Args, checkBy } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { forkedKey } from '../../costs/size-estimates.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
+import { dateAheadOf, epochMsOf, lifetimeOf } from './lifetime.ts';
 
 /** These writes are allowed while memory is full, because expiring a key frees memory. */
 const { read, removal } = basesOf('generic');

@@ -9,12 +9,12 @@ import {
   integerReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import { allKeys, basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
-import { forkedKey } from '../../costs/size-estimates.js';
-import type { Store } from '../../store/store.js';
-import type { Value } from '../../store/store-snapshot.js';
+} from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import { allKeys, basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.ts';
+import { forkedKey } from '../../costs/size-estimates.ts';
+import type { Store } from '../../store/store.ts';
+import type { Value } from '../../store/store-snapshot.ts';
 
 const { read, removal } = basesOf('generic');
 

@@ -1,9 +1,9 @@
 /** Parses the TTLs and Unix timestamps of EXPIRE, EXPIREAT, SET, GETEX and related commands. */
 
-import type { ByteString } from '../../../base/index.js';
-import { type Args, integerOf, numberOf } from '../../arguments/arguments.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
+import type { ByteString } from '../../../base/index.ts';
+import { type Args, integerOf, numberOf } from '../../arguments/arguments.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
 
 /** The maximum TTL, 140,000 years. It keeps a deadline (current time + TTL) within the safe integers. */
 const lifetimeMsMax = 2 ** 52;

@@ -6,13 +6,13 @@ import {
   integerReply,
   nullReply,
   type Reply,
-} from '../../../base/index.js';
-import { basesOf, type CommandSpec, type SubcommandSpec } from '../../command-spec/command.js';
-import { parseInt64 } from '../../numbers/integers.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { Value } from '../../store/store-snapshot.js';
-import { withSubcommands } from '../subcommands.js';
-import { keyAfterSubcommand } from '../users/key-access.js';
+} from '../../../base/index.ts';
+import { basesOf, type CommandSpec, type SubcommandSpec } from '../../command-spec/command.ts';
+import { parseInt64 } from '../../numbers/integers.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { Value } from '../../store/store-snapshot.ts';
+import { withSubcommands } from '../subcommands.ts';
+import { keyAfterSubcommand } from '../users/key-access.ts';
 
 /** Redis uses the `embstr` encoding for strings up to this length. */
 const embeddedBytesMax = 44;

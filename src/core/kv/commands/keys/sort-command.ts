@@ -1,21 +1,21 @@
 /** SORT and SORT_RO, which sort the elements of a list, set or sorted set. */
 
-import { arrayReply, type ByteString, integerReply, type Reply } from '../../../base/index.js';
-import { type Args, checkBy, readOptions } from '../../arguments/arguments.js';
-import { noLimit, readLimit } from '../../arguments/ranges.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { wholeKeys } from '../../costs/element-estimates.js';
-import { longElementsOfKey } from '../../costs/size-estimates.js';
-import { toDouble } from '../../numbers/doubles.js';
-import { refuseAtLimit, refuseCommand, unlessRefused } from '../../replies/refusal.js';
-import { bulkOrNull } from '../../replies/reply-forms.js';
-import type { Store } from '../../store/store.js';
-import { stepsPerVisit, WorkMeter } from '../../store/work-meter.js';
-import { textOf } from '../../values/chunked-string.js';
-import { Hash } from '../../values/hash.js';
-import { List } from '../../values/list.js';
-import { MemberSet } from '../../values/member-set.js';
-import { SortedSet } from '../../values/sorted-set.js';
+import { arrayReply, type ByteString, integerReply, type Reply } from '../../../base/index.ts';
+import { type Args, checkBy, readOptions } from '../../arguments/arguments.ts';
+import { noLimit, readLimit } from '../../arguments/ranges.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { wholeKeys } from '../../costs/element-estimates.ts';
+import { longElementsOfKey } from '../../costs/size-estimates.ts';
+import { toDouble } from '../../numbers/doubles.ts';
+import { refuseAtLimit, refuseCommand, unlessRefused } from '../../replies/refusal.ts';
+import { bulkOrNull } from '../../replies/reply-forms.ts';
+import type { Store } from '../../store/store.ts';
+import { stepsPerVisit, WorkMeter } from '../../store/work-meter.ts';
+import { textOf } from '../../values/chunked-string.ts';
+import { Hash } from '../../values/hash.ts';
+import { List } from '../../values/list.ts';
+import { MemberSet } from '../../values/member-set.ts';
+import { SortedSet } from '../../values/sorted-set.ts';
 
 interface SortOptions {
   isDescending: boolean;

@@ -8,16 +8,16 @@ import {
   nullArrayReply,
   nullReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy, countOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
-import { countAfterKey } from '../../costs/element-estimates.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
-import { type End, List } from '../../values/list.js';
-import { announceRemoval } from '../collections.js';
-import { blockingMultiPop, blockingPop, multiPop, type Popping } from '../popping.js';
-import { timeoutOf, waitReply, withLastTimeout } from '../waiting.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy, countOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.ts';
+import { countAfterKey } from '../../costs/element-estimates.ts';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
+import { type End, List } from '../../values/list.ts';
+import { announceRemoval } from '../collections.ts';
+import { blockingMultiPop, blockingPop, multiPop, type Popping } from '../popping.ts';
+import { timeoutOf, waitReply, withLastTimeout } from '../waiting.ts';
 
 const { write, removal } = basesOf('list');
 

@@ -8,22 +8,22 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import { ranksOf } from '../../arguments/ranges.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.ts';
+import { ranksOf } from '../../arguments/ranges.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
 import {
   inRankRange,
   outsideRankRange,
   upToOption,
   wholeKeys,
-} from '../../costs/element-estimates.js';
-import { comparedElements, repeatedOptions } from '../../costs/size-estimates.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { bulkOrNull } from '../../replies/reply-forms.js';
-import type { Store } from '../../store/store.js';
-import { List } from '../../values/list.js';
-import { announceRemoval, counting } from '../collections.js';
+} from '../../costs/element-estimates.ts';
+import { comparedElements, repeatedOptions } from '../../costs/size-estimates.ts';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import { bulkOrNull } from '../../replies/reply-forms.ts';
+import type { Store } from '../../store/store.ts';
+import { List } from '../../values/list.ts';
+import { announceRemoval, counting } from '../collections.ts';
 
 const { read, write, removal } = basesOf('list');
 

@@ -1,10 +1,10 @@
 /** Looks up the commands that scripts call, and keeps what each call needs to know about them. */
 
-import type { ByteString } from '../../../base/index.js';
-import type { CommandSpec, FindCommand } from '../../command-spec/command.js';
-import { copiedSlice } from '../../encoding/detached-slice.js';
-import { type ScriptCost, scriptCostOf } from './command-steps.js';
-import { costOfUnknown, plainCommands } from './plain-commands.js';
+import type { ByteString } from '../../../base/index.ts';
+import type { CommandSpec, FindCommand } from '../../command-spec/command.ts';
+import { copiedSlice } from '../../encoding/detached-slice.ts';
+import { type ScriptCost, scriptCostOf } from './command-steps.ts';
+import { costOfUnknown, plainCommands } from './plain-commands.ts';
 
 /** What a name in redis.call stands for. Specs have many shapes, so V8 reads these copies of their fields faster. */
 export interface Callee {

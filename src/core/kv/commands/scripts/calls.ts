@@ -1,8 +1,8 @@
 /** What calls of scripts (EVAL) and of functions (FCALL) have in common. */
 
-import type { Args } from '../../arguments/arguments.js';
-import { basesOf, keysAfterCount } from '../../command-spec/command.js';
-import type { RunScope } from './redis-engine.js';
+import type { Args } from '../../arguments/arguments.ts';
+import { basesOf, keysAfterCount } from '../../command-spec/command.ts';
+import type { RunScope } from './redis-engine.ts';
 
 const { read, write } = basesOf('scripting');
 const call = { arity: -3, keys: keysAfterCount(2), runsScript: () => true };

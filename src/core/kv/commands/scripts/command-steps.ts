@@ -3,16 +3,16 @@
  * spent in commands. This affects log replay, so any change needs a new rule set (../../rule-sets.ts).
  */
 
-import type { ByteString } from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import type { CommandSpec } from '../../command-spec/command.js';
-import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.js';
-import { estimatedElements, sizeVisits } from '../../costs/estimated-visits.js';
-import type { Store } from '../../store/store.js';
-import { ruleCountsOf } from '../../store/user.js';
-import { stepsPerVisit } from '../../store/work-meter.js';
-import type { Collection } from '../../values/collection.js';
-import { keysOf } from '../users/key-access.js';
+import type { ByteString } from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import type { CommandSpec } from '../../command-spec/command.ts';
+import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.ts';
+import { estimatedElements, sizeVisits } from '../../costs/estimated-visits.ts';
+import type { Store } from '../../store/store.ts';
+import { ruleCountsOf } from '../../store/user.ts';
+import { stepsPerVisit } from '../../store/work-meter.ts';
+import type { Collection } from '../../values/collection.ts';
+import { keysOf } from '../users/key-access.ts';
 
 /** The Lua steps charged to a script for each command, argument, scanned key and RANDOMKEY candidate. */
 const callSteps = 40;

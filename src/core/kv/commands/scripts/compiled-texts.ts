@@ -3,9 +3,9 @@
  * node simply recompiles.
  */
 
-import type { ByteString } from '../../../base/index.js';
-import { compileSteps, type Prototype } from '../../../lua/index.js';
-import type { Store } from '../../store/store.js';
+import type { ByteString } from '../../../base/index.ts';
+import { compileSteps, type Prototype } from '../../../lua/index.ts';
+import type { Store } from '../../store/store.ts';
 
 /** The capacity of the compiled-code cache: enough for as many scripts and function libraries as can be stored. */
 export const compiledTextsMax = 2000;

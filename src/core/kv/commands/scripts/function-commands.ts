@@ -7,22 +7,22 @@ import {
   bulkReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import type { CommandSpec, SubcommandSpec } from '../../command-spec/command.js';
-import { parseInt64 } from '../../numbers/integers.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import { fieldsReply, simpleReply } from '../../replies/reply-forms.js';
-import type { FunctionLibrary } from '../../store/function-libraries.js';
-import { globMatcher, matchesGlob } from '../../store/glob.js';
-import type { Store } from '../../store/store.js';
-import { WorkMeter } from '../../store/work-meter.js';
-import { withSubcommands } from '../subcommands.js';
-import { beginCall, readingCall, writingCall } from './calls.js';
-import { chargeCompiling } from './compiled-texts.js';
-import type { FunctionRunner } from './function-runner.js';
-import { readLibraryHeader } from './library-header.js';
-import type { RunScope } from './redis-engine.js';
+} from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import type { CommandSpec, SubcommandSpec } from '../../command-spec/command.ts';
+import { parseInt64 } from '../../numbers/integers.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import { fieldsReply, simpleReply } from '../../replies/reply-forms.ts';
+import type { FunctionLibrary } from '../../store/function-libraries.ts';
+import { globMatcher, matchesGlob } from '../../store/glob.ts';
+import type { Store } from '../../store/store.ts';
+import { WorkMeter } from '../../store/work-meter.ts';
+import { withSubcommands } from '../subcommands.ts';
+import { beginCall, readingCall, writingCall } from './calls.ts';
+import { chargeCompiling } from './compiled-texts.ts';
+import type { FunctionRunner } from './function-runner.ts';
+import { readLibraryHeader } from './library-header.ts';
+import type { RunScope } from './redis-engine.ts';
 
 /** The subcommands of FUNCTION that change no library. */
 const readingSubcommands = new Set(['list', 'stats', 'dump', 'help', 'kill']);

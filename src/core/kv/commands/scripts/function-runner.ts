@@ -3,7 +3,7 @@
  * on which earlier calls this node has run.
  */
 
-import type { ByteString, Reply } from '../../../base/index.js';
+import type { ByteString, Reply } from '../../../base/index.ts';
 import {
   type Engine,
   isFunction,
@@ -14,22 +14,22 @@ import {
   type Prototype,
   ScriptLimitError,
   type ScriptLimits,
-} from '../../../lua/index.js';
-import type { FindCommand } from '../../command-spec/command.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
+} from '../../../lua/index.ts';
+import type { FindCommand } from '../../command-spec/command.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
 import {
   type FunctionLibrary,
   functionsMax,
   type LibraryFunction,
-} from '../../store/function-libraries.js';
-import type { Store } from '../../store/store.js';
-import type { Call } from './calls.js';
-import { type CompiledTexts, chargeCompiling, warmBytesMax } from './compiled-texts.js';
-import { invalidName, isLibraryName, readLibraryHeader } from './library-header.js';
-import { messageOf, RedisEngine, type RunScope } from './redis-engine.js';
-import { scriptFlags } from './script-header.js';
-import { field, isTable, onOneLine } from './script-replies.js';
+} from '../../store/function-libraries.ts';
+import type { Store } from '../../store/store.ts';
+import type { Call } from './calls.ts';
+import { type CompiledTexts, chargeCompiling, warmBytesMax } from './compiled-texts.ts';
+import { invalidName, isLibraryName, readLibraryHeader } from './library-header.ts';
+import { messageOf, RedisEngine, type RunScope } from './redis-engine.ts';
+import { scriptFlags } from './script-header.ts';
+import { field, isTable, onOneLine } from './script-replies.ts';
 
 const librarySource = '@user_function';
 

@@ -1,8 +1,8 @@
 /** The first line of a library of functions, such as `#!lua name=mylib`. */
 
-import { type ByteString, splitWords } from '../../../base/index.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import { shebangBytesMax } from './script-header.js';
+import { type ByteString, splitWords } from '../../../base/index.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import { shebangBytesMax } from './script-header.ts';
 
 const namePattern = /^[A-Za-z0-9_]+$/;
 

@@ -7,15 +7,15 @@ import {
   integerReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import { ScriptLimitError } from '../../../lua/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import { findDatabase } from '../../arguments/database-number.js';
-import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.js';
-import type { Store } from '../../store/store.js';
-import { sortSteps } from '../keys/sort-command.js';
-import type { JudgedCommand } from '../users/permissions.js';
-import { elementScanSteps, messageSteps } from './command-steps.js';
+} from '../../../base/index.ts';
+import { ScriptLimitError } from '../../../lua/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import { findDatabase } from '../../arguments/database-number.ts';
+import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.ts';
+import type { Store } from '../../store/store.ts';
+import { sortSteps } from '../keys/sort-command.ts';
+import type { JudgedCommand } from '../users/permissions.ts';
+import { elementScanSteps, messageSteps } from './command-steps.ts';
 
 const readOnlyReply = errorReply('ERR Write commands are not allowed from read-only scripts.');
 

@@ -1,6 +1,6 @@
 /** A Lua engine with the `redis` library. Runs programs on a store, and converts results and errors to replies. */
 
-import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
+import { type ByteString, errorReply, type Reply } from '../../../base/index.ts';
 import {
   Engine,
   LuaError,
@@ -8,13 +8,13 @@ import {
   type LuaValue,
   ScriptLimitError,
   type ScriptLimits,
-} from '../../../lua/index.js';
-import type { FindCommand } from '../../command-spec/command.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { redisLibrary, type ScriptScope } from './script-library.js';
-import { isTable, onOneLine, ReplyMaker } from './script-replies.js';
-import { trialEnded } from './trial.js';
+} from '../../../lua/index.ts';
+import type { FindCommand } from '../../command-spec/command.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { redisLibrary, type ScriptScope } from './script-library.ts';
+import { isTable, onOneLine, ReplyMaker } from './script-replies.ts';
+import { trialEnded } from './trial.ts';
 
 export type RunScope = Pick<ScriptScope, 'store' | 'nowMs' | 'isReadOnly'>;
 

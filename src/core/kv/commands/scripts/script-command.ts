@@ -7,12 +7,12 @@ import {
   integerReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec, type SubcommandSpecs } from '../../command-spec/command.js';
-import type { Store } from '../../store/store.js';
-import { withSubcommands } from '../subcommands.js';
-import type { ScriptRunner } from './script-runner.js';
+} from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec, type SubcommandSpecs } from '../../command-spec/command.ts';
+import type { Store } from '../../store/store.ts';
+import { withSubcommands } from '../subcommands.ts';
+import type { ScriptRunner } from './script-runner.ts';
 
 const flushSyntax = errorReply('ERR SCRIPT FLUSH only support SYNC|ASYNC option');
 const notBusy = errorReply('NOTBUSY No scripts in execution right now.');

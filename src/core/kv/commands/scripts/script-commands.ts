@@ -3,17 +3,17 @@
  * when it applies the entry, and all get the same result. NOSCRIPT is also decided at apply time.
  */
 
-import { type ByteString, errorReply, notAnIntegerReply, type Reply } from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import type { CommandSpec } from '../../command-spec/command.js';
-import { parseInt64 } from '../../numbers/integers.js';
-import type { ScriptCache } from '../../store/script-cache.js';
-import type { Store } from '../../store/store.js';
-import { beginCall, readingCall, writingCall } from './calls.js';
-import type { RunScope } from './redis-engine.js';
-import { scriptCommand } from './script-command.js';
-import { readHeader } from './script-header.js';
-import type { ScriptRunner } from './script-runner.js';
+import { type ByteString, errorReply, notAnIntegerReply, type Reply } from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import type { CommandSpec } from '../../command-spec/command.ts';
+import { parseInt64 } from '../../numbers/integers.ts';
+import type { ScriptCache } from '../../store/script-cache.ts';
+import type { Store } from '../../store/store.ts';
+import { beginCall, readingCall, writingCall } from './calls.ts';
+import type { RunScope } from './redis-engine.ts';
+import { scriptCommand } from './script-command.ts';
+import { readHeader } from './script-header.ts';
+import type { ScriptRunner } from './script-runner.ts';
 
 const noScript = errorReply('NOSCRIPT No matching script. Please use EVAL.');
 const tooManyKeys = errorReply("ERR Number of keys can't be greater than number of args");

@@ -3,12 +3,12 @@
  * simulator, share the command table, and Lua state must not leak between them through it.
  */
 
-import type { FindCommand } from '../../command-spec/command.js';
-import type { ScriptCache } from '../../store/script-cache.js';
-import type { Store } from '../../store/store.js';
-import { CompiledTexts } from './compiled-texts.js';
-import { FunctionRunner } from './function-runner.js';
-import { ScriptRunner } from './script-runner.js';
+import type { FindCommand } from '../../command-spec/command.ts';
+import type { ScriptCache } from '../../store/script-cache.ts';
+import type { Store } from '../../store/store.ts';
+import { CompiledTexts } from './compiled-texts.ts';
+import { FunctionRunner } from './function-runner.ts';
+import { ScriptRunner } from './script-runner.ts';
 
 interface Engines {
   readonly texts: CompiledTexts;

@@ -1,6 +1,6 @@
 /** The first line of a script, such as `#!lua flags=no-writes`, which says what the script may do. */
 
-import { type ByteString, errorReply, type Reply, splitWords } from '../../../base/index.js';
+import { type ByteString, errorReply, type Reply, splitWords } from '../../../base/index.ts';
 
 /** The flags that a script or a function may declare. */
 export const scriptFlags = [

@@ -1,6 +1,6 @@
 /** The `redis` table that scripts see: redis.call, redis.pcall, the reply helpers and the constants. */
 
-import { type ByteString, errorReply, type Reply, valueBytesMax } from '../../../base/index.js';
+import { type ByteString, errorReply, type Reply, valueBytesMax } from '../../../base/index.ts';
 import {
   type Engine,
   type Library,
@@ -9,27 +9,27 @@ import {
   type LuaValue,
   ScriptLimitError,
   sha1,
-} from '../../../lua/index.js';
-import type { Args } from '../../arguments/arguments.js';
+} from '../../../lua/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
 import {
   arityUnder,
   type CommandSpec,
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from '../../command-spec/command.js';
-import { outOfMemoryReply } from '../../costs/growth.js';
-import { isLimitReply } from '../../replies/refusal.js';
-import type { RedisVersion } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import type { User } from '../../store/user.js';
-import { hasBlockBeforeStreams } from '../keyword-search.js';
-import { denialOf, type JudgedCommand } from '../users/permissions.js';
-import { mayWait } from '../waiting.js';
-import { type Callee, Callees } from './callees.js';
-import { aclCheckSteps, commandSteps } from './command-steps.js';
-import { plainCommands, refuseWrite } from './plain-commands.js';
-import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.js';
+} from '../../command-spec/command.ts';
+import { outOfMemoryReply } from '../../costs/growth.ts';
+import { isLimitReply } from '../../replies/refusal.ts';
+import type { RedisVersion } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import type { User } from '../../store/user.ts';
+import { hasBlockBeforeStreams } from '../keyword-search.ts';
+import { denialOf, type JudgedCommand } from '../users/permissions.ts';
+import { mayWait } from '../waiting.ts';
+import { type Callee, Callees } from './callees.ts';
+import { aclCheckSteps, commandSteps } from './command-steps.ts';
+import { plainCommands, refuseWrite } from './plain-commands.ts';
+import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.ts';
 
 export interface ScriptScope {
   /** The selected database. */

@@ -13,16 +13,16 @@ import {
   type Resp3Array,
   unreachable,
   valueBytesMax,
-} from '../../../base/index.js';
+} from '../../../base/index.ts';
 import {
   type Engine,
   type LuaTable,
   type LuaValue,
   ScriptLimitError,
   textOfCodes,
-} from '../../../lua/index.js';
-import { formatDouble, toDouble } from '../../numbers/doubles.js';
-import { firstRuleSet } from '../../rule-sets.js';
+} from '../../../lua/index.ts';
+import { formatDouble, toDouble } from '../../numbers/doubles.ts';
+import { firstRuleSet } from '../../rule-sets.ts';
 
 /** The RESP version set by redis.setresp. Under RESP2, maps reach Lua as flat arrays and null as `false`. */
 export type ScriptProtocol = 2 | 3;

@@ -1,21 +1,21 @@
 /** Compiles and runs EVAL scripts. The map from SHA-1 to source is in store/script-cache.ts. */
 
-import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
-import { compileSteps, LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
-import type { FindCommand } from '../../command-spec/command.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import type { Call } from './calls.js';
+import { type ByteString, errorReply, type Reply } from '../../../base/index.ts';
+import { compileSteps, LuaError, ScriptLimitError, sha1 } from '../../../lua/index.ts';
+import type { FindCommand } from '../../command-spec/command.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import type { Call } from './calls.ts';
 import {
   type CompiledTexts,
   chargeCompiling,
   type Script,
   warmBytesMax,
-} from './compiled-texts.js';
-import { RedisEngine, type RunScope } from './redis-engine.js';
-import { readHeader } from './script-header.js';
-import { onOneLine } from './script-replies.js';
-import { trialEnded } from './trial.js';
+} from './compiled-texts.ts';
+import { RedisEngine, type RunScope } from './redis-engine.ts';
+import { readHeader } from './script-header.ts';
+import { onOneLine } from './script-replies.ts';
+import { trialEnded } from './trial.ts';
 
 const scriptSource = '@user_script';
 

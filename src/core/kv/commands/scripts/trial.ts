@@ -5,11 +5,11 @@
  * way. Reasons: docs/internals/design.md#long-turns
  */
 
-import type { ByteString } from '../../../base/index.js';
-import type { Command, FindCommand } from '../../command-spec/command.js';
-import { stepsPerSlowVisit } from '../../costs/visits.js';
-import type { RuleSet } from '../../rule-sets.js';
-import { transactionWords } from '../transaction.js';
+import type { ByteString } from '../../../base/index.ts';
+import type { Command, FindCommand } from '../../command-spec/command.ts';
+import { stepsPerSlowVisit } from '../../costs/visits.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import { transactionWords } from '../transaction.ts';
 
 /** Thrown when a Lua script exceeds the low limits of its first run, so that it is rerun with the full limits. */
 export const trialEnded = Symbol('a script reached a limit on trial');

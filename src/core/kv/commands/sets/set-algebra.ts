@@ -1,15 +1,15 @@
 /** The commands that combine several sets: intersections, unions and differences. */
 
-import { arrayReply, bulkReply, integerReply, type Reply } from '../../../base/index.js';
-import { type Args, checkBy, countOf, positiveOf, readOptions } from '../../arguments/arguments.js';
-import { allKeys, basesOf, type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
-import { wholeKeys } from '../../costs/element-estimates.js';
-import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
-import { type DictionaryEntry, joinEntries } from '../../values/dictionary.js';
-import { MemberSet } from '../../values/member-set.js';
-import { joinParts } from '../../values/sequence.js';
+import { arrayReply, bulkReply, integerReply, type Reply } from '../../../base/index.ts';
+import { type Args, checkBy, countOf, positiveOf, readOptions } from '../../arguments/arguments.ts';
+import { allKeys, basesOf, type CommandSpec, keysAfterCount } from '../../command-spec/command.ts';
+import { wholeKeys } from '../../costs/element-estimates.ts';
+import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
+import { type DictionaryEntry, joinEntries } from '../../values/dictionary.ts';
+import { MemberSet } from '../../values/member-set.ts';
+import { joinParts } from '../../values/sequence.ts';
 
 type Sets = readonly (MemberSet | undefined)[];
 type Members = DictionaryEntry<null>[];

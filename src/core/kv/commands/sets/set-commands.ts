@@ -6,19 +6,19 @@ import {
   bulkReply,
   integerReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy, popCountOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
-import { countAfterKey, drawnCount, wholeKeys } from '../../costs/element-estimates.js';
-import { comparedArguments } from '../../costs/size-estimates.js';
-import { refuseSyntax } from '../../replies/refusal.js';
-import { bulkOrNull } from '../../replies/reply-forms.js';
-import { drawCountOf, drawPositions } from '../../store/random.js';
-import type { Store } from '../../store/store.js';
-import { MemberSet } from '../../values/member-set.js';
-import { joinParts } from '../../values/sequence.js';
-import { announceRemoval, counting, deleting } from '../collections.js';
-import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy, popCountOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.ts';
+import { countAfterKey, drawnCount, wholeKeys } from '../../costs/element-estimates.ts';
+import { comparedArguments } from '../../costs/size-estimates.ts';
+import { refuseSyntax } from '../../replies/refusal.ts';
+import { bulkOrNull } from '../../replies/reply-forms.ts';
+import { drawCountOf, drawPositions } from '../../store/random.ts';
+import type { Store } from '../../store/store.ts';
+import { MemberSet } from '../../values/member-set.ts';
+import { joinParts } from '../../values/sequence.ts';
+import { announceRemoval, counting, deleting } from '../collections.ts';
+import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.ts';
 
 const { read, write, removal } = basesOf('set');
 

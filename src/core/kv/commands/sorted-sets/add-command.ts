@@ -1,15 +1,15 @@
 /** ZADD and ZINCRBY. */
 
-import { type ByteString, integerReply, nullReply, type Reply } from '../../../base/index.js';
-import { type Args, checkBy } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { comparedArguments } from '../../costs/size-estimates.js';
-import { parseDouble } from '../../numbers/doubles.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { SortedSet } from '../../values/sorted-set.js';
-import { scoreReply } from './scored-reply.js';
+import { type ByteString, integerReply, nullReply, type Reply } from '../../../base/index.ts';
+import { type Args, checkBy } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { comparedArguments } from '../../costs/size-estimates.ts';
+import { parseDouble } from '../../numbers/doubles.ts';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { SortedSet } from '../../values/sorted-set.ts';
+import { scoreReply } from './scored-reply.ts';
 
 const noOptions = { nx: false, xx: false, gt: false, lt: false, ch: false, incr: false };
 

@@ -1,13 +1,13 @@
 /** ZPOPMIN, ZPOPMAX, ZMPOP and their blocking forms, which pop the lowest- or highest-scored members. */
 
-import { arrayReply, type ByteString } from '../../../base/index.js';
-import { checkBy, popCountOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { countAfterKey, poppedCount } from '../../costs/element-estimates.js';
-import type { Store } from '../../store/store.js';
-import { type Scored, SortedSet } from '../../values/sorted-set.js';
-import { blockingMultiPop, blockingPop, multiPop, type Popping } from '../popping.js';
-import { pairOf, scoredReply } from './scored-reply.js';
+import { arrayReply, type ByteString } from '../../../base/index.ts';
+import { checkBy, popCountOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { countAfterKey, poppedCount } from '../../costs/element-estimates.ts';
+import type { Store } from '../../store/store.ts';
+import { type Scored, SortedSet } from '../../values/sorted-set.ts';
+import { blockingMultiPop, blockingPop, multiPop, type Popping } from '../popping.ts';
+import { pairOf, scoredReply } from './scored-reply.ts';
 
 type ScoreEnd = 'min' | 'max';
 

@@ -1,17 +1,17 @@
 /** The commands on ranges of sorted sets. Range syntax is parsed in core/kv/arguments/ranges.ts. */
 
-import { integerReply } from '../../../base/index.js';
-import { type Args, checkBy, readOptions } from '../../arguments/arguments.js';
-import { noLimit, type Range, type RangeKind, rangeOf, readLimit } from '../../arguments/ranges.js';
-import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
-import type { CommandCost } from '../../command-spec/command-cost.js';
-import { inChosenRange, inRangeOf } from '../../costs/element-estimates.js';
-import { longElementsOfKeys, repeatedOptions } from '../../costs/size-estimates.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { type Scored, SortedSet } from '../../values/sorted-set.js';
-import { scoredReply } from './scored-reply.js';
+import { integerReply } from '../../../base/index.ts';
+import { type Args, checkBy, readOptions } from '../../arguments/arguments.ts';
+import { noLimit, type Range, type RangeKind, rangeOf, readLimit } from '../../arguments/ranges.ts';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.ts';
+import type { CommandCost } from '../../command-spec/command-cost.ts';
+import { inChosenRange, inRangeOf } from '../../costs/element-estimates.ts';
+import { longElementsOfKeys, repeatedOptions } from '../../costs/size-estimates.ts';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { type Scored, SortedSet } from '../../values/sorted-set.ts';
+import { scoredReply } from './scored-reply.ts';
 
 const { read, write, removal } = basesOf('sorted-set');
 

@@ -1,8 +1,8 @@
 /** Builds the replies that contain members and scores of sorted sets, as for ZRANGE and ZSCORE. */
 
-import { arrayReply, bulkReply, doubleReply, nullReply, type Reply } from '../../../base/index.js';
-import { formatDouble } from '../../numbers/doubles.js';
-import type { Scored } from '../../values/sorted-set.js';
+import { arrayReply, bulkReply, doubleReply, nullReply, type Reply } from '../../../base/index.ts';
+import { formatDouble } from '../../numbers/doubles.ts';
+import type { Scored } from '../../values/sorted-set.ts';
 
 export function scoreReply(score: number | undefined): Reply {
   return score === undefined ? nullReply : doubleReply(formatDouble(score));

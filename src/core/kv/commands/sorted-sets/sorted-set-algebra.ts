@@ -1,19 +1,19 @@
 /** ZUNION, ZINTER, ZDIFF and their variants. Plain sets are valid inputs, with a score of 1 for each member. */
 
-import { type ByteString, integerReply } from '../../../base/index.js';
-import { type Args, checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import { type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
-import { wholeKeys } from '../../costs/element-estimates.js';
-import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
-import { parseDouble } from '../../numbers/doubles.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { joinEntries, withValue } from '../../values/dictionary.js';
-import { MemberSet } from '../../values/member-set.js';
-import { joinParts } from '../../values/sequence.js';
-import { type Scored, SortedSet } from '../../values/sorted-set.js';
-import { scoredReply } from './scored-reply.js';
+import { type ByteString, integerReply } from '../../../base/index.ts';
+import { type Args, checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.ts';
+import { type CommandSpec, keysAfterCount } from '../../command-spec/command.ts';
+import { wholeKeys } from '../../costs/element-estimates.ts';
+import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.ts';
+import { parseDouble } from '../../numbers/doubles.ts';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { joinEntries, withValue } from '../../values/dictionary.ts';
+import { MemberSet } from '../../values/member-set.ts';
+import { joinParts } from '../../values/sequence.ts';
+import { type Scored, SortedSet } from '../../values/sorted-set.ts';
+import { scoredReply } from './scored-reply.ts';
 
 type Operation = 'union' | 'inter' | 'diff';
 type Aggregate = (a: number, b: number) => number;

@@ -7,20 +7,20 @@ import {
   nullArrayReply,
   nullReply,
   type Reply,
-} from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { drawnCount } from '../../costs/element-estimates.js';
-import { comparedArguments } from '../../costs/size-estimates.js';
-import { formatDouble } from '../../numbers/doubles.js';
-import { wrongArity } from '../../replies/command-errors.js';
-import { refuseSyntax } from '../../replies/refusal.js';
-import { drawPositions, readDraw } from '../../store/random.js';
-import type { Store } from '../../store/store.js';
-import { SortedSet } from '../../values/sorted-set.js';
-import { counting, deleting } from '../collections.js';
-import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.js';
-import { scoredReply, scoreReply } from './scored-reply.js';
+} from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { drawnCount } from '../../costs/element-estimates.ts';
+import { comparedArguments } from '../../costs/size-estimates.ts';
+import { formatDouble } from '../../numbers/doubles.ts';
+import { wrongArity } from '../../replies/command-errors.ts';
+import { refuseSyntax } from '../../replies/refusal.ts';
+import { drawPositions, readDraw } from '../../store/random.ts';
+import type { Store } from '../../store/store.ts';
+import { SortedSet } from '../../values/sorted-set.ts';
+import { counting, deleting } from '../collections.ts';
+import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.ts';
+import { scoredReply, scoreReply } from './scored-reply.ts';
 
 const { read, removal } = basesOf('sorted-set');
 

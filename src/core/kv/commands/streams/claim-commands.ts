@@ -1,26 +1,26 @@
 /** XCLAIM and XAUTOCLAIM, which let a consumer take over the pending entries of other consumers. */
 
-import { arrayReply, type ByteString, type Reply } from '../../../base/index.js';
+import { arrayReply, type ByteString, type Reply } from '../../../base/index.ts';
 import {
   type Args,
   numberOf,
   type OptionReaders,
   positiveOf,
   readOptions,
-} from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { membersOfKey, repeatedOptions } from '../../costs/size-estimates.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import type { ConsumerGroup } from '../../values/consumer-group.js';
-import type { StreamEntry } from '../../values/saved-stream.js';
-import { Stream } from '../../values/stream.js';
-import { parseId, readId, readRangeStart } from '../../values/stream-id.js';
-import { attemptsPerEntry, autoClaimedDefault, autoClaimedEntries } from './entry-estimates.js';
-import { entryReply, idReply } from './entry-reply.js';
-import { autoClaimedFields, claimedFields } from './field-estimates.js';
-import { changeGroup, checkNewName, meetConsumer } from './group-commands.js';
+} from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { membersOfKey, repeatedOptions } from '../../costs/size-estimates.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import type { ConsumerGroup } from '../../values/consumer-group.ts';
+import type { StreamEntry } from '../../values/saved-stream.ts';
+import { Stream } from '../../values/stream.ts';
+import { parseId, readId, readRangeStart } from '../../values/stream-id.ts';
+import { attemptsPerEntry, autoClaimedDefault, autoClaimedEntries } from './entry-estimates.ts';
+import { entryReply, idReply } from './entry-reply.ts';
+import { autoClaimedFields, claimedFields } from './field-estimates.ts';
+import { changeGroup, checkNewName, meetConsumer } from './group-commands.ts';
 
 const autoClaimedMax = 100_000;
 /** The largest COUNT that XAUTOCLAIM accepts. Redis has this limit to avoid an integer overflow. */

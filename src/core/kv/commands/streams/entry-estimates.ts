@@ -3,14 +3,14 @@
  * in the command. For other data types see costs/element-estimates.ts.
  */
 
-import type { Args } from '../../arguments/arguments.js';
-import type { Estimate } from '../../command-spec/command-cost.js';
-import type { Store } from '../../store/store.js';
-import type { ConsumerGroup } from '../../values/consumer-group.js';
-import { Stream } from '../../values/stream.js';
-import { readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
-import { readReading } from './reading.js';
-import { TrimmingReader, trimmedMax } from './trimming.js';
+import type { Args } from '../../arguments/arguments.ts';
+import type { Estimate } from '../../command-spec/command-cost.ts';
+import type { Store } from '../../store/store.ts';
+import type { ConsumerGroup } from '../../values/consumer-group.ts';
+import { Stream } from '../../values/stream.ts';
+import { readId, readRangeEnd, readRangeStart } from '../../values/stream-id.ts';
+import { readReading } from './reading.ts';
+import { TrimmingReader, trimmedMax } from './trimming.ts';
 
 /** How many pending entries XAUTOCLAIM may scan for each one that its COUNT option requests. */
 export const attemptsPerEntry = 10;

@@ -4,18 +4,18 @@
  * entry-estimates.ts counts the entries themselves.
  */
 
-import type { ByteString } from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import type { FieldCount } from '../../command-spec/command-cost.js';
-import { fieldsPerVisit } from '../../costs/size-estimates.js';
-import { refusalIn } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import type { StreamEntry } from '../../values/saved-stream.js';
-import { Stream, wideFieldsOf } from '../../values/stream.js';
-import { idMax, parseId, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
-import { attemptsPerEntry, autoClaimedDefault } from './entry-estimates.js';
-import { type Reading, readReading } from './reading.js';
+import type { ByteString } from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import type { FieldCount } from '../../command-spec/command-cost.ts';
+import { fieldsPerVisit } from '../../costs/size-estimates.ts';
+import { refusalIn } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import type { StreamEntry } from '../../values/saved-stream.ts';
+import { Stream, wideFieldsOf } from '../../values/stream.ts';
+import { idMax, parseId, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.ts';
+import { attemptsPerEntry, autoClaimedDefault } from './entry-estimates.ts';
+import { type Reading, readReading } from './reading.ts';
 
 /** The stream entries that a command may return or, if they cannot be predicted, an estimate of their field count. */
 type Returned = readonly (StreamEntry | undefined)[] | number;

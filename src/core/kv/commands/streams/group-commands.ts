@@ -10,25 +10,25 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.ts';
 import {
   basesOf,
   type CommandSpec,
   type KeyFlags,
   type SubcommandSpec,
-} from '../../command-spec/command.js';
-import { membersOfKey, summedMembers } from '../../costs/size-estimates.js';
-import { refuseAtLimit, refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { ConsumerGroup } from '../../values/consumer-group.js';
-import { Stream } from '../../values/stream.js';
-import { readId, readIdOrEnd, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
-import { withSubcommands } from '../subcommands.js';
-import { keyAfterSubcommand } from '../users/key-access.js';
-import { pendingEntries, releasedEntries } from './entry-estimates.js';
-import { idReply } from './entry-reply.js';
+} from '../../command-spec/command.ts';
+import { membersOfKey, summedMembers } from '../../costs/size-estimates.ts';
+import { refuseAtLimit, refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { ConsumerGroup } from '../../values/consumer-group.ts';
+import { Stream } from '../../values/stream.ts';
+import { readId, readIdOrEnd, readRangeEnd, readRangeStart } from '../../values/stream-id.ts';
+import { withSubcommands } from '../subcommands.ts';
+import { keyAfterSubcommand } from '../users/key-access.ts';
+import { pendingEntries, releasedEntries } from './entry-estimates.ts';
+import { idReply } from './entry-reply.ts';
 
 const { read, write, removal } = basesOf('stream');
 

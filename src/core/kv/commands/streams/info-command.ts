@@ -1,23 +1,23 @@
 /** XINFO, which describes a stream, its groups and their consumers. */
 
-import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.js';
-import { type Args, numberOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec, type SubcommandSpecs } from '../../command-spec/command.js';
-import { describedMembers, membersOfKey } from '../../costs/size-estimates.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import { fieldsReply } from '../../replies/reply-forms.js';
-import type { Store } from '../../store/store.js';
-import type { ConsumerGroup, Pending } from '../../values/consumer-group.js';
-import { lagOf } from '../../values/group-lag.js';
-import { Stream } from '../../values/stream.js';
-import { idMax } from '../../values/stream-id.js';
-import { nodeEntriesMax } from '../../values/stream-nodes.js';
-import { withSubcommands } from '../subcommands.js';
-import { keyAfterSubcommand } from '../users/key-access.js';
-import { describedEntries } from './entry-estimates.js';
-import { entryReply, idReply } from './entry-reply.js';
-import { describedFields } from './field-estimates.js';
-import { groupOf } from './group-commands.js';
+import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.ts';
+import { type Args, numberOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec, type SubcommandSpecs } from '../../command-spec/command.ts';
+import { describedMembers, membersOfKey } from '../../costs/size-estimates.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import { fieldsReply } from '../../replies/reply-forms.ts';
+import type { Store } from '../../store/store.ts';
+import type { ConsumerGroup, Pending } from '../../values/consumer-group.ts';
+import { lagOf } from '../../values/group-lag.ts';
+import { Stream } from '../../values/stream.ts';
+import { idMax } from '../../values/stream-id.ts';
+import { nodeEntriesMax } from '../../values/stream-nodes.ts';
+import { withSubcommands } from '../subcommands.ts';
+import { keyAfterSubcommand } from '../users/key-access.ts';
+import { describedEntries } from './entry-estimates.ts';
+import { entryReply, idReply } from './entry-reply.ts';
+import { describedFields } from './field-estimates.ts';
+import { groupOf } from './group-commands.ts';
 
 const shownDefault = 10;
 

@@ -6,24 +6,24 @@ import {
   bulkReply,
   nullArrayReply,
   type Reply,
-} from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import type { CommandSpec } from '../../command-spec/command.js';
-import { membersOfFirstStream } from '../../costs/size-estimates.js';
-import { refuseCommand, unlessRefused } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
-import type { ConsumerGroup } from '../../values/consumer-group.js';
-import { advance } from '../../values/group-lag.js';
-import type { StreamEntry } from '../../values/saved-stream.js';
-import { Stream } from '../../values/stream.js';
-import { formatId, idMax, readId } from '../../values/stream-id.js';
-import { waitReply } from '../waiting.js';
-import { readableEntries } from './entry-estimates.js';
-import { entryReply, idReply } from './entry-reply.js';
-import { fieldsRead } from './field-estimates.js';
-import { changeGroup, checkNewName, meetConsumer } from './group-commands.js';
-import type { Reading } from './reading.js';
-import { readReading } from './reading.js';
+} from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import type { CommandSpec } from '../../command-spec/command.ts';
+import { membersOfFirstStream } from '../../costs/size-estimates.ts';
+import { refuseCommand, unlessRefused } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
+import type { ConsumerGroup } from '../../values/consumer-group.ts';
+import { advance } from '../../values/group-lag.ts';
+import type { StreamEntry } from '../../values/saved-stream.ts';
+import { Stream } from '../../values/stream.ts';
+import { formatId, idMax, readId } from '../../values/stream-id.ts';
+import { waitReply } from '../waiting.ts';
+import { readableEntries } from './entry-estimates.ts';
+import { entryReply, idReply } from './entry-reply.ts';
+import { fieldsRead } from './field-estimates.ts';
+import { changeGroup, checkNewName, meetConsumer } from './group-commands.ts';
+import type { Reading } from './reading.ts';
+import { readReading } from './reading.ts';
 
 /** Builds the reply from each stream's entries: an array of [key, entries] pairs in RESP2, and a map in RESP3. */
 function streamsReply(found: readonly (readonly [key: ByteString, entries: Reply])[]): Reply {

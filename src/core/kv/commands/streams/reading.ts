@@ -1,9 +1,9 @@
 /** Parses the arguments of XREAD and XREADGROUP, to execute them, to find their keys and to estimate their running time. */
 
-import type { ByteString } from '../../../base/index.js';
-import { type Args, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import type { TimeoutPlace } from '../../command-spec/command.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import type { ByteString } from '../../../base/index.ts';
+import { type Args, countOf, numberOf, readOptions } from '../../arguments/arguments.ts';
+import type { TimeoutPlace } from '../../command-spec/command.ts';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
 
 export interface Reading {
   readonly countMax: number;

@@ -8,14 +8,14 @@ import {
   nullReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { repeatedOptions } from '../../costs/size-estimates.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { Stream } from '../../values/stream.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { repeatedOptions } from '../../costs/size-estimates.ts';
+import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { Stream } from '../../values/stream.ts';
 import {
   idMax,
   idOf,
@@ -24,12 +24,12 @@ import {
   readId,
   readRangeEnd,
   readRangeStart,
-} from '../../values/stream-id.js';
-import { counting } from '../collections.js';
-import { entriesInRange, entriesInReverseRange, trimmedEntries } from './entry-estimates.js';
-import { entryReply, idReply } from './entry-reply.js';
-import { fieldsInRange } from './field-estimates.js';
-import { type Trimming, TrimmingReader, trim, trimmedMax } from './trimming.js';
+} from '../../values/stream-id.ts';
+import { counting } from '../collections.ts';
+import { entriesInRange, entriesInReverseRange, trimmedEntries } from './entry-estimates.ts';
+import { entryReply, idReply } from './entry-reply.ts';
+import { fieldsInRange } from './field-estimates.ts';
+import { type Trimming, TrimmingReader, trim, trimmedMax } from './trimming.ts';
 
 const { read, write, removal } = basesOf('stream');
 

@@ -1,12 +1,12 @@
 /** How XADD and XTRIM remove the oldest entries of a stream. */
 
-import type { ByteString } from '../../../base/index.js';
-import { type Args, integerOf, numberOf } from '../../arguments/arguments.js';
-import { refuseCommand } from '../../replies/refusal.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Stream } from '../../values/stream.js';
-import { readId } from '../../values/stream-id.js';
-import { nodeEntriesMax } from '../../values/stream-nodes.js';
+import type { ByteString } from '../../../base/index.ts';
+import { type Args, integerOf, numberOf } from '../../arguments/arguments.ts';
+import { refuseCommand } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Stream } from '../../values/stream.ts';
+import { readId } from '../../values/stream-id.ts';
+import { nodeEntriesMax } from '../../values/stream-nodes.ts';
 
 /** How many entries trimming with `~` removes at most, unless LIMIT says otherwise. */
 const limitDefault = 100 * nodeEntriesMax;

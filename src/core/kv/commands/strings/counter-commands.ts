@@ -6,13 +6,13 @@ import {
   errorReply,
   integerReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy, integerOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { addedDigits } from '../../costs/size-estimates.js';
-import { int64Min, isInt64 } from '../../numbers/integers.js';
-import { addLongDoubles, formatLongDouble, parseLongDouble } from '../../numbers/long-doubles.js';
-import type { Store } from '../../store/store.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy, integerOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { addedDigits } from '../../costs/size-estimates.ts';
+import { int64Min, isInt64 } from '../../numbers/integers.ts';
+import { addLongDoubles, formatLongDouble, parseLongDouble } from '../../numbers/long-doubles.ts';
+import type { Store } from '../../store/store.ts';
 
 const counter = {
   ...basesOf('string').write,

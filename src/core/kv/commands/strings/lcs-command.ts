@@ -7,16 +7,16 @@ import {
   errorReply,
   integerReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, notAnInteger, numberOf, readOptions } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
-import { bytesPerVisit, sizeOf } from '../../costs/element-estimates.js';
-import { readTexts } from '../../costs/size-estimates.js';
-import { limitReply, refuseCommand } from '../../replies/refusal.js';
-import { fieldsReply } from '../../replies/reply-forms.js';
-import type { RuleSet } from '../../rule-sets.js';
-import type { Store } from '../../store/store.js';
-import { textOf } from '../../values/chunked-string.js';
+} from '../../../base/index.ts';
+import { type Args, notAnInteger, numberOf, readOptions } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.ts';
+import { bytesPerVisit, sizeOf } from '../../costs/element-estimates.ts';
+import { readTexts } from '../../costs/size-estimates.ts';
+import { limitReply, refuseCommand } from '../../replies/refusal.ts';
+import { fieldsReply } from '../../replies/reply-forms.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import type { Store } from '../../store/store.ts';
+import { textOf } from '../../values/chunked-string.ts';
 
 /** The limit on the product of the two string lengths, which determines the time and memory that LCS needs. */
 export const cellsMax = 4 * 1024 * 1024;

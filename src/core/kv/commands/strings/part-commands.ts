@@ -7,15 +7,15 @@ import {
   integerReply,
   type Reply,
   valueBytesMax,
-} from '../../../base/index.js';
-import { type Args, integerOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { copiedText, joinedText } from '../../costs/size-estimates.js';
-import { copiedSlice } from '../../encoding/detached-slice.js';
-import { limitReply, redisValueBytesMax } from '../../replies/refusal.js';
-import type { Store } from '../../store/store.js';
-import { textLengthOf } from '../../values/chunked-string.js';
-import { readBitmapBytes } from '../bitmaps/bytes.js';
+} from '../../../base/index.ts';
+import { type Args, integerOf } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { copiedText, joinedText } from '../../costs/size-estimates.ts';
+import { copiedSlice } from '../../encoding/detached-slice.ts';
+import { limitReply, redisValueBytesMax } from '../../replies/refusal.ts';
+import type { Store } from '../../store/store.ts';
+import { textLengthOf } from '../../values/chunked-string.ts';
+import { readBitmapBytes } from '../bitmaps/bytes.ts';
 
 const { read, write } = basesOf('string');
 

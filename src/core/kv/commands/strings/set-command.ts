@@ -1,12 +1,12 @@
 /** SET with its options. */
 
-import { type ByteString, nullReply, okReply, type Reply } from '../../../base/index.js';
-import { type Args, checkBy, readOptions } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { refuseSyntax } from '../../replies/refusal.js';
-import { bulkOrNull } from '../../replies/reply-forms.js';
-import type { Store } from '../../store/store.js';
-import { deadlineAfter, type ExpiryOption, haveDate, timeAfter } from '../keys/lifetime.js';
+import { type ByteString, nullReply, okReply, type Reply } from '../../../base/index.ts';
+import { type Args, checkBy, readOptions } from '../../arguments/arguments.ts';
+import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { refuseSyntax } from '../../replies/refusal.ts';
+import { bulkOrNull } from '../../replies/reply-forms.ts';
+import type { Store } from '../../store/store.ts';
+import { deadlineAfter, type ExpiryOption, haveDate, timeAfter } from '../keys/lifetime.ts';
 
 interface SetOptions {
   condition: 'nx' | 'xx' | null;

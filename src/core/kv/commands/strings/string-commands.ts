@@ -6,23 +6,23 @@ import {
   integerReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import { type Args, checkBy } from '../../arguments/arguments.js';
-import { allKeys, basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { joinedChunks, joinedText } from '../../costs/size-estimates.js';
-import { wrongArity } from '../../replies/command-errors.js';
-import { refuseSyntax } from '../../replies/refusal.js';
-import { bulkOrNull } from '../../replies/reply-forms.js';
-import type { Store } from '../../store/store.js';
-import { textOf } from '../../values/chunked-string.js';
+} from '../../../base/index.ts';
+import { type Args, checkBy } from '../../arguments/arguments.ts';
+import { allKeys, basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import { joinedChunks, joinedText } from '../../costs/size-estimates.ts';
+import { wrongArity } from '../../replies/command-errors.ts';
+import { refuseSyntax } from '../../replies/refusal.ts';
+import { bulkOrNull } from '../../replies/reply-forms.ts';
+import type { Store } from '../../store/store.ts';
+import { textOf } from '../../values/chunked-string.ts';
 import {
   deadlineAfter,
   type ExpiryOption,
   haveDate,
   isExpiryOption,
   timeAfter,
-} from '../keys/lifetime.js';
-import { setCommand, setString } from './set-command.js';
+} from '../keys/lifetime.ts';
+import { setCommand, setString } from './set-command.ts';
 
 const { read, write, removal } = basesOf('string');
 

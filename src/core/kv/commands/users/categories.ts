@@ -5,7 +5,7 @@ import {
   type Category,
   type CommandGroup,
   categories,
-} from '../../command-spec/command.js';
+} from '../../command-spec/command.ts';
 
 export interface Categorized extends AccessFacts {
   /** The command's name in lower case. */

@@ -3,9 +3,9 @@
  * receives ACL SETUSER checks them: logs and snapshots may hold such rules, and must still load.
  */
 
-import type { ByteString } from '../../../base/index.js';
-import type { AccessFacts } from '../../command-spec/command.js';
-import { isCategory } from './categories.js';
+import type { ByteString } from '../../../base/index.ts';
+import type { AccessFacts } from '../../command-spec/command.ts';
+import { isCategory } from './categories.ts';
 
 type NamedCommand = AccessFacts & { readonly name: string; readonly arity: number };
 type Find = (name: string) => NamedCommand | undefined;

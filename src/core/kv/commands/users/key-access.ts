@@ -1,11 +1,11 @@
 /** Finds a command's keys and whether it reads or writes each, because ACL rules can grant these separately. */
 
-import type { ByteString } from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import type { AccessFacts, KeyFlags, KeyPositions } from '../../command-spec/command.js';
-import { unlessRefused } from '../../replies/refusal.js';
-import { latestRuleSet, type RuleSet } from '../../rule-sets.js';
-import { keySearches } from '../keyword-search.js';
+import type { ByteString } from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import type { AccessFacts, KeyFlags, KeyPositions } from '../../command-spec/command.ts';
+import { unlessRefused } from '../../replies/refusal.ts';
+import { latestRuleSet, type RuleSet } from '../../rule-sets.ts';
+import { keySearches } from '../keyword-search.ts';
 
 export interface KeyAccess {
   readonly key: ByteString;

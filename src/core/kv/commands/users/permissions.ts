@@ -1,13 +1,13 @@
 /** ACL checks: whether a user may run a command, and access its keys and channels. */
 
-import type { ByteString } from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
-import type { KeyPositions } from '../../command-spec/command.js';
-import { latestRuleSet } from '../../rule-sets.js';
-import { matchesGlob } from '../../store/glob.js';
-import { everyChannel, everyKey, mayDoAll, type Selector, type User } from '../../store/user.js';
-import { type Categorized, categoriesOf, withOldCategories } from './categories.js';
-import { type KeyAccess, keysOf } from './key-access.js';
+import type { ByteString } from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
+import type { KeyPositions } from '../../command-spec/command.ts';
+import { latestRuleSet } from '../../rule-sets.ts';
+import { matchesGlob } from '../../store/glob.ts';
+import { everyChannel, everyKey, mayDoAll, type Selector, type User } from '../../store/user.ts';
+import { type Categorized, categoriesOf, withOldCategories } from './categories.ts';
+import { type KeyAccess, keysOf } from './key-access.ts';
 
 /** What an ACL check needs to know about a command, whether the state machine or the node runs it. */
 export interface JudgedCommand extends Categorized {

@@ -9,19 +9,19 @@ import {
   integerReply,
   okReply,
   type Reply,
-} from '../../../base/index.js';
-import type { Args } from '../../arguments/arguments.js';
+} from '../../../base/index.ts';
+import type { Args } from '../../arguments/arguments.ts';
 import {
   type Command,
   type CommandSpec,
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from '../../command-spec/command.js';
-import type { RuleSet } from '../../rule-sets.js';
-import { defaultUserName } from '../../store/default-user.js';
-import type { Store } from '../../store/store.js';
-import { countWords, ruleCountsOf, type User } from '../../store/user.js';
+} from '../../command-spec/command.ts';
+import type { RuleSet } from '../../rule-sets.ts';
+import { defaultUserName } from '../../store/default-user.ts';
+import type { Store } from '../../store/store.ts';
+import { countWords, ruleCountsOf, type User } from '../../store/user.ts';
 
 const common = { group: 'server', kind: 'write', keys: null, growsMemory: false } as const;
 

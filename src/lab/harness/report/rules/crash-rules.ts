@@ -3,11 +3,11 @@
  * students often overlook.
  */
 
-import { bringsSnapshot, snapshotIn, snapshotIndexOf } from '../../cluster/snapshots.js';
-import { consistencyRule } from './follower-rules.js';
-import { nextIndexRule } from './leader-rules.js';
-import type { PaperRule } from './rule.js';
-import { coveredEntriesRule, lateSnapshotRule, sendSnapshotRule } from './snapshot-rules.js';
+import { bringsSnapshot, snapshotIn, snapshotIndexOf } from '../../cluster/snapshots.ts';
+import { consistencyRule } from './follower-rules.ts';
+import { nextIndexRule } from './leader-rules.ts';
+import type { PaperRule } from './rule.ts';
+import { coveredEntriesRule, lateSnapshotRule, sendSnapshotRule } from './snapshot-rules.ts';
 
 /** The errors for a misspelled name. An unusual input is also the first to run the code for it, typos and all. */
 const nameError =

@@ -1,9 +1,9 @@
 /** The rules of Figure 2 for candidates and voters. */
 
-import { joinNames } from '../../../../core/base/index.js';
-import { asksAgain, beginsElection } from '../../cluster/candidacies.js';
-import type { RequestVoteBody } from '../../cluster/protocol.js';
-import type { LabNodeState } from '../../cluster/state.js';
+import { joinNames } from '../../../../core/base/index.ts';
+import { asksAgain, beginsElection } from '../../cluster/candidacies.ts';
+import type { RequestVoteBody } from '../../cluster/protocol.ts';
+import type { LabNodeState } from '../../cluster/state.ts';
 import {
   grantsVote,
   keepsTimer,
@@ -12,8 +12,8 @@ import {
   type PaperRule,
   sentOfType,
   termInLog,
-} from './rule.js';
-import { reusesTimeout } from './timeout-rules.js';
+} from './rule.ts';
+import { reusesTimeout } from './timeout-rules.ts';
 
 function isBehind({ lastLogIndex, lastLogTerm }: RequestVoteBody, voter: LabNodeState): boolean {
   const ownTerm = termInLog(voter, voter.log.length) ?? 0;

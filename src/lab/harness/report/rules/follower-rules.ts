@@ -1,10 +1,10 @@
 /** The rules of Figure 2 for the receiver of AppendEntries. */
 
-import type { AppendEntriesBody } from '../../cluster/protocol.js';
-import { snapshotIndexOf } from '../../cluster/snapshots.js';
-import type { LabTurn } from '../../cluster/state.js';
-import { sharedLength } from '../../judge/entries.js';
-import { refusalsMax } from './leader-rules.js';
+import type { AppendEntriesBody } from '../../cluster/protocol.ts';
+import { snapshotIndexOf } from '../../cluster/snapshots.ts';
+import type { LabTurn } from '../../cluster/state.ts';
+import { sharedLength } from '../../judge/entries.ts';
+import { refusalsMax } from './leader-rules.ts';
 import {
   acceptsEntries,
   keepsTimer,
@@ -12,7 +12,7 @@ import {
   type PaperRule,
   sentOfType,
   termInLog,
-} from './rule.js';
+} from './rule.ts';
 
 export function lastNewIndex({ prevLogIndex, entries }: AppendEntriesBody): number {
   return prevLogIndex + entries.length;

@@ -1,11 +1,11 @@
 /** The ways in which a departure from Figure 2 leads to harm. Each link tests whether a turn took part in this harm. */
 
-import { assertPresent } from '../../../../core/base/index.js';
-import type { LabEntry } from '../../cluster/protocol.js';
-import type { LabMoment, LabNodeState, LabTurn } from '../../cluster/state.js';
-import { labLeaderOf } from '../../judge/calm-goal.js';
-import { sharedLength } from '../../judge/entries.js';
-import type { Harm, StepRecord } from '../../judge/harm.js';
+import { assertPresent } from '../../../../core/base/index.ts';
+import type { LabEntry } from '../../cluster/protocol.ts';
+import type { LabMoment, LabNodeState, LabTurn } from '../../cluster/state.ts';
+import { labLeaderOf } from '../../judge/calm-goal.ts';
+import { sharedLength } from '../../judge/entries.ts';
+import type { Harm, StepRecord } from '../../judge/harm.ts';
 
 export type HarmLink = keyof ReturnType<typeof harmLinks>;
 

@@ -1,15 +1,15 @@
 /** The Raft paper's rules for leaders (Figure 2) and for replies to clients (section 8). */
 
-import { joinNames } from '../../../../core/base/index.js';
-import type { LabCommand } from '../../cluster/protocol.js';
-import type { LabTurn } from '../../cluster/state.js';
+import { joinNames } from '../../../../core/base/index.ts';
+import type { LabCommand } from '../../cluster/protocol.ts';
+import type { LabTurn } from '../../cluster/state.ts';
 import {
   firstCopyIndex,
   isSameLabEntry,
   labCommandText,
   sharedLength,
-} from '../../judge/entries.js';
-import { servedClients } from '../../judge/safety-judge.js';
+} from '../../judge/entries.ts';
+import { servedClients } from '../../judge/safety-judge.ts';
 import {
   acceptsEntries,
   majorityText,
@@ -17,8 +17,8 @@ import {
   type PaperRule,
   sentOfType,
   termInLog,
-} from './rule.js';
-import type { RunMemory } from './run-memory.js';
+} from './rule.ts';
+import type { RunMemory } from './run-memory.ts';
 
 /** A leader counts as stuck after this many rejections of one prevLogIndex. A few are normal when replies are late. */
 export const refusalsMax = 20;

@@ -1,10 +1,10 @@
 /** Detects a node that gives a message of Figure 2 another name. The other rules would misjudge such a node. */
 
-import { isCustomBody, type PaperBody } from '../../cluster/protocol.js';
-import { bringsSnapshot, snapshotIndexOf } from '../../cluster/snapshots.js';
-import type { LabTurn } from '../../cluster/state.js';
-import type { PaperRule } from './rule.js';
-import type { RunMemory } from './run-memory.js';
+import { isCustomBody, type PaperBody } from '../../cluster/protocol.ts';
+import { bringsSnapshot, snapshotIndexOf } from '../../cluster/snapshots.ts';
+import type { LabTurn } from '../../cluster/state.ts';
+import type { PaperRule } from './rule.ts';
+import type { RunMemory } from './run-memory.ts';
 
 /** Returns the message of Figure 2 that has the effect which this turn's input had. */
 function typeByEffect({ input: { src }, before, after }: LabTurn): PaperBody['type'] | null {

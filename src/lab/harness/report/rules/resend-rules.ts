@@ -1,12 +1,12 @@
 /** The rules by which a leader makes up for lost messages. A new write often hides that a node breaks one. */
 
-import type { AppendEntriesBody } from '../../cluster/protocol.js';
-import { bringsSnapshot } from '../../cluster/snapshots.js';
-import type { LabNodeState, LabTurn } from '../../cluster/state.js';
-import { sharedLength } from '../../judge/entries.js';
-import { lastNewIndex } from './follower-rules.js';
-import { onInput, type PaperRule } from './rule.js';
-import type { RunMemory } from './run-memory.js';
+import type { AppendEntriesBody } from '../../cluster/protocol.ts';
+import { bringsSnapshot } from '../../cluster/snapshots.ts';
+import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
+import { sharedLength } from '../../judge/entries.ts';
+import { lastNewIndex } from './follower-rules.ts';
+import { onInput, type PaperRule } from './rule.ts';
+import type { RunMemory } from './run-memory.ts';
 
 /** A leader counts as stuck only after this many heartbeats, because a run may end just before it would have acted. */
 const heartbeatsMin = 20;

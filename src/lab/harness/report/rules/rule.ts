@@ -5,10 +5,10 @@
  * steer its search for bugs, to explain failures and to give warnings.
  */
 
-import type { Envelope, InputBody } from '../../cluster/protocol.js';
-import type { LabNodeState, LabTurn } from '../../cluster/state.js';
-import type { HarmLink } from './harm-links.js';
-import type { RunMemory } from './run-memory.js';
+import type { Envelope, InputBody } from '../../cluster/protocol.ts';
+import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
+import type { HarmLink } from './harm-links.ts';
+import type { RunMemory } from './run-memory.ts';
 
 export interface PaperRule {
   /** The rule, followed by its section of the paper. */

@@ -1,17 +1,17 @@
 /** Context for the rule checks: what the nodes of a run have sent, received and committed so far. */
 
-import { type Candidacy, candidaciesIn, isPlainVoteRequest } from '../../cluster/candidacies.js';
+import { type Candidacy, candidaciesIn, isPlainVoteRequest } from '../../cluster/candidacies.ts';
 import {
   type AppendEntriesBody,
   type InputBody,
   isCustomBody,
   type LabCommand,
-} from '../../cluster/protocol.js';
-import { bringsSnapshot, installsSnapshot, snapshotIndexOf } from '../../cluster/snapshots.js';
-import type { LabNodeState, LabTurn } from '../../cluster/state.js';
-import { sharedLength } from '../../judge/entries.js';
-import type { StepRecord } from '../../judge/harm.js';
-import type { WrongValue } from './wrong-value.js';
+} from '../../cluster/protocol.ts';
+import { bringsSnapshot, installsSnapshot, snapshotIndexOf } from '../../cluster/snapshots.ts';
+import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
+import { sharedLength } from '../../judge/entries.ts';
+import type { StepRecord } from '../../judge/harm.ts';
+import type { WrongValue } from './wrong-value.ts';
 
 /** What one node has done and heard in one term. */
 class TermMemory {

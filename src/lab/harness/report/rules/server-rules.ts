@@ -1,12 +1,12 @@
 /** The rules of Figure 2 for all servers: terms, the disk and the state machine. */
 
-import { isCustomBody, isPaperBody } from '../../cluster/protocol.js';
-import { snapshotIndexOf } from '../../cluster/snapshots.js';
-import type { LabTurn } from '../../cluster/state.js';
-import { sharedLength } from '../../judge/entries.js';
-import type { HarmLink } from './harm-links.js';
-import { acceptsEntries, grantsVote, type PaperRule } from './rule.js';
-import type { RunMemory } from './run-memory.js';
+import { isCustomBody, isPaperBody } from '../../cluster/protocol.ts';
+import { snapshotIndexOf } from '../../cluster/snapshots.ts';
+import type { LabTurn } from '../../cluster/state.ts';
+import { sharedLength } from '../../judge/entries.ts';
+import type { HarmLink } from './harm-links.ts';
+import { acceptsEntries, grantsVote, type PaperRule } from './rule.ts';
+import type { RunMemory } from './run-memory.ts';
 
 function needsUnsavedEntry(turn: LabTurn, memory: RunMemory): boolean {
   const { id, role, currentTerm, commitIndex, log, disk } = turn.after;

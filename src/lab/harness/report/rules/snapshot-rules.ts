@@ -1,18 +1,18 @@
 /** The rules for snapshots: section 7 of the Raft paper, and its Figure 13. */
 
-import { asksForSnapshot, type LabSnapshot } from '../../cluster/protocol.js';
+import { asksForSnapshot, type LabSnapshot } from '../../cluster/protocol.ts';
 import {
   bringsSnapshot,
   installsSnapshot,
   snapshotIn,
   snapshotIndexOf,
-} from '../../cluster/snapshots.js';
-import type { LabNodeState, LabTurn } from '../../cluster/state.js';
-import { isSameLabEntry } from '../../judge/entries.js';
-import { keyText, wrongKeyIn } from '../../judge/snapshot-judge.js';
-import { refusalsMax } from './leader-rules.js';
-import { acceptsEntries, onInput, type PaperRule, termInLog } from './rule.js';
-import type { RunMemory } from './run-memory.js';
+} from '../../cluster/snapshots.ts';
+import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
+import { isSameLabEntry } from '../../judge/entries.ts';
+import { keyText, wrongKeyIn } from '../../judge/snapshot-judge.ts';
+import { refusalsMax } from './leader-rules.ts';
+import { acceptsEntries, onInput, type PaperRule, termInLog } from './rule.ts';
+import type { RunMemory } from './run-memory.ts';
 
 /** A leader counts as stuck after it has sent this many snapshots to a follower that has all of their entries. */
 const needlessSendsMax = 20;

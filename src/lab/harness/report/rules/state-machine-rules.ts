@@ -8,14 +8,14 @@ import {
   installsSnapshot,
   snapshotIn,
   snapshotIndexOf,
-} from '../../cluster/snapshots.js';
-import type { LabTurn } from '../../cluster/state.js';
-import { firstCopyIndex, labCommandText, labValueText, storeAt } from '../../judge/entries.js';
-import { keyText } from '../../judge/snapshot-judge.js';
-import type { PaperRule } from './rule.js';
-import type { RunMemory } from './run-memory.js';
-import { lateSnapshotRule } from './snapshot-rules.js';
-import type { WrongValue } from './wrong-value.js';
+} from '../../cluster/snapshots.ts';
+import type { LabTurn } from '../../cluster/state.ts';
+import { firstCopyIndex, labCommandText, labValueText, storeAt } from '../../judge/entries.ts';
+import { keyText } from '../../judge/snapshot-judge.ts';
+import type { PaperRule } from './rule.ts';
+import type { RunMemory } from './run-memory.ts';
+import { lateSnapshotRule } from './snapshot-rules.ts';
+import type { WrongValue } from './wrong-value.ts';
 
 function restores(turn: LabTurn): boolean {
   return turn.input.body.type === 'Init' || installsSnapshot(turn);

@@ -5,11 +5,11 @@ import {
   fixedTimeoutOf,
   isTick,
   timeoutRangeOf,
-} from '../../cluster/candidacies.js';
-import { labHeartbeatMs } from '../../cluster/node-state.js';
-import type { LabTurn } from '../../cluster/state.js';
-import { grantsVote, onInput, type PaperRule } from './rule.js';
-import type { RunMemory } from './run-memory.js';
+} from '../../cluster/candidacies.ts';
+import { labHeartbeatMs } from '../../cluster/node-state.ts';
+import type { LabTurn } from '../../cluster/state.ts';
+import { grantsVote, onInput, type PaperRule } from './rule.ts';
+import type { RunMemory } from './run-memory.ts';
 
 /** A warning needs this many elections of a node, so that their timeouts cover most of the range that it draws from. */
 export const electionsSampled = 16;

@@ -1,11 +1,11 @@
 /** Finds the value in which a node's state machine was seen to differ from its log during a failing run. */
 
-import type { LabCommand } from '../../cluster/protocol.js';
-import { snapshotIndexOf } from '../../cluster/snapshots.js';
-import type { LabTurn } from '../../cluster/state.js';
-import { storeAt } from '../../judge/entries.js';
-import type { StepRecord } from '../../judge/harm.js';
-import { type WrongKey, wrongKeyIn } from '../../judge/snapshot-judge.js';
+import type { LabCommand } from '../../cluster/protocol.ts';
+import { snapshotIndexOf } from '../../cluster/snapshots.ts';
+import type { LabTurn } from '../../cluster/state.ts';
+import { storeAt } from '../../judge/entries.ts';
+import type { StepRecord } from '../../judge/harm.ts';
+import { type WrongKey, wrongKeyIn } from '../../judge/snapshot-judge.ts';
 
 export interface WrongValue extends WrongKey {
   /** The turn in which the node showed the value. */

@@ -1,8 +1,8 @@
 /** The three questions. Each answer is hidden until it is asked for, so that a teacher can pose the question first. */
 
 import type { ReactNode } from 'react';
-import { scrolledByKeys } from '../../../../screens/web/page/index.js';
-import { type Answer, type Claim, tableAssumptions } from '../../../harness/exercise/index.js';
+import { scrolledByKeys } from '../../../../screens/web/page/index.ts';
+import { type Answer, type Claim, tableAssumptions } from '../../../harness/exercise/index.ts';
 
 interface AnswerListProps {
   readonly answers: readonly Answer[];

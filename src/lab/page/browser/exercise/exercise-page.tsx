@@ -1,8 +1,8 @@
 /** The page for a table of logs. It shows the table and its questions, or one of the runs that the answers offer. */
 
 import { type ReactNode, useMemo, useState } from 'react';
-import { distinctTermColours } from '../../../../screens/picture/index.js';
-import { CopyLink, Problem, TermColours, ThemeButton } from '../../../../screens/web/page/index.js';
+import { distinctTermColours } from '../../../../screens/picture/index.ts';
+import { CopyLink, Problem, TermColours, ThemeButton } from '../../../../screens/web/page/index.ts';
 import {
   type Answer,
   answersOf,
@@ -10,12 +10,12 @@ import {
   type LogTable,
   type ReadTable,
   solveTable,
-} from '../../../harness/exercise/index.js';
-import { toTableLink } from '../../table-link.js';
-import { AnswerList } from './answer-list.js';
-import { HandView, RunView } from './run-views.js';
-import { TableCard } from './table-card.js';
-import { type TableState, useTable } from './use-table.js';
+} from '../../../harness/exercise/index.ts';
+import { toTableLink } from '../../table-link.ts';
+import { AnswerList } from './answer-list.tsx';
+import { HandView, RunView } from './run-views.tsx';
+import { TableCard } from './table-card.tsx';
+import { type TableState, useTable } from './use-table.ts';
 
 export function ExercisePage({ firstTable }: { readonly firstTable: ReadTable }): ReactNode {
   const [problem, setProblem] = useState<string | null>(null);

@@ -1,23 +1,23 @@
 /** The model solution at work on a table: in a run that an answer offers, or in steps that the reader chooses. */
 
 import { type ReactNode, useMemo, useState } from 'react';
-import { joinNames } from '../../../../core/base/index.js';
+import { joinNames } from '../../../../core/base/index.ts';
 import {
   type Claim,
   crashSteps,
   playTableRun,
   type TableRun,
-} from '../../../harness/exercise/index.js';
+} from '../../../harness/exercise/index.ts';
 import {
   type EntriesText,
   type LabStep,
   type StepRecord,
   stepSentences,
-} from '../../../harness/index.js';
-import { LabPicture } from '../lab-picture.js';
-import { PlayByHand } from '../play-by-hand.js';
-import { StepList } from '../step-list.js';
-import { usePlayhead } from '../use-playhead.js';
+} from '../../../harness/index.ts';
+import { LabPicture } from '../lab-picture.tsx';
+import { PlayByHand } from '../play-by-hand.tsx';
+import { StepList } from '../step-list.tsx';
+import { usePlayhead } from '../use-playhead.ts';
 
 /** A table shows only the terms of its entries, so their commands would mean nothing to the reader. */
 const byTerm: EntriesText = (entries) => {

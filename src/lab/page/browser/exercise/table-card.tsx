@@ -7,10 +7,10 @@ import {
   readTable,
   type TableSolution,
   tableText,
-} from '../../../harness/exercise/index.js';
-import { paperTables } from './paper-tables.js';
-import { TableFigure } from './table-figure.js';
-import type { TableState } from './use-table.js';
+} from '../../../harness/exercise/index.ts';
+import { paperTables } from './paper-tables.ts';
+import { TableFigure } from './table-figure.tsx';
+import type { TableState } from './use-table.ts';
 
 interface TableCardProps extends TableState {
   readonly solution: TableSolution;

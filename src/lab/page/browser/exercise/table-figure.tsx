@@ -1,8 +1,8 @@
 /** Draws the table of logs, with the marks of the answers that are shown. A click on a name crashes its node. */
 
 import type { ReactNode } from 'react';
-import { LogCell, variables } from '../../../../screens/web/page/index.js';
-import type { Answer, TableSolution } from '../../../harness/exercise/index.js';
+import { LogCell, variables } from '../../../../screens/web/page/index.ts';
+import type { Answer, TableSolution } from '../../../harness/exercise/index.ts';
 
 /** Each fate has a shape of its own, because a projector washes out colours. */
 const fates = {

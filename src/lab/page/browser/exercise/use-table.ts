@@ -1,9 +1,9 @@
 /** Keeps the text in the editor, the table that was last read from it, and the URL in step. */
 
 import { useEffect, useState } from 'react';
-import { LetoError, thrownMessage } from '../../../../core/base/index.js';
-import { type ReadTable, readTable, tableText } from '../../../harness/exercise/index.js';
-import { fromTableLink, toTableLink } from '../../table-link.js';
+import { LetoError, thrownMessage } from '../../../../core/base/index.ts';
+import { type ReadTable, readTable, tableText } from '../../../harness/exercise/index.ts';
+import { fromTableLink, toTableLink } from '../../table-link.ts';
 
 interface Edited {
   readonly text: string;

@@ -1,11 +1,11 @@
 /** The `lab break` subcommand: serves the web page of Raft challenges, or writes it to a file. */
 
 import type { Command } from 'commander';
-import { badOption, joinNames, shortened } from '../../../../core/base/index.js';
-import { addDocumentOptions, type DocumentFlags, preparedFile } from '../show/document-options.js';
-import { serveDocument } from '../show/serve-document.js';
-import { writePage } from '../show/write-page.js';
-import { globalOptionsOf } from '../verbs/verb.js';
+import { badOption, joinNames, shortened } from '../../../../core/base/index.ts';
+import { addDocumentOptions, type DocumentFlags, preparedFile } from '../show/document-options.ts';
+import { serveDocument } from '../show/serve-document.ts';
+import { writePage } from '../show/write-page.ts';
+import { globalOptionsOf } from '../verbs/verb.ts';
 
 export function defineLabBreak(verb: Command): void {
   addDocumentOptions(verb)
@@ -23,7 +23,7 @@ export function defineLabBreak(verb: Command): void {
       }
       const fragment = wanted === undefined ? '' : `#challenge=${await challengeName(wanted)}`;
       // Loaded on demand: most subcommands do not need the web UI.
-      const { challengesDocument } = await import('../../../../lab/page/index.js');
+      const { challengesDocument } = await import('../../../../lab/page/index.ts');
       const document = challengesDocument(baseUrl);
       const options = globalOptionsOf(verb);
       if (out !== undefined)
@@ -34,7 +34,7 @@ export function defineLabBreak(verb: Command): void {
 
 /** @throws {LetoError} LETO_BAD_OPTION unless `wanted` is the name or the number of a challenge */
 async function challengeName(wanted: string): Promise<string> {
-  const { challenges } = await import('../../../../lab/harness/index.js');
+  const { challenges } = await import('../../../../lab/harness/index.ts');
   const names = challenges.map(({ name }) => name);
   const found = names.find((name, at) => wanted === name || wanted === `${at + 1}`);
   if (found) return found;

@@ -1,7 +1,7 @@
 /** The human-readable output of `lab check`: progress on stderr, and results on stdout. */
 
 import { resolve } from 'node:path';
-import { unreachable, withVisibleControls } from '../../../../core/base/index.js';
+import { unreachable, withVisibleControls } from '../../../../core/base/index.ts';
 import {
   adviceOnSnapshots,
   type GradingNews,
@@ -9,7 +9,7 @@ import {
   type LabGrade,
   type LabProgress,
   starterUpgradeCommand,
-} from '../../../../lab/grader/index.js';
+} from '../../../../lab/grader/index.ts';
 import {
   isAdvice,
   type LabStage,
@@ -17,11 +17,11 @@ import {
   reachLines,
   scriptedTrialsOf,
   stageDescriptions,
-} from '../../../../lab/harness/index.js';
-import { wrapIndented } from '../../../../screens/picture/index.js';
-import { print } from '../../shell/output.js';
-import { ProgressBar } from '../measure/progress-bar.js';
-import { asOwnCommand } from '../own-command.js';
+} from '../../../../lab/harness/index.ts';
+import { wrapIndented } from '../../../../screens/picture/index.ts';
+import { print } from '../../shell/output.ts';
+import { ProgressBar } from '../measure/progress-bar.ts';
+import { asOwnCommand } from '../own-command.ts';
 
 const stageWidth = Math.max(...labStages.map(({ length }) => length));
 const columnsMin = 40;

@@ -1,21 +1,21 @@
 /** The subcommand `lab check`: it grades a student's node. The work is done in src/lab/grader. */
 
 import { type Command, Option } from 'commander';
-import { badOption } from '../../../../core/base/index.js';
+import { badOption } from '../../../../core/base/index.ts';
 import {
   defaultLabSeed,
   gradeProgram,
   labSeedMax,
   labTimeoutMsMax,
-} from '../../../../lab/grader/index.js';
-import { type LabStage, labStages } from '../../../../lab/harness/index.js';
-import { exitCodes } from '../../shell/exit-codes.js';
-import { onOutputLost, printError, printJson } from '../../shell/output.js';
-import { exitAtSignals } from '../../shell/process-shutdown.js';
-import { readSeconds, readWhole } from '../option-values.js';
-import { labCheckCommand, strayWordIn } from '../own-command.js';
-import { globalOptionsOf } from '../verbs/verb.js';
-import { CheckDisplay } from './check-display.js';
+} from '../../../../lab/grader/index.ts';
+import { type LabStage, labStages } from '../../../../lab/harness/index.ts';
+import { exitCodes } from '../../shell/exit-codes.ts';
+import { onOutputLost, printError, printJson } from '../../shell/output.ts';
+import { exitAtSignals } from '../../shell/process-shutdown.ts';
+import { readSeconds, readWhole } from '../option-values.ts';
+import { labCheckCommand, strayWordIn } from '../own-command.ts';
+import { globalOptionsOf } from '../verbs/verb.ts';
+import { CheckDisplay } from './check-display.ts';
 
 const failuresFolder = 'lab-failures';
 

@@ -2,21 +2,21 @@
 
 import { existsSync, fstatSync } from 'node:fs';
 import type { Command } from 'commander';
-import { badOption } from '../../../../core/base/index.js';
-import type { Answer, ReadTable, TableSolution } from '../../../../lab/harness/exercise/index.js';
+import { badOption } from '../../../../core/base/index.ts';
+import type { Answer, ReadTable, TableSolution } from '../../../../lab/harness/exercise/index.ts';
 import {
   type FileKind,
   readTextFile,
   textOfFile,
   typedFileBytesMax,
-} from '../../../../node/platform/index.js';
-import { wrapIndented } from '../../../../screens/picture/index.js';
-import { print, printJson } from '../../shell/output.js';
-import { readPath } from '../path-options.js';
-import { addDocumentOptions, type DocumentFlags, preparedFile } from '../show/document-options.js';
-import { serveDocument } from '../show/serve-document.js';
-import { writePage } from '../show/write-page.js';
-import { globalOptionsOf } from '../verbs/verb.js';
+} from '../../../../node/platform/index.ts';
+import { wrapIndented } from '../../../../screens/picture/index.ts';
+import { print, printJson } from '../../shell/output.ts';
+import { readPath } from '../path-options.ts';
+import { addDocumentOptions, type DocumentFlags, preparedFile } from '../show/document-options.ts';
+import { serveDocument } from '../show/serve-document.ts';
+import { writePage } from '../show/write-page.ts';
+import { globalOptionsOf } from '../verbs/verb.ts';
 
 const tableFile: FileKind = {
   label: 'the table',
@@ -36,14 +36,14 @@ export function defineExercise(verb: Command): void {
       const wantsPage = open || out !== undefined || verb.getOptionValueSource('port') === 'cli';
       const text = await textOf(words, wantsPage);
       // Loaded on demand: most subcommands need neither the lab nor the web UI.
-      const { exampleTable, readTable } = await import('../../../../lab/harness/exercise/index.js');
+      const { exampleTable, readTable } = await import('../../../../lab/harness/exercise/index.ts');
       const table = words.length === 0 && text.trim() === '' ? null : readTable(text);
       const options = globalOptionsOf(verb);
       if (!wantsPage) {
         if (table) return printAnswers(table, options.json === true);
         throw badOption(`give a table, as in exercise "${exampleTable}", or use --open`);
       }
-      const { exerciseDocument } = await import('../../../../lab/page/index.js');
+      const { exerciseDocument } = await import('../../../../lab/page/index.ts');
       const document = exerciseDocument(table, baseUrl);
       if (out !== undefined)
         await writePage(document.html, { out: preparedFile(out), force }, options);
@@ -84,7 +84,7 @@ async function standardInput(): Promise<string> {
 
 async function printAnswers(table: ReadTable, isJson: boolean): Promise<void> {
   const { answersOf, ignoredText, solveTable, tableAssumptions, tableText } = await import(
-    '../../../../lab/harness/exercise/index.js'
+    '../../../../lab/harness/exercise/index.ts'
   );
   const solution = solveTable(table);
   const { ignored } = table;

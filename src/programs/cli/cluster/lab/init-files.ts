@@ -3,8 +3,8 @@
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { mkdir, open, rmdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { badOption, joinNames, LetoError } from '../../../../core/base/index.js';
-import { checkPathNames, codeOrMessageOf, deleteFile } from '../../../../node/platform/index.js';
+import { badOption, joinNames, LetoError } from '../../../../core/base/index.ts';
+import { checkPathNames, codeOrMessageOf, deleteFile } from '../../../../node/platform/index.ts';
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE; LETO_BAD_OPTION for an empty path */
 export async function writeNewFiles(

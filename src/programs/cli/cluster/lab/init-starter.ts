@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startersFolder } from '../../own-files.js';
+import { startersFolder } from '../../own-files.ts';
 
 export const starterLanguages = ['js', 'python', 'go'] as const;
 

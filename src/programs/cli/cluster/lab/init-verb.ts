@@ -3,21 +3,21 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
-import { badOption, joinNames } from '../../../../core/base/index.js';
-import { shellWord } from '../../../../node/platform/index.js';
-import { print, printJson } from '../../shell/output.js';
-import { ownCommand } from '../own-command.js';
-import { globalOptionsOf } from '../verbs/verb.js';
-import { writeNewFiles } from './init-files.js';
+import { badOption, joinNames } from '../../../../core/base/index.ts';
+import { shellWord } from '../../../../node/platform/index.ts';
+import { print, printJson } from '../../shell/output.ts';
+import { ownCommand } from '../own-command.ts';
+import { globalOptionsOf } from '../verbs/verb.ts';
+import { writeNewFiles } from './init-files.ts';
 import {
   autograderFiles,
   gradingVersion,
   type StarterLanguage,
   starterLanguages,
   starterOf,
-} from './init-starter.js';
-import { freeScriptName, isTaken, noteLocation } from './starter-script.js';
-import { upgradeStarter } from './upgrade-starter.js';
+} from './init-starter.ts';
+import { freeScriptName, isTaken, noteLocation } from './starter-script.ts';
+import { upgradeStarter } from './upgrade-starter.ts';
 
 interface InitFlags {
   readonly lang: StarterLanguage;

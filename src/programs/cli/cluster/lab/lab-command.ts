@@ -1,12 +1,12 @@
 /** The `lab` command and its subcommands. */
 
 import type { Command } from 'commander';
-import { expandPaths } from '../path-options.js';
-import { addGlobalOptions } from '../verbs/verb.js';
-import { defineLabBreak } from './break-verb.js';
-import { defineLabCheck } from './check-verb.js';
-import { defineLabInit } from './init-verb.js';
-import { defineLabUp } from './up-verb.js';
+import { expandPaths } from '../path-options.ts';
+import { addGlobalOptions } from '../verbs/verb.ts';
+import { defineLabBreak } from './break-verb.ts';
+import { defineLabCheck } from './check-verb.ts';
+import { defineLabInit } from './init-verb.ts';
+import { defineLabUp } from './up-verb.ts';
 
 /**
  * The subcommands of `lab`, in help order. Each function adds a description, arguments, options and an action. The

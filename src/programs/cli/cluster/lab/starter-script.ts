@@ -3,10 +3,10 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { codeOrMessageOf } from '../../../../node/platform/index.js';
-import { packageFolder } from '../../own-files.js';
-import { printError } from '../../shell/output.js';
-import { defaultScriptName, type StarterLanguage, starterOf } from './init-starter.js';
+import { codeOrMessageOf } from '../../../../node/platform/index.ts';
+import { packageFolder } from '../../own-files.ts';
+import { printError } from '../../shell/output.ts';
+import { defaultScriptName, type StarterLanguage, starterOf } from './init-starter.ts';
 
 /** Returns lab.mjs, or lab2.mjs and so on if that name is taken. `isReusable` accepts a file that exists. */
 export function freeScriptName(dir: string, isReusable = (_path: string) => false): string {

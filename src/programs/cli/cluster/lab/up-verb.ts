@@ -1,23 +1,23 @@
 /** The `lab up` subcommand: runs a student's nodes (src/lab/grader/live) and shows them in the terminal or web UI. */
 
 import type { Command } from 'commander';
-import { badOption, LetoError, withVisibleControls } from '../../../../core/base/index.js';
+import { badOption, LetoError, withVisibleControls } from '../../../../core/base/index.ts';
 import {
   type ClusterOptions,
   clusterDefaults,
   nodesMax,
   planCluster,
-} from '../../../../core/control/index.js';
-import { clusterHome } from '../../../../engines/cluster/index.js';
-import { loadLiveLab } from '../../../../lab/grader/index.js';
-import { exitCodes } from '../../shell/exit-codes.js';
-import { print, printError } from '../../shell/output.js';
-import { readNumber } from '../option-values.js';
-import { labCheckCommand, strayWordIn } from '../own-command.js';
-import { showPageLine } from '../show/web-page.js';
-import { addDisplayOptions, type HostFlags, hostCluster, showsTui } from '../up/host-cluster.js';
-import { portOption, speedOption } from '../up/up-options.js';
-import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
+} from '../../../../core/control/index.ts';
+import { clusterHome } from '../../../../engines/cluster/index.ts';
+import { loadLiveLab } from '../../../../lab/grader/index.ts';
+import { exitCodes } from '../../shell/exit-codes.ts';
+import { print, printError } from '../../shell/output.ts';
+import { readNumber } from '../option-values.ts';
+import { labCheckCommand, strayWordIn } from '../own-command.ts';
+import { showPageLine } from '../show/web-page.ts';
+import { addDisplayOptions, type HostFlags, hostCluster, showsTui } from '../up/host-cluster.ts';
+import { portOption, speedOption } from '../up/up-options.ts';
+import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.ts';
 
 interface LabUpFlags extends HostFlags, Pick<ClusterOptions, 'nodes' | 'port' | 'speed'> {
   readonly proxy: boolean;

@@ -3,11 +3,11 @@
 import { existsSync } from 'node:fs';
 import { readFile, rename } from 'node:fs/promises';
 import { join } from 'node:path';
-import { LetoError } from '../../../../core/base/index.js';
-import { codeOrMessageOf } from '../../../../node/platform/index.js';
-import { writeNewFiles } from './init-files.js';
-import { type StarterLanguage, starterOf } from './init-starter.js';
-import { freeScriptName, isScriptFor, isTaken, noteLocation } from './starter-script.js';
+import { LetoError } from '../../../../core/base/index.ts';
+import { codeOrMessageOf } from '../../../../node/platform/index.ts';
+import { writeNewFiles } from './init-files.ts';
+import { type StarterLanguage, starterOf } from './init-starter.ts';
+import { freeScriptName, isScriptFor, isTaken, noteLocation } from './starter-script.ts';
 
 interface Upgrade {
   /** The name of the script that runs the lab. */

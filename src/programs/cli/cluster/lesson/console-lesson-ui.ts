@@ -5,7 +5,7 @@
 
 import { createInterface, type Interface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { LetoError } from '../../../../core/base/index.js';
+import { LetoError } from '../../../../core/base/index.ts';
 import {
   type LessonEvent,
   LessonPace,
@@ -14,8 +14,8 @@ import {
   type LessonUi,
   PressGuard,
   type TimedLessonEvent,
-} from '../../../../screens/lesson/index.js';
-import { readLessons } from './lesson-files.js';
+} from '../../../../screens/lesson/index.ts';
+import { readLessons } from './lesson-files.ts';
 
 /** The lesson action for each line that a student may type. The empty line is Enter alone. */
 const requests: Readonly<Record<string, LessonRequest>> = {

@@ -1,17 +1,17 @@
 /** Gives a lesson access to its cluster: reading its state, acting on nodes, and sending Redis commands. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { toUtf8 } from '../../../../core/base/index.js';
-import { isSupported, keysAskedMax, type NodeId } from '../../../../core/control/index.js';
-import type { LocalCluster } from '../../../../engines/cluster/index.js';
-import { ClientConnection } from '../../../../node/client/index.js';
+import { toUtf8 } from '../../../../core/base/index.ts';
+import { isSupported, keysAskedMax, type NodeId } from '../../../../core/control/index.ts';
+import type { LocalCluster } from '../../../../engines/cluster/index.ts';
+import { ClientConnection } from '../../../../node/client/index.ts';
 import type {
   LessonCluster,
   NodeContents,
   SentCommands,
-} from '../../../../screens/lesson/index.js';
-import { replyLines } from '../../../../screens/picture/index.js';
-import type { LessonHost } from './lesson-host.js';
+} from '../../../../screens/lesson/index.ts';
+import { replyLines } from '../../../../screens/picture/index.ts';
+import type { LessonHost } from './lesson-host.ts';
 
 /** The reply timeout for a lesson's Redis commands. It exceeds the time that a node waits for a majority. */
 const replyTimeoutMs = 30_000;

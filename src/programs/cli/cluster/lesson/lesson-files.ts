@@ -3,11 +3,11 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { LetoError } from '../../../../core/base/index.js';
-import { readTextFile, typedFileBytesMax } from '../../../../node/platform/index.js';
-import { type Lesson, needsRedis, parseLesson } from '../../../../screens/lesson/index.js';
-import { lessonsFolder } from '../../own-files.js';
-import { printError } from '../../shell/output.js';
+import { LetoError } from '../../../../core/base/index.ts';
+import { readTextFile, typedFileBytesMax } from '../../../../node/platform/index.ts';
+import { type Lesson, needsRedis, parseLesson } from '../../../../screens/lesson/index.ts';
+import { lessonsFolder } from '../../own-files.ts';
+import { printError } from '../../shell/output.ts';
 
 /** Returns the lessons of this package, in teaching order. */
 export function readLessons(): readonly Lesson[] {

@@ -3,8 +3,8 @@
  * the plain-text alternative.
  */
 
-import type { ClusterView } from '../../../../core/control/index.js';
-import { keyOf, lessonActionOf } from '../../../../core/control/index.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
+import { keyOf, lessonActionOf } from '../../../../core/control/index.ts';
 import {
   type CardChoice,
   isDriving,
@@ -13,14 +13,14 @@ import {
   type LessonPace,
   proseBlocks,
   proseSpans,
-} from '../../../../screens/lesson/index.js';
+} from '../../../../screens/lesson/index.ts';
 import {
   type Guide,
   type GuideParagraph,
   type GuideText,
   preparing,
-} from '../../../../screens/tui/index.js';
-import { readLessons } from './lesson-files.js';
+} from '../../../../screens/tui/index.ts';
+import { readLessons } from './lesson-files.ts';
 
 export class LessonGuide extends LessonDisplay implements Guide {
   readonly #isDirected: boolean;

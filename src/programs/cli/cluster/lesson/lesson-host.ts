@@ -3,7 +3,7 @@
  * actions on the cluster, as distinct from the lesson's own.
  */
 
-import { LetoError, Listeners, toErrorData } from '../../../../core/base/index.js';
+import { LetoError, Listeners, toErrorData } from '../../../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClientLine,
@@ -13,13 +13,13 @@ import {
   type Intent,
   type Question,
   type Telemetry,
-} from '../../../../core/control/index.js';
-import { ControlServer, type LocalCluster } from '../../../../engines/cluster/index.js';
-import type { LessonSettings, StudentAction } from '../../../../screens/lesson/index.js';
-import { type LineReply, lastReplyText, lineReplyOf } from '../../../../screens/picture/index.js';
-import type { ProcessShutdown } from '../../shell/process-shutdown.js';
-import { startLocalCluster } from '../start-local-cluster.js';
-import { repliesToLine } from '../verbs/send-command-to-node.js';
+} from '../../../../core/control/index.ts';
+import { ControlServer, type LocalCluster } from '../../../../engines/cluster/index.ts';
+import type { LessonSettings, StudentAction } from '../../../../screens/lesson/index.ts';
+import { type LineReply, lastReplyText, lineReplyOf } from '../../../../screens/picture/index.ts';
+import type { ProcessShutdown } from '../../shell/process-shutdown.ts';
+import { startLocalCluster } from '../start-local-cluster.ts';
+import { repliesToLine } from '../verbs/send-command-to-node.ts';
 
 /** The port of n1, the same as for `leto-cluster up`, so that students get predictable ports. */
 const fixedPort = 5379;

@@ -6,13 +6,13 @@ import {
   type LessonOutcome,
   type LessonPace,
   type TimedLessonEvent,
-} from '../../../../screens/lesson/index.js';
-import type { ProcessShutdown } from '../../shell/process-shutdown.js';
-import { announcePage, showPageLine, startPage, type WebFlags } from '../show/web-page.js';
-import { toLessonCluster } from './lesson-cluster.js';
-import { readLessons } from './lesson-files.js';
-import type { LessonHost } from './lesson-host.js';
-import type { LessonStart } from './lesson-start.js';
+} from '../../../../screens/lesson/index.ts';
+import type { ProcessShutdown } from '../../shell/process-shutdown.ts';
+import { announcePage, showPageLine, startPage, type WebFlags } from '../show/web-page.ts';
+import { toLessonCluster } from './lesson-cluster.ts';
+import { readLessons } from './lesson-files.ts';
+import type { LessonHost } from './lesson-host.ts';
+import type { LessonStart } from './lesson-start.ts';
 
 export interface PageTeaching extends LessonStart {
   /** Hosts the lesson's cluster, which must already be ready. */

@@ -1,13 +1,13 @@
 /** Finds the lesson and the step with which the `lesson` subcommand begins, and writes a place as a value of `--step`. */
 
-import { badOption, shortened } from '../../../../core/base/index.js';
+import { badOption, shortened } from '../../../../core/base/index.ts';
 import {
   type Lesson,
   type LessonEvent,
   workshop,
   workshopIn,
-} from '../../../../screens/lesson/index.js';
-import { findLesson, readLessons } from './lesson-files.js';
+} from '../../../../screens/lesson/index.ts';
+import { findLesson, readLessons } from './lesson-files.ts';
 
 export interface LessonStart {
   readonly lesson: Lesson;

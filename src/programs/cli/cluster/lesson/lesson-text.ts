@@ -3,7 +3,7 @@
  * src/screens/lesson/report.ts.
  */
 
-import { unreachable } from '../../../../core/base/index.js';
+import { unreachable } from '../../../../core/base/index.ts';
 import {
   corePathEndText,
   type Lesson,
@@ -14,10 +14,10 @@ import {
   proseSpans,
   scoreText,
   verdictText,
-} from '../../../../screens/lesson/index.js';
-import { wrapIndented } from '../../../../screens/picture/index.js';
-import { asOwnCommand } from '../own-command.js';
-import { alignColumns } from '../verbs/status-table.js';
+} from '../../../../screens/lesson/index.ts';
+import { wrapIndented } from '../../../../screens/picture/index.ts';
+import { asOwnCommand } from '../own-command.ts';
+import { alignColumns } from '../verbs/status-table.ts';
 
 /** Returns a table with one line for each lesson, in teaching order. */
 export function lessonTable(lessons: readonly Lesson[]): string {

@@ -1,10 +1,10 @@
 /** Defines the options of the `lesson` subcommand, which lesson.ts implements. */
 
 import type { Command } from 'commander';
-import { readNumber, readTime } from '../option-values.js';
-import { addWebOptions } from '../show/web-page.js';
-import { globalOptionsOf } from '../verbs/verb.js';
-import { giveLesson, type LessonFlags, listLessons } from './lesson.js';
+import { readNumber, readTime } from '../option-values.ts';
+import { addWebOptions } from '../show/web-page.ts';
+import { globalOptionsOf } from '../verbs/verb.ts';
+import { giveLesson, type LessonFlags, listLessons } from './lesson.ts';
 
 /** The default cluster name. It differs from the default of `up`, so that both clusters can run side by side. */
 const clusterName = 'lesson';

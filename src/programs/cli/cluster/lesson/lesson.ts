@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as pause } from 'node:timers/promises';
-import { LetoError } from '../../../../core/base/index.js';
-import { clusterDefaults } from '../../../../core/control/index.js';
+import { LetoError } from '../../../../core/base/index.ts';
+import { clusterDefaults } from '../../../../core/control/index.ts';
 import {
   type Lesson,
   type LessonDisplay,
@@ -15,22 +15,22 @@ import {
   renderLessonReport,
   runLesson,
   type TimedLessonEvent,
-} from '../../../../screens/lesson/index.js';
-import { pluralize } from '../../../../screens/picture/index.js';
-import { exitCodes } from '../../shell/exit-codes.js';
-import { print, printError, printJson } from '../../shell/output.js';
-import { OutputFile } from '../../shell/output-file.js';
-import { ProcessShutdown } from '../../shell/process-shutdown.js';
-import { ownCommand } from '../own-command.js';
-import { hasTerminal, showTui } from '../show/screen-options.js';
-import { type WebFlags, wantsPage, withClient } from '../show/web-page.js';
-import { ConsoleLessonUi } from './console-lesson-ui.js';
-import { toLessonCluster } from './lesson-cluster.js';
-import { readLessons } from './lesson-files.js';
-import { LessonHost } from './lesson-host.js';
-import { endIntervalMs, type PageTeaching, teachOnPage } from './lesson-page.js';
-import { lessonStartOf, stepAfter } from './lesson-start.js';
-import { lessonNarrator, lessonTable } from './lesson-text.js';
+} from '../../../../screens/lesson/index.ts';
+import { pluralize } from '../../../../screens/picture/index.ts';
+import { exitCodes } from '../../shell/exit-codes.ts';
+import { print, printError, printJson } from '../../shell/output.ts';
+import { OutputFile } from '../../shell/output-file.ts';
+import { ProcessShutdown } from '../../shell/process-shutdown.ts';
+import { ownCommand } from '../own-command.ts';
+import { hasTerminal, showTui } from '../show/screen-options.ts';
+import { type WebFlags, wantsPage, withClient } from '../show/web-page.ts';
+import { ConsoleLessonUi } from './console-lesson-ui.ts';
+import { toLessonCluster } from './lesson-cluster.ts';
+import { readLessons } from './lesson-files.ts';
+import { LessonHost } from './lesson-host.ts';
+import { endIntervalMs, type PageTeaching, teachOnPage } from './lesson-page.ts';
+import { lessonStartOf, stepAfter } from './lesson-start.ts';
+import { lessonNarrator, lessonTable } from './lesson-text.ts';
 
 export interface LessonFlags extends WebFlags {
   /** The name of the cluster that the lesson starts. */
@@ -180,7 +180,7 @@ async function teachOnScreen(teaching: Teaching): Promise<LessonOutcome> {
   const isDirected = teaching.lesson.steps.some(({ cues }) => cues);
   const pacer = auto ? new LessonPace(pace) : null;
   // Loaded on demand, because it imports the terminal UI.
-  const { LessonGuide } = await import('./lesson-guide.js');
+  const { LessonGuide } = await import('./lesson-guide.ts');
   const guide = new LessonGuide(
     () => host.cluster.view(),
     pacer,

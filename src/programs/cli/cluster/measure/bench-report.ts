@@ -1,8 +1,8 @@
 /** Formats the result of `bench` as text or JSON. The measuring itself is in src/programs/check. */
 
-import { pluralize } from '../../../../screens/picture/index.js';
-import type { BenchCell, BenchRun, CellResult } from '../../../check/index.js';
-import { alignColumns } from '../verbs/status-table.js';
+import { pluralize } from '../../../../screens/picture/index.ts';
+import type { BenchCell, BenchRun, CellResult } from '../../../check/index.ts';
+import { alignColumns } from '../verbs/status-table.ts';
 
 /** The output of `bench --json`. `bench --save` appends the same object to its file as one line. */
 export interface BenchReport extends BenchRun {

@@ -7,17 +7,17 @@ import {
   nodesMax,
   parseAddress,
   transportKinds,
-} from '../../../../core/control/index.js';
-import { runBench, untilFirstWrite } from '../../../check/index.js';
-import { exitCodes } from '../../shell/exit-codes.js';
-import { print, printError, printJson } from '../../shell/output.js';
-import { ProcessShutdown } from '../../shell/process-shutdown.js';
-import { parserOf, readSeconds, readWhole } from '../option-values.js';
-import { startMeasuredCluster } from '../start-local-cluster.js';
-import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
-import { type BenchReport, benchText } from './bench-report.js';
-import { ProgressBar } from './progress-bar.js';
-import { SavedFigures } from './saved-figures.js';
+} from '../../../../core/control/index.ts';
+import { runBench, untilFirstWrite } from '../../../check/index.ts';
+import { exitCodes } from '../../shell/exit-codes.ts';
+import { print, printError, printJson } from '../../shell/output.ts';
+import { ProcessShutdown } from '../../shell/process-shutdown.ts';
+import { parserOf, readSeconds, readWhole } from '../option-values.ts';
+import { startMeasuredCluster } from '../start-local-cluster.ts';
+import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.ts';
+import { type BenchReport, benchText } from './bench-report.ts';
+import { ProgressBar } from './progress-bar.ts';
+import { SavedFigures } from './saved-figures.ts';
 
 interface BenchFlags {
   readonly seconds: number;

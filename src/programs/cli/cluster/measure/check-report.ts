@@ -3,8 +3,8 @@
  * itself is in src/core/linearizability.
  */
 
-import { printable } from '../../../../core/base/index.js';
-import type { HistoryVerdict } from '../../../../core/linearizability/index.js';
+import { printable } from '../../../../core/base/index.ts';
+import type { HistoryVerdict } from '../../../../core/linearizability/index.ts';
 import {
   type CheckOptions,
   type CheckProgress,
@@ -12,7 +12,7 @@ import {
   type HistoryRecord,
   type LongestGap,
   toHistoryRecord,
-} from '../../../check/index.js';
+} from '../../../check/index.ts';
 
 /** The output of `check --json`. */
 export interface CheckReport extends LongestGap {

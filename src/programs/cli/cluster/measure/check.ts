@@ -5,9 +5,9 @@
 
 import { randomInt, randomUUID } from 'node:crypto';
 import { type Command, InvalidArgumentError } from 'commander';
-import { badOption, Listeners } from '../../../../core/base/index.js';
-import type { ClusterEvent, ClusterOptions } from '../../../../core/control/index.js';
-import { judge } from '../../../../core/linearizability/index.js';
+import { badOption, Listeners } from '../../../../core/base/index.ts';
+import type { ClusterEvent, ClusterOptions } from '../../../../core/control/index.ts';
+import { judge } from '../../../../core/linearizability/index.ts';
 import {
   type CheckOptions,
   type CheckProgress,
@@ -18,16 +18,16 @@ import {
   faultNames,
   runCheck,
   toHistoryLine,
-} from '../../../check/index.js';
-import { exitCodes } from '../../shell/exit-codes.js';
-import { print, printJson, showProgress } from '../../shell/output.js';
-import { OutputFile } from '../../shell/output-file.js';
-import { ProcessShutdown } from '../../shell/process-shutdown.js';
-import { readSeconds, readWhole } from '../option-values.js';
-import { startMeasuredCluster } from '../start-local-cluster.js';
-import { engineOption, readsOption, transportOption } from '../up/up-options.js';
-import { type GlobalOptions, globalOptionsOf, withCluster } from '../verbs/verb.js';
-import { type CheckReport, checkText, progressText, toCheckReport } from './check-report.js';
+} from '../../../check/index.ts';
+import { exitCodes } from '../../shell/exit-codes.ts';
+import { print, printJson, showProgress } from '../../shell/output.ts';
+import { OutputFile } from '../../shell/output-file.ts';
+import { ProcessShutdown } from '../../shell/process-shutdown.ts';
+import { readSeconds, readWhole } from '../option-values.ts';
+import { startMeasuredCluster } from '../start-local-cluster.ts';
+import { engineOption, readsOption, transportOption } from '../up/up-options.ts';
+import { type GlobalOptions, globalOptionsOf, withCluster } from '../verbs/verb.ts';
+import { type CheckReport, checkText, progressText, toCheckReport } from './check-report.ts';
 
 interface CheckFlags
   extends Pick<CheckOptions, 'seconds' | 'clients' | 'keys' | 'faults'>,

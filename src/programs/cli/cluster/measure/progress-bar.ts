@@ -3,7 +3,7 @@
  * text without a percentage, see ../../shell/output.ts.
  */
 
-import type { StressProgress } from '../../../check/index.js';
+import type { StressProgress } from '../../../check/index.ts';
 
 const barCells = 24;
 /** When the output is not a terminal, a line is printed each time progress advances by this many percent. */

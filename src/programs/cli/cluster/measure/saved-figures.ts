@@ -10,9 +10,9 @@ import {
   LetoError,
   type TextEncoding,
   textFormOf,
-} from '../../../../core/base/index.js';
-import { encodeAs, readUserFile, textOfFile } from '../../../../node/platform/index.js';
-import type { BenchReport } from './bench-report.js';
+} from '../../../../core/base/index.ts';
+import { encodeAs, readUserFile, textOfFile } from '../../../../node/platform/index.ts';
+import type { BenchReport } from './bench-report.ts';
 
 /** The format version of the `bench --save` file. A line with no version field is in version 1. */
 const formatVersion = 1;

@@ -1,7 +1,7 @@
 /** Formats the result of `leto-cluster stress` as text or JSON. The test itself is in src/programs/check. */
 
-import { joinNames } from '../../../../core/base/index.js';
-import type { StressOptions, StressPhase, StressRun } from '../../../check/index.js';
+import { joinNames } from '../../../../core/base/index.ts';
+import type { StressOptions, StressPhase, StressRun } from '../../../check/index.ts';
 
 /** The output of `stress --json`. */
 interface StressReport extends StressOptions {

@@ -1,18 +1,18 @@
 /** Implements `stress`, which fills a new cluster and checks that its nodes agree, using src/programs/check. */
 
 import { type Command, Option } from 'commander';
-import { badOption } from '../../../../core/base/index.js';
-import { transportKinds } from '../../../../core/control/index.js';
-import { listContent } from '../../../../node/platform/index.js';
-import { runStress, type StressOptions, type StressRun } from '../../../check/index.js';
-import { exitCodes } from '../../shell/exit-codes.js';
-import { print, printError, printJson } from '../../shell/output.js';
-import { ProcessShutdown } from '../../shell/process-shutdown.js';
-import { readWhole } from '../option-values.js';
-import { startMeasuredCluster } from '../start-local-cluster.js';
-import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
-import { ProgressBar } from './progress-bar.js';
-import { stressText, toStressReport } from './stress-report.js';
+import { badOption } from '../../../../core/base/index.ts';
+import { transportKinds } from '../../../../core/control/index.ts';
+import { listContent } from '../../../../node/platform/index.ts';
+import { runStress, type StressOptions, type StressRun } from '../../../check/index.ts';
+import { exitCodes } from '../../shell/exit-codes.ts';
+import { print, printError, printJson } from '../../shell/output.ts';
+import { ProcessShutdown } from '../../shell/process-shutdown.ts';
+import { readWhole } from '../option-values.ts';
+import { startMeasuredCluster } from '../start-local-cluster.ts';
+import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.ts';
+import { ProgressBar } from './progress-bar.ts';
+import { stressText, toStressReport } from './stress-report.ts';
 
 interface StressFlags extends StressOptions {
   readonly nodes: number;

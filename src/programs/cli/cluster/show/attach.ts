@@ -4,23 +4,23 @@
  */
 
 import type { Command } from 'commander';
-import { badOption, LetoError } from '../../../../core/base/index.js';
+import { badOption, LetoError } from '../../../../core/base/index.ts';
 import {
   type Address,
   type ClusterHandle,
   commandLineFor,
   parseAddress,
-} from '../../../../core/control/index.js';
-import { isClusterRunning, LocalCluster } from '../../../../engines/cluster/index.js';
-import type { PageBackend } from '../../../../screens/web/index.js';
-import { print } from '../../shell/output.js';
-import { ProcessShutdown } from '../../shell/process-shutdown.js';
-import { parserOf } from '../option-values.js';
-import { asOwnCommand } from '../own-command.js';
-import { type AccessFlags, addAccessOptions, readAccess } from '../verbs/node-access.js';
-import type { LineAccess } from '../verbs/send-command-to-node.js';
-import { type GlobalOptions, globalOptionsOf, withCluster } from '../verbs/verb.js';
-import { addScreenOptions, hasTerminal, type ScreenFlags, showTui } from './screen-options.js';
+} from '../../../../core/control/index.ts';
+import { isClusterRunning, LocalCluster } from '../../../../engines/cluster/index.ts';
+import type { PageBackend } from '../../../../screens/web/index.ts';
+import { print } from '../../shell/output.ts';
+import { ProcessShutdown } from '../../shell/process-shutdown.ts';
+import { parserOf } from '../option-values.ts';
+import { asOwnCommand } from '../own-command.ts';
+import { type AccessFlags, addAccessOptions, readAccess } from '../verbs/node-access.ts';
+import type { LineAccess } from '../verbs/send-command-to-node.ts';
+import { type GlobalOptions, globalOptionsOf, withCluster } from '../verbs/verb.ts';
+import { addScreenOptions, hasTerminal, type ScreenFlags, showTui } from './screen-options.ts';
 import {
   addWebOptions,
   announcePage,
@@ -29,7 +29,7 @@ import {
   type WebFlags,
   wantsPage,
   withClient,
-} from './web-page.js';
+} from './web-page.ts';
 
 interface AttachFlags extends ScreenFlags, WebFlags, AccessFlags {
   readonly join?: Address;
@@ -89,7 +89,7 @@ async function attachToProcesses(
 ): Promise<void> {
   const [access, { attachToMembers }] = await Promise.all([
     readAccess(flags),
-    import('../../../../engines/remote/index.js'),
+    import('../../../../engines/remote/index.ts'),
   ]);
   const { engine, password } = await attachToMembers(address, access);
   const cluster = new LocalCluster(engine);

@@ -3,11 +3,11 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
-import { badOption } from '../../../../core/base/index.js';
-import { checkPathNames, isDevice, unwritableError } from '../../../../node/platform/index.js';
-import { readPort } from '../option-values.js';
-import { openOption } from './open-page.js';
-import type { PageFlags } from './write-page.js';
+import { badOption } from '../../../../core/base/index.ts';
+import { checkPathNames, isDevice, unwritableError } from '../../../../node/platform/index.ts';
+import { readPort } from '../option-values.ts';
+import { openOption } from './open-page.ts';
+import type { PageFlags } from './write-page.ts';
 
 export interface DocumentFlags extends Partial<PageFlags> {
   readonly port: number;

@@ -1,13 +1,13 @@
 /** Reads a file line by line, synchronously and in chunks. */
 
 import { readSync } from 'node:fs';
-import { decodeAs, type TextEncoding } from '../../../../core/base/index.js';
+import { decodeAs, type TextEncoding } from '../../../../core/base/index.ts';
 import {
   isCompleteLine,
   recordingLimits,
   type TextLine,
-} from '../../../../engines/recording/index.js';
-import { encodeAs } from '../../../../node/platform/index.js';
+} from '../../../../engines/recording/index.ts';
+import { encodeAs } from '../../../../node/platform/index.ts';
 
 const chunkBytes = 256 * 1024;
 

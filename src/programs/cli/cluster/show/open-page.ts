@@ -11,7 +11,7 @@ import {
   deleteFolder,
   folderForBrowser,
   usesXdgOpen,
-} from '../../../../node/platform/index.js';
+} from '../../../../node/platform/index.ts';
 
 /** How long to wait for the command that opens a browser to fail. If it is still running then, assume success. */
 const openingMsMax = 2000;

@@ -1,21 +1,21 @@
 /** Opens the file of a recorded cluster run. Its content is parsed in src/engines/recording. */
 
 import { closeSync, readSync } from 'node:fs';
-import { decodeAs, textFormOf, textHeadBytes } from '../../../../core/base/index.js';
+import { decodeAs, textFormOf, textHeadBytes } from '../../../../core/base/index.ts';
 import {
   type LineSource,
   linesOfText,
   Recording,
   recordingInMemoryBytesMax,
-} from '../../../../engines/recording/index.js';
+} from '../../../../engines/recording/index.ts';
 import {
   fileError,
   openUserFile,
   readToEnd,
   textOfFile,
   unreadableError,
-} from '../../../../node/platform/index.js';
-import { readLines } from './line-reader.js';
+} from '../../../../node/platform/index.ts';
+import { readLines } from './line-reader.ts';
 
 const kind = {
   label: 'the recording',

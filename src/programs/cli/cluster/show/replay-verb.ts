@@ -1,17 +1,23 @@
 /** The `replay` subcommand, which plays back a recorded run. The player is in src/engines/recording. */
 
 import type { Command } from 'commander';
-import { badOption, type LetoError } from '../../../../core/base/index.js';
-import { toStatus } from '../../../../core/control/index.js';
-import { Player, type Recording } from '../../../../engines/recording/index.js';
-import { printJson } from '../../shell/output.js';
-import { readPort, readTime } from '../option-values.js';
-import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
-import { openOption } from './open-page.js';
-import { openRecording } from './open-recording.js';
-import { reportOf } from './report-verb.js';
-import { addScreenOptions, hasTerminal, type ScreenFlags, showTui } from './screen-options.js';
-import { serveDocument } from './serve-document.js';
+import { badOption, type LetoError } from '../../../../core/base/index.ts';
+import { toStatus } from '../../../../core/control/index.ts';
+import { Player, type Recording } from '../../../../engines/recording/index.ts';
+import { printJson } from '../../shell/output.ts';
+import { readPort, readTime } from '../option-values.ts';
+import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.ts';
+import { openOption } from './open-page.ts';
+import { openRecording } from './open-recording.ts';
+import { reportOf } from './report-verb.ts';
+import {
+  addScreenOptions,
+  hasTerminal,
+  loadTui,
+  type ScreenFlags,
+  showTui,
+} from './screen-options.ts';
+import { serveDocument } from './serve-document.ts';
 
 interface ReplayFlags extends ScreenFlags {
   readonly at?: number;
@@ -82,7 +88,7 @@ function noTerminalError(): LetoError {
 
 async function play(player: Player, flags: ScreenFlags, globals: GlobalOptions): Promise<void> {
   // Load the terminal UI first, or the start of the recording would play unseen.
-  await import('../../../../screens/tui/index.js');
+  await loadTui();
   player.start();
   await showTui(flags, globals, {
     cluster: player,

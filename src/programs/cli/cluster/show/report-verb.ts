@@ -1,11 +1,11 @@
 /** The `report` subcommand: writes a recorded run as an HTML report, with the recording embedded unless too large. */
 
 import type { Command } from 'commander';
-import { reportPage, summarize } from '../../../../screens/report/index.js';
-import type { PageDocument } from '../../../../screens/web/index.js';
-import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
-import { openRecording } from './open-recording.js';
-import { type PageFlags, writePage } from './write-page.js';
+import { reportPage, summarize } from '../../../../screens/report/index.ts';
+import type { PageDocument } from '../../../../screens/web/index.ts';
+import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.ts';
+import { openRecording } from './open-recording.ts';
+import { type PageFlags, writePage } from './write-page.ts';
 
 export function defineReport(verb: Command): void {
   verb
@@ -26,7 +26,7 @@ export async function reportOf(file: string): Promise<PageDocument> {
   const recording = openRecording(file);
   try {
     // Loaded on demand: most subcommands do not need the web UI.
-    const { liveReport, recordingBytesMax } = await import('../../../../screens/web/index.js');
+    const { liveReport, recordingBytesMax } = await import('../../../../screens/web/index.ts');
     const summary = summarize(recording);
     const text = recording.text(recordingBytesMax);
     return liveReport(reportPage(summary), text && summary.paths.hideInJson(text));

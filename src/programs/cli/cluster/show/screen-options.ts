@@ -1,9 +1,9 @@
 /** The command-line options of the terminal UI, and how the verbs open it. */
 
 import { type Command, Option } from 'commander';
-import type { Theme, TuiOptions } from '../../../../screens/tui/index.js';
-import { version } from '../../own-files.js';
-import type { GlobalOptions } from '../verbs/verb.js';
+import type { Theme, TuiOptions } from '../../../../screens/tui/index.ts';
+import { version } from '../../own-files.ts';
+import type { GlobalOptions } from '../verbs/verb.ts';
 
 const themes: readonly Theme[] = ['light', 'dark', 'mono'];
 
@@ -32,8 +32,13 @@ export async function showTui(
   { color }: Pick<GlobalOptions, 'color'>,
   options: Omit<TuiOptions, 'stdin' | 'stdout' | 'colour' | 'theme' | 'hasMouse' | 'version'>,
 ): Promise<void> {
-  // Loaded on demand: the terminal UI takes longer to load than most subcommands take to run.
-  const { runTui } = await import('../../../../screens/tui/index.js');
+  const { runTui } = await loadTui();
   const { stdin, stdout } = process;
   await runTui({ ...options, stdin, stdout, colour: color, theme, hasMouse: mouse, version });
+}
+
+/** Loads the terminal UI on demand, because that takes longer than most subcommands take to run. */
+export async function loadTui() {
+  const { loadComponents } = await import('../../../../screens/tui/index.ts');
+  return loadComponents();
 }

@@ -1,13 +1,13 @@
 /** The `--web` options, which show a subcommand's cluster in the browser. The server is in src/screens/web. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import type { ClusterHandle } from '../../../../core/control/index.js';
-import type { PageBackend, WebServer } from '../../../../screens/web/index.js';
-import { print, printError } from '../../shell/output.js';
-import { readPort } from '../option-values.js';
-import { type LineAccess, sendCommandToNode } from '../verbs/send-command-to-node.js';
-import type { GlobalOptions } from '../verbs/verb.js';
-import { openOption, pageLine } from './open-page.js';
+import type { ClusterHandle } from '../../../../core/control/index.ts';
+import type { PageBackend, WebServer } from '../../../../screens/web/index.ts';
+import { print, printError } from '../../shell/output.ts';
+import { readPort } from '../option-values.ts';
+import { type LineAccess, sendCommandToNode } from '../verbs/send-command-to-node.ts';
+import type { GlobalOptions } from '../verbs/verb.ts';
+import { openOption, pageLine } from './open-page.ts';
 
 export interface WebFlags {
   /** The port of the web UI, or true for any free port. */
@@ -58,7 +58,7 @@ export async function startPage(flags: WebFlags, backend: PageBackend): Promise<
   if (!wantsPage(flags)) return null;
   const { web, webHost = loopback } = flags;
   // Loaded on demand: most runs do not use the web UI.
-  const { WebServer } = await import('../../../../screens/web/index.js');
+  const { WebServer } = await import('../../../../screens/web/index.ts');
   const port = typeof web === 'number' ? web : 0;
   return WebServer.start({ backend, host: webHost, port });
 }

@@ -2,12 +2,12 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { badOption, LetoError } from '../../../../core/base/index.js';
-import { codeOrMessageOf } from '../../../../node/platform/index.js';
-import { needsRedis } from '../../../../screens/lesson/index.js';
-import { printError } from '../../shell/output.js';
-import { findLesson, readLessonText, readWorldLessonTexts } from '../lesson/lesson-files.js';
-import { reportOwnError } from '../own-command.js';
+import { badOption, LetoError } from '../../../../core/base/index.ts';
+import { codeOrMessageOf } from '../../../../node/platform/index.ts';
+import { needsRedis } from '../../../../screens/lesson/index.ts';
+import { printError } from '../../shell/output.ts';
+import { findLesson, readLessonText, readWorldLessonTexts } from '../lesson/lesson-files.ts';
+import { reportOwnError } from '../own-command.ts';
 
 /** The maximum number of `--lesson` files. Every visitor to the web page must download and parse all of them. */
 export const ownLessonsMax = 200;

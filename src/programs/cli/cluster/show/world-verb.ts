@@ -3,12 +3,12 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
-import { print } from '../../shell/output.js';
-import { globalOptionsOf } from '../verbs/verb.js';
-import { addDocumentOptions, type DocumentFlags, preparedFile } from './document-options.js';
-import { serveDocument } from './serve-document.js';
-import { worldLessons } from './world-lessons.js';
-import { checkReplaceable, savePage, writePage } from './write-page.js';
+import { print } from '../../shell/output.ts';
+import { globalOptionsOf } from '../verbs/verb.ts';
+import { addDocumentOptions, type DocumentFlags, preparedFile } from './document-options.ts';
+import { serveDocument } from './serve-document.ts';
+import { worldLessons } from './world-lessons.ts';
+import { checkReplaceable, savePage, writePage } from './write-page.ts';
 
 interface WorldFlags extends DocumentFlags {
   readonly lesson?: readonly string[];
@@ -33,9 +33,9 @@ function urlBeside(page: string, file: string): string {
 async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
   const { port, open = false, out, force = false, lesson = [], baseUrl = null } = flags;
   // Loaded on demand: most subcommands do not need the web UI.
-  const { pageDocument } = await import('../../../../screens/web/index.js');
+  const { pageDocument } = await import('../../../../screens/web/index.ts');
   const { challengesDocument, challengesFile, isChallengesDocument } = await import(
-    '../../../../lab/page/index.js'
+    '../../../../lab/page/index.ts'
   );
   const lessons = worldLessons(lesson);
   const challenges = challengesDocument(baseUrl && urlBeside(baseUrl, challengesFile));

@@ -1,10 +1,10 @@
 /** Writes an HTML page to the destination of `--out`: a file or standard output. */
 
 import { existsSync } from 'node:fs';
-import { LetoError } from '../../../../core/base/index.js';
-import { isDevice, unwritableError, writeWhole } from '../../../../node/platform/index.js';
-import { print, printJson } from '../../shell/output.js';
-import type { GlobalOptions } from '../verbs/verb.js';
+import { LetoError } from '../../../../core/base/index.ts';
+import { isDevice, unwritableError, writeWhole } from '../../../../node/platform/index.ts';
+import { print, printJson } from '../../shell/output.ts';
+import type { GlobalOptions } from '../verbs/verb.ts';
 
 export interface PageFlags {
   /** The path to write the HTML page to, or `-` for standard output. */

@@ -4,17 +4,18 @@
  */
 
 import type { Command } from 'commander';
-import type { ClientAccess, HostedCluster } from '../../../../core/control/index.js';
-import { ControlServer, logPath } from '../../../../engines/cluster/index.js';
-import type { WebServer } from '../../../../screens/web/index.js';
-import { onOutputLost, print, printError, printJson } from '../../shell/output.js';
-import { type Closable, ProcessShutdown } from '../../shell/process-shutdown.js';
+import type { ClientAccess, HostedCluster } from '../../../../core/control/index.ts';
+import { ControlServer, logPath } from '../../../../engines/cluster/index.ts';
+import type { WebServer } from '../../../../screens/web/index.ts';
+import { onOutputLost, print, printError, printJson } from '../../shell/output.ts';
+import { type Closable, ProcessShutdown } from '../../shell/process-shutdown.ts';
 import {
   addScreenOptions,
   hasTerminal,
+  loadTui,
   type ScreenFlags,
   showTui,
-} from '../show/screen-options.js';
+} from '../show/screen-options.ts';
 import {
   addWebOptions,
   announcePage,
@@ -22,10 +23,10 @@ import {
   startPage,
   type WebFlags,
   withClient,
-} from '../show/web-page.js';
-import { eventLine } from '../verbs/cluster-verbs.js';
-import type { GlobalOptions } from '../verbs/verb.js';
-import { BackgroundLog } from './background-log.js';
+} from '../show/web-page.ts';
+import { eventLine } from '../verbs/cluster-verbs.ts';
+import type { GlobalOptions } from '../verbs/verb.ts';
+import { BackgroundLog } from './background-log.ts';
 
 export interface HostFlags extends ScreenFlags, WebFlags {
   readonly headless?: boolean;
@@ -113,7 +114,7 @@ function showEvents(cluster: HostedCluster, { name, json }: GlobalOptions): void
 
 /** Starts loading the terminal UI early, to save startup time. Errors are ignored here, as `showTui` reports them. */
 function preloadTui(): void {
-  import('../../../../screens/tui/index.js').catch(() => {});
+  loadTui().catch(() => {});
 }
 
 async function stopAfterTui(cluster: HostedCluster, shutdown: ProcessShutdown): Promise<void> {

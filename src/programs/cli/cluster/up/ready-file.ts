@@ -2,8 +2,8 @@
 
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import type { LetoError } from '../../../../core/base/index.js';
-import type { Status } from '../../../../core/control/index.js';
+import type { LetoError } from '../../../../core/base/index.ts';
+import type { Status } from '../../../../core/control/index.ts';
 import {
   checkPathNames,
   deleteFileSync,
@@ -12,7 +12,7 @@ import {
   renamePathSync,
   unwritableError,
   writeToDevice,
-} from '../../../../node/platform/index.js';
+} from '../../../../node/platform/index.ts';
 
 export class ReadyFile {
   readonly #path: string;

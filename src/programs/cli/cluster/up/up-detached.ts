@@ -2,21 +2,21 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import type { Status } from '../../../../core/control/index.js';
+import type { Status } from '../../../../core/control/index.ts';
 import {
   isClusterRunning,
   logPath,
   makeClusterHome,
   openLog,
   processOptions,
-} from '../../../../engines/cluster/index.js';
-import { exitCodes } from '../../shell/exit-codes.js';
-import { print, printError, printJson } from '../../shell/output.js';
-import { withOwnCommand } from '../own-command.js';
-import { showPageLine } from '../show/web-page.js';
-import { statusTable } from '../verbs/status-table.js';
-import type { GlobalOptions } from '../verbs/verb.js';
-import type { BackgroundMessage } from './up.js';
+} from '../../../../engines/cluster/index.ts';
+import { exitCodes } from '../../shell/exit-codes.ts';
+import { print, printError, printJson } from '../../shell/output.ts';
+import { withOwnCommand } from '../own-command.ts';
+import { showPageLine } from '../show/web-page.ts';
+import { statusTable } from '../verbs/status-table.ts';
+import type { GlobalOptions } from '../verbs/verb.ts';
+import type { BackgroundMessage } from './up.ts';
 
 /** This environment variable marks the process that runs in the background. */
 const backgroundVariable = 'LETO_CLUSTER_IN_BACKGROUND';

@@ -13,9 +13,9 @@ import {
   readModes,
   sizeWarning,
   transportKinds,
-} from '../../../../core/control/index.js';
-import { readPassword } from '../../shell/secret-files.js';
-import { readTls } from '../../shell/tls-files.js';
+} from '../../../../core/control/index.ts';
+import { readPassword } from '../../shell/secret-files.ts';
+import { readTls } from '../../shell/tls-files.ts';
 import {
   readMs,
   readNumber,
@@ -24,9 +24,9 @@ import {
   readSeconds,
   readSize,
   type TypedSize,
-} from '../option-values.js';
-import type { AccessFlags } from '../verbs/node-access.js';
-import { addDisplayOptions, type HostFlags } from './host-cluster.js';
+} from '../option-values.ts';
+import type { AccessFlags } from '../verbs/node-access.ts';
+import { addDisplayOptions, type HostFlags } from './host-cluster.ts';
 
 const waitSecondsMax = 86_400;
 

@@ -1,12 +1,12 @@
 /** The subcommand `up`. up.ts runs a cluster in this process, and up-detached.ts starts one in the background. */
 
 import type { Command } from 'commander';
-import { planCluster } from '../../../../core/control/index.js';
-import { printError } from '../../shell/output.js';
-import { globalOptionsOf } from '../verbs/verb.js';
-import { up } from './up.js';
-import { isInBackground, upDetached } from './up-detached.js';
-import { addUpOptions, readClusterOptions, type UpFlags } from './up-options.js';
+import { planCluster } from '../../../../core/control/index.ts';
+import { printError } from '../../shell/output.ts';
+import { globalOptionsOf } from '../verbs/verb.ts';
+import { up } from './up.ts';
+import { isInBackground, upDetached } from './up-detached.ts';
+import { addUpOptions, readClusterOptions, type UpFlags } from './up-options.ts';
 
 export function defineUp(verb: Command, argv: readonly string[]): void {
   addUpOptions(verb).action(async (flags: UpFlags) => {

@@ -1,6 +1,6 @@
 /** Implements `up`: runs a cluster in this process, in the foreground or as the child of up-detached.ts. */
 
-import { LetoError, toErrorData } from '../../../../core/base/index.js';
+import { LetoError, toErrorData } from '../../../../core/base/index.ts';
 import {
   type ClusterOptions,
   commandLineFor,
@@ -10,17 +10,17 @@ import {
   leaderOf,
   planCluster,
   type Status,
-} from '../../../../core/control/index.js';
-import type { LocalCluster } from '../../../../engines/cluster/index.js';
-import { pluralize } from '../../../../screens/picture/index.js';
-import { exitCodeOf } from '../../shell/exit-codes.js';
-import { print, printError } from '../../shell/output.js';
-import { withOwnCommand } from '../own-command.js';
-import { startLocalCluster } from '../start-local-cluster.js';
-import type { GlobalOptions } from '../verbs/verb.js';
-import { hostCluster, showsTui } from './host-cluster.js';
-import { ReadyFile } from './ready-file.js';
-import type { UpFlags } from './up-options.js';
+} from '../../../../core/control/index.ts';
+import type { LocalCluster } from '../../../../engines/cluster/index.ts';
+import { pluralize } from '../../../../screens/picture/index.ts';
+import { exitCodeOf } from '../../shell/exit-codes.ts';
+import { print, printError } from '../../shell/output.ts';
+import { withOwnCommand } from '../own-command.ts';
+import { startLocalCluster } from '../start-local-cluster.ts';
+import type { GlobalOptions } from '../verbs/verb.ts';
+import { hostCluster, showsTui } from './host-cluster.ts';
+import { ReadyFile } from './ready-file.ts';
+import type { UpFlags } from './up-options.ts';
 
 /** A message from a cluster in the background to the process that started it. */
 export type BackgroundMessage =

@@ -1,18 +1,18 @@
 /** The subcommands `backup` and `restore`. */
 
 import type { Command } from 'commander';
-import { nodesMax } from '../../../../core/control/index.js';
-import { createClusterData } from '../../../../engines/cluster/index.js';
-import { tools } from '../../../../node/client/index.js';
-import { version } from '../../own-files.js';
-import { backupMember } from '../../shell/backup-member.js';
-import { backupText, restoredText } from '../../shell/backup-text.js';
-import { print, printJson } from '../../shell/output.js';
-import { exitAtSignals } from '../../shell/process-shutdown.js';
-import { restoreFile } from '../../shell/restore-file.js';
-import { readWhole } from '../option-values.js';
-import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
-import { type GlobalOptions, globalOptionsOf } from './verb.js';
+import { nodesMax } from '../../../../core/control/index.ts';
+import { createClusterData } from '../../../../engines/cluster/index.ts';
+import { tools } from '../../../../node/client/index.ts';
+import { version } from '../../own-files.ts';
+import { backupMember } from '../../shell/backup-member.ts';
+import { backupText, restoredText } from '../../shell/backup-text.ts';
+import { print, printJson } from '../../shell/output.ts';
+import { exitAtSignals } from '../../shell/process-shutdown.ts';
+import { restoreFile } from '../../shell/restore-file.ts';
+import { readWhole } from '../option-values.ts';
+import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.ts';
+import { type GlobalOptions, globalOptionsOf } from './verb.ts';
 
 interface BackupFlags extends AccessFlags {
   readonly node?: string;
@@ -47,7 +47,7 @@ async function backup(
   { node = 'leader', force: replaces = false, ...flags }: BackupFlags,
   { name, json }: GlobalOptions,
 ): Promise<void> {
-  const { writeBackup } = await import('../../../../node/runtime/index.js');
+  const { writeBackup } = await import('../../../../node/runtime/index.ts');
   const access = await findNodeAccess(name, node, flags, {
     verb: 'backup',
     capability: 'snapshot',

@@ -1,12 +1,12 @@
 /** The subcommands that concern a whole cluster: `status`, `events`, `ps`, `down` and `destroy`. */
 
 import type { Command } from 'commander';
-import { LetoError } from '../../../../core/base/index.js';
+import { LetoError } from '../../../../core/base/index.ts';
 import {
   type ClusterEvent,
   commandLineFor,
   defaultClusterName,
-} from '../../../../core/control/index.js';
+} from '../../../../core/control/index.ts';
 import {
   ControlClient,
   checkHomeVersion,
@@ -16,14 +16,14 @@ import {
   knownClusterNames,
   readHomeRecord,
   stoppedDataDirOf,
-} from '../../../../engines/cluster/index.js';
-import { timeOfDay } from '../../../../screens/picture/index.js';
-import { exitCodeOf } from '../../shell/exit-codes.js';
-import { print, printJson } from '../../shell/output.js';
-import { adviceOnOtherClusters } from '../other-clusters.js';
-import { asOwnCommand, reportOwnError, withOwnCommand } from '../own-command.js';
-import { alignColumns, statusTable } from './status-table.js';
-import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
+} from '../../../../engines/cluster/index.ts';
+import { timeOfDay } from '../../../../screens/picture/index.ts';
+import { exitCodeOf } from '../../shell/exit-codes.ts';
+import { print, printJson } from '../../shell/output.ts';
+import { adviceOnOtherClusters } from '../other-clusters.ts';
+import { asOwnCommand, reportOwnError, withOwnCommand } from '../own-command.ts';
+import { alignColumns, statusTable } from './status-table.ts';
+import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.ts';
 
 export function defineStatus(verb: Command): void {
   verb.action(() => showStatus(globalOptionsOf(verb)));
@@ -184,6 +184,6 @@ async function destroy({ name, json }: GlobalOptions): Promise<void> {
 
 /** Deletes the data, unless a cluster of another name is using it. @throws {LetoError} LETO_DATA_LOCKED */
 async function deleteUnlessUsed(dataDir: string): Promise<void> {
-  const { whileUnused } = await import('../../../../node/runtime/index.js');
+  const { whileUnused } = await import('../../../../node/runtime/index.ts');
   await deleteClusterData(dataDir, whileUnused);
 }

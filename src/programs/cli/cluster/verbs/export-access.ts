@@ -2,14 +2,14 @@
 
 import { isIP } from 'node:net';
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
-import { badOption } from '../../../../core/base/index.js';
-import { formatAddress, parseAddress } from '../../../../core/control/index.js';
-import { loginAdvice, permissionAdvice, type Tool } from '../../../../node/client/index.js';
-import type { RedisUrl, ServerAccess } from '../../../export/index.js';
-import { printError } from '../../shell/output.js';
-import { readPassword } from '../../shell/secret-files.js';
-import { readPem } from '../../shell/tls-files.js';
-import { type AccessFlags, findNodeAccess, readAccess } from './node-access.js';
+import { badOption } from '../../../../core/base/index.ts';
+import { formatAddress, parseAddress } from '../../../../core/control/index.ts';
+import { loginAdvice, permissionAdvice, type Tool } from '../../../../node/client/index.ts';
+import type { RedisUrl, ServerAccess } from '../../../export/index.ts';
+import { printError } from '../../shell/output.ts';
+import { readPassword } from '../../shell/secret-files.ts';
+import { readPem } from '../../shell/tls-files.ts';
+import { type AccessFlags, findNodeAccess, readAccess } from './node-access.ts';
 
 export interface CopyFlags extends AccessFlags {
   readonly force?: boolean;

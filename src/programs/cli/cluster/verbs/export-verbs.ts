@@ -1,9 +1,9 @@
 /** Defines the options of `export` and `import`. Their implementation, move-data.ts, is loaded on demand. */
 
 import type { Command } from 'commander';
-import type { CopyFlags } from './export-access.js';
-import { addAccessOptions } from './node-access.js';
-import { globalOptionsOf } from './verb.js';
+import type { CopyFlags } from './export-access.ts';
+import { addAccessOptions } from './node-access.ts';
+import { globalOptionsOf } from './verb.ts';
 
 export function defineExport(verb: Command): void {
   verb
@@ -28,7 +28,7 @@ function defineCopy(verb: Command, direction: 'export' | 'import'): void {
     .option('--redis-tls-key <file>', 'its private key')
     .option('--join <host:port>', 'a member of a cluster of `leto` processes, instead of --name');
   addAccessOptions(verb).action(async (place: string, flags: CopyFlags) => {
-    const { moveData } = await import('./move-data.js');
+    const { moveData } = await import('./move-data.ts');
     await moveData(direction, place, flags, globalOptionsOf(verb));
   });
 }

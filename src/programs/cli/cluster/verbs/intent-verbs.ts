@@ -12,10 +12,10 @@ import {
   isOption,
   mayLeaveNodesOpen,
   verbLineOf,
-} from '../../../../core/control/index.js';
-import { print, printJson } from '../../shell/output.js';
-import { readPath } from '../path-options.js';
-import { type GlobalOptions, helpOf, optionOf, withCluster } from './verb.js';
+} from '../../../../core/control/index.ts';
+import { print, printJson } from '../../shell/output.ts';
+import { readPath } from '../path-options.ts';
+import { type GlobalOptions, helpOf, optionOf, withCluster } from './verb.ts';
 
 /** Lists a subcommand's arguments and options in its help, without having commander parse them. */
 export function describeFields(command: Command, verb: IntentVerb): Command {

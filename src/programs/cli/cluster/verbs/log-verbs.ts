@@ -1,11 +1,11 @@
 /** The subcommands `log` (the entries of a node's Raft log) and `logs` (a node's own log lines). */
 
 import type { Command } from 'commander';
-import type { LogAnswer, LogEntryView } from '../../../../core/control/index.js';
-import { print, printJson } from '../../shell/output.js';
-import { readWhole } from '../option-values.js';
-import { alignColumns } from './status-table.js';
-import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
+import type { LogAnswer, LogEntryView } from '../../../../core/control/index.ts';
+import { print, printJson } from '../../shell/output.ts';
+import { readWhole } from '../option-values.ts';
+import { alignColumns } from './status-table.ts';
+import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.ts';
 
 interface LogFlags {
   readonly from?: number;

@@ -1,8 +1,8 @@
 /** Implements `export` and `import`: opens the source and the target, copies the data, and reports the result. */
 
-import { badOption } from '../../../../core/base/index.js';
-import { tools } from '../../../../node/client/index.js';
-import { FrozenState } from '../../../../node/runtime/index.js';
+import { badOption } from '../../../../core/base/index.ts';
+import { tools } from '../../../../node/client/index.ts';
+import { FrozenState } from '../../../../node/runtime/index.ts';
 import {
   type CopyResult,
   type CopySource,
@@ -15,15 +15,15 @@ import {
   type ServerAccess,
   ServerSource,
   ServerTarget,
-} from '../../../export/index.js';
-import { version } from '../../own-files.js';
-import { backupMember } from '../../shell/backup-member.js';
-import { print, printError, printJson } from '../../shell/output.js';
-import { exitAtSignals } from '../../shell/process-shutdown.js';
-import { ProgressBar } from '../measure/progress-bar.js';
-import { readPath } from '../path-options.js';
-import { type CopyFlags, clusterAccess, urlAccess } from './export-access.js';
-import type { GlobalOptions } from './verb.js';
+} from '../../../export/index.ts';
+import { version } from '../../own-files.ts';
+import { backupMember } from '../../shell/backup-member.ts';
+import { print, printError, printJson } from '../../shell/output.ts';
+import { exitAtSignals } from '../../shell/process-shutdown.ts';
+import { ProgressBar } from '../measure/progress-bar.ts';
+import { readPath } from '../path-options.ts';
+import { type CopyFlags, clusterAccess, urlAccess } from './export-access.ts';
+import type { GlobalOptions } from './verb.ts';
 
 type Direction = 'export' | 'import';
 

@@ -1,7 +1,7 @@
 /** How a subcommand reaches the RESP port of a node: the options for a user, a password and TLS, and the node's address. */
 
 import type { Command } from 'commander';
-import { badOption, LetoError } from '../../../../core/base/index.js';
+import { badOption, LetoError } from '../../../../core/base/index.ts';
 import {
   type Address,
   type Capability,
@@ -9,11 +9,11 @@ import {
   isSupported,
   resolveNodeOrLeader,
   unsupportedText,
-} from '../../../../core/control/index.js';
-import { printError } from '../../shell/output.js';
-import { checkUserName, passwordsOf, readPassword } from '../../shell/secret-files.js';
-import { readTls } from '../../shell/tls-files.js';
-import { withCluster } from './verb.js';
+} from '../../../../core/control/index.ts';
+import { printError } from '../../shell/output.ts';
+import { checkUserName, passwordsOf, readPassword } from '../../shell/secret-files.ts';
+import { readTls } from '../../shell/tls-files.ts';
+import { withCluster } from './verb.ts';
 
 export interface AccessFlags {
   readonly user?: string;
@@ -51,7 +51,7 @@ export async function readAccess({
     readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now())?.tls ?? null;
   const tls =
     certificates &&
-    (await import('../../../../node/runtime/index.js')).toTlsDialOptions(certificates);
+    (await import('../../../../node/runtime/index.ts')).toTlsDialOptions(certificates);
   return { user, ...passwordsOf(password), tls, certificates };
 }
 

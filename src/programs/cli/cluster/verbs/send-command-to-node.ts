@@ -1,7 +1,7 @@
 /** The Redis client for commands typed at the terminal UI's `:` prompt or in the web UI. */
 
-import { LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.js';
-import type { ClientAccess, ClientLine, ClusterView } from '../../../../core/control/index.js';
+import { LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.ts';
+import type { ClientAccess, ClientLine, ClusterView } from '../../../../core/control/index.ts';
 import {
   ClientConnection,
   type Credentials,
@@ -9,8 +9,8 @@ import {
   logIn,
   type RespReply,
   tools,
-} from '../../../../node/client/index.js';
-import { type LineReply, lineReplyOf } from '../../../../screens/picture/index.js';
+} from '../../../../node/client/index.ts';
+import { type LineReply, lineReplyOf } from '../../../../screens/picture/index.ts';
 
 /** How long to wait for a reply, on the cluster's clock, which users can slow. Long enough to elect a new leader. */
 const replyTimeoutMs = 15_000;
@@ -56,7 +56,7 @@ export async function repliesToLine(
     const endpoint = {
       host: node.host,
       port: node.respPort,
-      tls: tls ? (await import('../../../../node/runtime/index.js')).toTlsDialOptions(tls) : null,
+      tls: tls ? (await import('../../../../node/runtime/index.ts')).toTlsDialOptions(tls) : null,
     };
     const connection = await ClientConnection.open(endpoint, silenceMsMax);
     return await inClusterTime(cluster, connection, logInAndSend(connection, access, commands));

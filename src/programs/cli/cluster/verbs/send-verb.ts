@@ -1,8 +1,8 @@
 /** The subcommand `send`, a Redis client for machines that have none. */
 
 import type { Command } from 'commander';
-import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.js';
-import { clientLineText, readSendLine } from '../../../../core/control/index.js';
+import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.ts';
+import { clientLineText, readSendLine } from '../../../../core/control/index.ts';
 import {
   ClientConnection,
   logIn,
@@ -10,13 +10,13 @@ import {
   permissionAdvice,
   type RespReply,
   tools,
-} from '../../../../node/client/index.js';
-import { isFailure, lastReplyText, replyLines } from '../../../../screens/picture/index.js';
-import { exitCodes } from '../../shell/exit-codes.js';
-import { print, printError, printJson } from '../../shell/output.js';
-import { readWhole } from '../option-values.js';
-import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.js';
-import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
+} from '../../../../node/client/index.ts';
+import { isFailure, lastReplyText, replyLines } from '../../../../screens/picture/index.ts';
+import { exitCodes } from '../../shell/exit-codes.ts';
+import { print, printError, printJson } from '../../shell/output.ts';
+import { readWhole } from '../option-values.ts';
+import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.ts';
+import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.ts';
 
 interface SendFlags extends AccessFlags {
   readonly repeat: number;

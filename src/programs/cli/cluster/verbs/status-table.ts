@@ -14,7 +14,7 @@ import {
   serviceOf,
   shownProblemOf,
   supportOf,
-} from '../../../../core/control/index.js';
+} from '../../../../core/control/index.ts';
 
 type Column = readonly [title: string, cell: (node: NodeStatus) => string];
 

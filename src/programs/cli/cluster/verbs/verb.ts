@@ -6,8 +6,8 @@ import {
   defaultClusterName,
   sharedOptions,
   type VerbField,
-} from '../../../../core/control/index.js';
-import { ControlClient } from '../../../../engines/cluster/index.js';
+} from '../../../../core/control/index.ts';
+import { ControlClient } from '../../../../engines/cluster/index.ts';
 
 /** Options that every subcommand accepts, before or after its name. */
 export interface GlobalOptions {

@@ -5,11 +5,11 @@ import {
   type Biography,
   checkSupported,
   type EntryBiography,
-} from '../../../../core/control/index.js';
-import { exactTimeOfDay, wrapIndented } from '../../../../screens/picture/index.js';
-import { print, printJson } from '../../shell/output.js';
-import { readWhole } from '../option-values.js';
-import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
+} from '../../../../core/control/index.ts';
+import { exactTimeOfDay, wrapIndented } from '../../../../screens/picture/index.ts';
+import { print, printJson } from '../../shell/output.ts';
+import { readWhole } from '../option-values.ts';
+import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.ts';
 
 interface WhyFlags {
   readonly node?: string | null;

@@ -10,7 +10,7 @@ import {
   leaderOf,
   type NodeView,
   nodesMax,
-} from '../../../../core/control/index.js';
+} from '../../../../core/control/index.ts';
 
 export interface ClusterButton {
   readonly label: string;

@@ -10,8 +10,8 @@ import {
   keyOutcomeOf,
   keyRefusal,
   leaderOf,
-} from '../../../../core/control/index.js';
-import type { Suggestion } from '../../../picture/index.js';
+} from '../../../../core/control/index.ts';
+import type { Suggestion } from '../../../picture/index.ts';
 
 export type KeyDecision =
   | KeyOutcome

@@ -1,8 +1,8 @@
 /** Runs the background writer of the terminal UI on the page, so that there is traffic to watch, and proof of it. */
 
 import { useEffect, useState } from 'react';
-import { BackgroundWriter, noWrites } from '../../../picture/index.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
+import { BackgroundWriter, noWrites } from '../../../picture/index.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
 
 /** The tally starts again when another cluster or branch takes over, where the earlier writes never happened. */
 export function useBackgroundWrites(cluster: ShownCluster | undefined) {

@@ -1,7 +1,7 @@
 /** The page's UI state, such as the selected node, and the handlers for its keys and buttons. */
 
 import { useRef, useState } from 'react';
-import { toErrorData } from '../../../../core/base/index.js';
+import { toErrorData } from '../../../../core/base/index.ts';
 import {
   type ClusterView,
   type DirectAction,
@@ -17,13 +17,13 @@ import {
   situationOf,
   unsupportedText,
   verbLineOf,
-} from '../../../../core/control/index.js';
-import { dropsOf, type Suggestion } from '../../../picture/index.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
-import { aimedAtShown, decideKey, decideSuggestion, type KeyDecision } from './decide-key.js';
-import type { useBackgroundWrites } from './use-background-writes.js';
-import { useKeys } from './use-keys.js';
-import type { useSide } from './use-side.js';
+} from '../../../../core/control/index.ts';
+import { dropsOf, type Suggestion } from '../../../picture/index.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
+import { aimedAtShown, decideKey, decideSuggestion, type KeyDecision } from './decide-key.ts';
+import type { useBackgroundWrites } from './use-background-writes.ts';
+import { useKeys } from './use-keys.ts';
+import type { useSide } from './use-side.ts';
 
 export type PageControls = Readonly<ReturnType<typeof useControls>>;
 

@@ -1,7 +1,7 @@
 /** Scrolls the log table horizontally by wheel, by touch, or by a click on a collapsed range. */
 
 import { type RefObject, useEffect, useRef, useState } from 'react';
-import { type IndexRange, isFold, type LogGrid } from '../../../picture/index.js';
+import { type IndexRange, isFold, type LogGrid } from '../../../picture/index.ts';
 
 /** The wheel or touch distance that scrolls by one entry. */
 const entryPixels = 24;

@@ -2,9 +2,9 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { actionOf, lessonActionOf } from '../../../../core/control/index.js';
-import type { DeskState } from '../../../lesson/index.js';
-import { useKeys } from './use-keys.js';
+import { actionOf, lessonActionOf } from '../../../../core/control/index.ts';
+import type { DeskState } from '../../../lesson/index.ts';
+import { useKeys } from './use-keys.ts';
 
 /** A panel that covers the rest of the column. `entry` tells what happened to the log entries at `index`. */
 type Cover = { readonly type: 'legend' } | { readonly type: 'entry'; readonly index: number };

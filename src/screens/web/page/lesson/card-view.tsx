@@ -1,8 +1,8 @@
 /** Renders the text, question and result of a lesson step around its list of choices. */
 
 import type { ReactNode } from 'react';
-import type { LessonCard } from '../../../lesson/index.js';
-import { ProseLine, ProseView } from './prose-view.js';
+import type { LessonCard } from '../../../lesson/index.ts';
+import { ProseLine, ProseView } from './prose-view.tsx';
 
 interface CardViewProps {
   /** The content of the current lesson step. Null while the cluster starts. */

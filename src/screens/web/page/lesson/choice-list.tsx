@@ -1,8 +1,8 @@
 /** Lists the choices of a lesson question, and later the student's pick, the correct answer and viewers' votes. */
 
 import type { ReactNode } from 'react';
-import type { CardChoice, LessonCard } from '../../../lesson/index.js';
-import { ProseLine } from './prose-view.js';
+import type { CardChoice, LessonCard } from '../../../lesson/index.ts';
+import { ProseLine } from './prose-view.tsx';
 
 interface ChoiceListProps {
   readonly card: LessonCard;

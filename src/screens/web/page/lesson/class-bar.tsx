@@ -2,10 +2,10 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { encode } from 'uqr';
-import { actionOf } from '../../../../core/control/index.js';
-import type { Audience, LessonCard } from '../../../lesson/index.js';
-import { useKeys } from '../input/use-keys.js';
-import { votesIn } from './choice-list.js';
+import { actionOf } from '../../../../core/control/index.ts';
+import type { Audience, LessonCard } from '../../../lesson/index.ts';
+import { useKeys } from '../input/use-keys.ts';
+import { votesIn } from './choice-list.tsx';
 
 type Presenting = Extract<Audience, { role: 'presenter' }>;
 

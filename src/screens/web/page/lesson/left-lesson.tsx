@@ -1,9 +1,9 @@
 /** Offers to continue a lesson that was left before its end, perhaps by a slip of the finger. */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { actionOf, keyOf, lessonActionOf } from '../../../../core/control/index.js';
-import type { DeskState } from '../../../lesson/index.js';
-import { useKeys } from '../input/use-keys.js';
+import { actionOf, keyOf, lessonActionOf } from '../../../../core/control/index.ts';
+import type { DeskState } from '../../../lesson/index.ts';
+import { useKeys } from '../input/use-keys.ts';
 
 interface LeftLessonProps {
   readonly left: NonNullable<DeskState['left']>;

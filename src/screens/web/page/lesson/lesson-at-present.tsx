@@ -1,9 +1,9 @@
 /** Replaces the lesson panel while the user has rewound, because the lesson describes events that come later. */
 
 import { type ReactNode, useSyncExternalStore } from 'react';
-import { lessonActionOf } from '../../../../core/control/index.js';
-import { useKeys } from '../input/use-keys.js';
-import type { TeachingCluster } from '../sources/shown-cluster.js';
+import { lessonActionOf } from '../../../../core/control/index.ts';
+import { useKeys } from '../input/use-keys.ts';
+import type { TeachingCluster } from '../sources/shown-cluster.ts';
 
 interface LessonAtPresentProps {
   readonly cluster: TeachingCluster;

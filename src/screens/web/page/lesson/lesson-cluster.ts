@@ -1,22 +1,22 @@
 /** Gives a lesson access to a simulated cluster, as programs/cli/cluster/lesson/lesson-cluster.ts does to a real one. */
 
-import { toUtf8 } from '../../../../core/base/index.js';
+import { toUtf8 } from '../../../../core/base/index.ts';
 import {
   type ClusterView,
   type Intent,
   keysAskedMax,
   type NodeId,
-} from '../../../../core/control/index.js';
-import { createWorld, passStoppedTime, type World } from '../../../../engines/world/index.js';
+} from '../../../../core/control/index.ts';
+import { createWorld, passStoppedTime, type World } from '../../../../engines/world/index.ts';
 import type {
   LessonCluster,
   LessonSettings,
   NodeContents,
   SentCommands,
   StudentAction,
-} from '../../../lesson/index.js';
-import { replyLines } from '../../../picture/index.js';
-import { requestAll } from '../sources/world-client.js';
+} from '../../../lesson/index.ts';
+import { replyLines } from '../../../picture/index.ts';
+import { requestAll } from '../sources/world-client.ts';
 
 /** Callbacks into the page that hosts the lesson's simulation. */
 interface LessonPlace {

@@ -1,18 +1,18 @@
 /** The lesson panel: the current step, its navigation buttons, and the presenter's notes. */
 
 import { type ReactNode, useState, useSyncExternalStore } from 'react';
-import { actionOf, keyTip, lessonActionOf } from '../../../../core/control/index.js';
-import type { CardAction, DeskState, LessonCard } from '../../../lesson/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import { useKeys } from '../input/use-keys.js';
-import type { TeachingCluster } from '../sources/shown-cluster.js';
-import { variables } from '../variables.js';
-import { CardView } from './card-view.js';
-import { ChoiceList, rebuttalTurns } from './choice-list.js';
-import { ClassBar } from './class-bar.js';
-import { ProseView } from './prose-view.js';
-import { useFittedText } from './use-fitted-text.js';
-import { useVoter } from './use-voter.js';
+import { actionOf, keyTip, lessonActionOf } from '../../../../core/control/index.ts';
+import type { CardAction, DeskState, LessonCard } from '../../../lesson/index.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import { useKeys } from '../input/use-keys.ts';
+import type { TeachingCluster } from '../sources/shown-cluster.ts';
+import { variables } from '../variables.ts';
+import { CardView } from './card-view.tsx';
+import { ChoiceList, rebuttalTurns } from './choice-list.tsx';
+import { ClassBar } from './class-bar.tsx';
+import { ProseView } from './prose-view.tsx';
+import { useFittedText } from './use-fitted-text.ts';
+import { useVoter } from './use-voter.ts';
 
 interface LessonPanelProps {
   readonly cluster: TeachingCluster;

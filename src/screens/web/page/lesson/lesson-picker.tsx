@@ -1,8 +1,8 @@
 /** A drop-down for starting or leaving a lesson. Hidden if no lessons are available. */
 
 import { type ReactNode, useSyncExternalStore } from 'react';
-import { workshop, workshopIn } from '../../../lesson/index.js';
-import type { TeachingCluster } from '../sources/shown-cluster.js';
+import { workshop, workshopIn } from '../../../lesson/index.ts';
+import type { TeachingCluster } from '../sources/shown-cluster.ts';
 
 const groups = [
   { track: 'core', label: 'Core path, in this order' },

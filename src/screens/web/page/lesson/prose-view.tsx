@@ -1,7 +1,7 @@
 /** The text of a lesson on the page, with its lists, emphasis and code. */
 
 import type { ReactNode } from 'react';
-import { type ProseBlock, proseBlocks, proseSpans } from '../../../lesson/index.js';
+import { type ProseBlock, proseBlocks, proseSpans } from '../../../lesson/index.ts';
 
 const spanTags = { emphasis: 'em', strong: 'strong', code: 'code' } as const;
 

@@ -1,8 +1,8 @@
 /** Lets a read-only viewer vote in a lesson, under a random id that survives reconnects and reloads. */
 
 import { useEffect } from 'react';
-import type { DeskState } from '../../../lesson/index.js';
-import type { TeachingCluster } from '../sources/shown-cluster.js';
+import type { DeskState } from '../../../lesson/index.ts';
+import type { TeachingCluster } from '../sources/shown-cluster.ts';
 
 const storageKey = 'leto-cluster voter';
 const nameBytes = 16;

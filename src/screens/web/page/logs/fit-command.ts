@@ -1,8 +1,8 @@
 /** Fits the command of an entry into its cell. */
 
-import { cut, widthOf } from '../../../picture/index.js';
-import type { FittedCommand } from '../stage/log-cell.js';
-import type { LogLayout } from './log-layout.js';
+import { cut, widthOf } from '../../../picture/index.ts';
+import type { FittedCommand } from '../stage/log-cell.tsx';
+import type { LogLayout } from './log-layout.ts';
 
 /** The width of a character and the height of a line as shares of the font size, and other sizes of logs.css. */
 const text = { pixelsMin: 12, charShare: 0.57, lineShare: 1.1, termEms: 1.4 } as const;

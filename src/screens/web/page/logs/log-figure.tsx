@@ -4,19 +4,19 @@
  */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { type ClusterView, isSupported } from '../../../../core/control/index.js';
-import { commandsIn, type IndexRange, isFold, type Slide } from '../../../picture/index.js';
-import { fontOf, type WantedFont } from '../font-size.js';
-import { useLogScroll } from '../input/use-log-scroll.js';
-import type { Transition } from '../motion/transition.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
-import type { PixelSize } from '../stage/stage-layout.js';
-import { variables } from '../variables.js';
-import { LogKey } from './log-key.js';
-import { type LogLayout, logLayout, wholeLogsLayout } from './log-layout.js';
-import { LogMotion } from './log-motion.js';
-import { LogTableRow } from './log-row.js';
-import { useEntryCommands } from './use-entry-commands.js';
+import { type ClusterView, isSupported } from '../../../../core/control/index.ts';
+import { commandsIn, type IndexRange, isFold, type Slide } from '../../../picture/index.ts';
+import { fontOf, type WantedFont } from '../font-size.ts';
+import { useLogScroll } from '../input/use-log-scroll.ts';
+import type { Transition } from '../motion/transition.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
+import type { PixelSize } from '../stage/stage-layout.ts';
+import { variables } from '../variables.ts';
+import { LogKey } from './log-key.tsx';
+import { type LogLayout, logLayout, wholeLogsLayout } from './log-layout.ts';
+import { LogMotion } from './log-motion.tsx';
+import { LogTableRow } from './log-row.tsx';
+import { useEntryCommands } from './use-entry-commands.ts';
 
 /** A cell this high and wide has room for the word "term". */
 const roomyEmsMin = 4;

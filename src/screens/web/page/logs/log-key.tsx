@@ -1,14 +1,14 @@
 /** The legend below the table of the nodes' logs. It lists only the symbols that are currently in use. */
 
 import type { ReactNode } from 'react';
-import { joinNames } from '../../../../core/base/index.js';
+import { joinNames } from '../../../../core/base/index.ts';
 import {
   type CommandOf,
   type LogGrid,
   type Slide,
   slideCommand,
   termColour,
-} from '../../../picture/index.js';
+} from '../../../picture/index.ts';
 
 interface LogKeyProps {
   readonly slide: Slide;

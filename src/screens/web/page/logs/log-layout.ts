@@ -1,9 +1,9 @@
 /** Computes the sizes of the logs in the picture. Columns keep their width while the logs grow, as long as they fit. */
 
-import { type ClusterView, lastIndexOf } from '../../../../core/control/index.js';
-import { type LogGrid, type LogRow, logGrid, type Slide } from '../../../picture/index.js';
-import { slideWidthEms, type WantedFont } from '../font-size.js';
-import type { PixelSize } from '../stage/stage-layout.js';
+import { type ClusterView, lastIndexOf } from '../../../../core/control/index.ts';
+import { type LogGrid, type LogRow, logGrid, type Slide } from '../../../picture/index.ts';
+import { slideWidthEms, type WantedFont } from '../font-size.ts';
+import type { PixelSize } from '../stage/stage-layout.ts';
 
 export interface LogLayout {
   readonly grid: LogGrid;

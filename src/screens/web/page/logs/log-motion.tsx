@@ -9,19 +9,19 @@ import {
   reportedTerm,
   type Slide,
   slideCommand,
-} from '../../../picture/index.js';
-import type { Box } from '../motion/geometry.js';
-import type { Transition } from '../motion/transition.js';
-import { Traveller, translation } from '../motion/traveller.js';
-import { boxInPicture, useFlip } from '../motion/use-flip.js';
-import { prefersReducedMotion } from '../motion/use-paced-view.js';
-import { carriedCells } from '../stage/carried-cells.js';
-import { commitState, LogCell } from '../stage/log-cell.js';
-import { MessageMark } from '../stage/message-mark.js';
-import type { PixelSize } from '../stage/stage-layout.js';
-import { fitCommand } from './fit-command.js';
-import type { LogLayout } from './log-layout.js';
-import { cellName, commandText } from './log-row.js';
+} from '../../../picture/index.ts';
+import type { Box } from '../motion/geometry.ts';
+import type { Transition } from '../motion/transition.ts';
+import { Traveller, translation } from '../motion/traveller.tsx';
+import { boxInPicture, useFlip } from '../motion/use-flip.ts';
+import { prefersReducedMotion } from '../motion/use-paced-view.ts';
+import { carriedCells } from '../stage/carried-cells.ts';
+import { commitState, LogCell } from '../stage/log-cell.tsx';
+import { MessageMark } from '../stage/message-mark.tsx';
+import type { PixelSize } from '../stage/stage-layout.ts';
+import { fitCommand } from './fit-command.ts';
+import type { LogLayout } from './log-layout.ts';
+import { cellName, commandText } from './log-row.tsx';
 
 const travellingCellsMax = 8;
 const leavingMs = 900;

@@ -1,7 +1,7 @@
 /** One node's log, as a row of the table in log-figure.tsx. */
 
 import type { ReactNode } from 'react';
-import type { ClusterView } from '../../../../core/control/index.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
 import {
   type CommandOf,
   type LogCell as GridCell,
@@ -17,14 +17,14 @@ import {
   type SlideRow,
   shortForm,
   slideCommand,
-} from '../../../picture/index.js';
-import { type CellState, commitState, type FittedCommand, LogCell } from '../stage/log-cell.js';
-import { roleName } from '../stage/node-label.js';
-import { variables } from '../variables.js';
-import { fitCommand } from './fit-command.js';
-import { blocksOf, type LogBlock, type LogLayout } from './log-layout.js';
-import { RowNotes } from './row-notes.js';
-import { hasRoomForCard, SnapshotCard } from './snapshot-card.js';
+} from '../../../picture/index.ts';
+import { type CellState, commitState, type FittedCommand, LogCell } from '../stage/log-cell.tsx';
+import { roleName } from '../stage/node-label.tsx';
+import { variables } from '../variables.ts';
+import { fitCommand } from './fit-command.ts';
+import { blocksOf, type LogBlock, type LogLayout } from './log-layout.ts';
+import { RowNotes } from './row-notes.tsx';
+import { hasRoomForCard, SnapshotCard } from './snapshot-card.tsx';
 
 interface RowProps {
   readonly view: ClusterView;

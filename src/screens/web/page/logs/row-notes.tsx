@@ -1,19 +1,19 @@
 /** What large logs show beside a node's row: its messages, verdicts, votes, keys, faults and labels. */
 
 import type { ReactNode } from 'react';
-import type { ClusterView } from '../../../../core/control/index.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
 import {
   type Comparison,
   messageWords,
   type Slide,
   type SlideRow,
   termColour,
-} from '../../../picture/index.js';
-import { MessageMark } from '../stage/message-mark.js';
-import { NodeFacts } from '../stage/node-facts.js';
-import { KeyValues } from '../stage/node-label.js';
-import { shownKeys } from '../stage/shown-keys.js';
-import { VoteDots } from '../stage/vote-dots.js';
+} from '../../../picture/index.ts';
+import { MessageMark } from '../stage/message-mark.tsx';
+import { NodeFacts } from '../stage/node-facts.tsx';
+import { KeyValues } from '../stage/node-label.tsx';
+import { shownKeys } from '../stage/shown-keys.ts';
+import { VoteDots } from '../stage/vote-dots.tsx';
 
 const keyLinesMax = 2;
 

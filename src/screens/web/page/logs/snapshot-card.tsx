@@ -1,8 +1,8 @@
 /** A snapshot as a lesson draws it: a card with its keys, and the index and term of the last entry that it replaces. */
 
 import type { ReactNode } from 'react';
-import { type AppliedState, termColour } from '../../../picture/index.js';
-import type { LogLayout } from './log-layout.js';
+import { type AppliedState, termColour } from '../../../picture/index.ts';
+import type { LogLayout } from './log-layout.ts';
 
 /** The room in em that the two lines of a card need. */
 const cardEms = { width: 13, height: 2.7 } as const;

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import { EntryCommands, type LogGrid } from '../../../picture/index.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
+import { EntryCommands, type LogGrid } from '../../../picture/index.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
 
 /** Fetches the commands of the visible entries. During a replay, only already cached commands are available. */
 export function useEntryCommands(cluster: ShownCluster, grid: LogGrid | null): void {

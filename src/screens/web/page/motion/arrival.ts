@@ -6,10 +6,10 @@ import {
   isSupported,
   type MessageNote,
   verbLineOf,
-} from '../../../../core/control/index.js';
-import { withDeletions } from './deletion.js';
-import { deliveriesOf, noteOfDelivery } from './replication.js';
-import { durationsMs, type MovingMessage, type Progress, type Transition } from './transition.js';
+} from '../../../../core/control/index.ts';
+import { withDeletions } from './deletion.ts';
+import { deliveriesOf, noteOfDelivery } from './replication.ts';
+import { durationsMs, type MovingMessage, type Progress, type Transition } from './transition.ts';
 
 export function arrive(progress: Progress, actual: ClusterView): Transition | null {
   const { view } = progress;

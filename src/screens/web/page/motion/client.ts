@@ -1,8 +1,8 @@
 /** The transitions of a client's request on its way to a node, and of the reply on its way back. */
 
-import type { ClusterView, RequestNote } from '../../../../core/control/index.js';
-import { requestsOf, type ShownRequest } from './requests.js';
-import { durationsMs, type Progress, type Transition } from './transition.js';
+import type { ClusterView, RequestNote } from '../../../../core/control/index.ts';
+import { requestsOf, type ShownRequest } from './requests.ts';
+import { durationsMs, type Progress, type Transition } from './transition.ts';
 
 /**
  * Chooses one of the requests that are not drawn yet. Of several writes it takes the latest, or the latest that has

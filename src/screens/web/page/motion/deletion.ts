@@ -1,8 +1,8 @@
 /** Splits the arrival of entries that replace others, so that the old ones are seen to leave before the new ones land. */
 
-import type { ClusterView } from '../../../../core/control/index.js';
-import { changesOf, matchingIndex, upTo, withReports } from './earlier-state.js';
-import { durationsMs, type Transition } from './transition.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
+import { changesOf, matchingIndex, upTo, withReports } from './earlier-state.ts';
+import { durationsMs, type Transition } from './transition.ts';
 
 /** `before` is the cluster as it was drawn, without the events that tell of the deletion. */
 export function withDeletions(arrival: Transition, before: ClusterView): Transition {

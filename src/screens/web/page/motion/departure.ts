@@ -1,7 +1,7 @@
 /** The transition of a leader that has removed itself. It commits that and leaves between two views. */
 
-import { type ClusterView, majority } from '../../../../core/control/index.js';
-import { durationsMs, type Transition } from './transition.js';
+import { type ClusterView, majority } from '../../../../core/control/index.ts';
+import { durationsMs, type Transition } from './transition.ts';
 
 export function departure(shown: ClusterView, actual: ClusterView): Transition | null {
   const leaving = shown.nodes.find(

@@ -1,7 +1,7 @@
 /** Builds the states that a cluster passed through between two of its views. */
 
-import type { ClusterView, NodeId, NodeReport, NodeView } from '../../../../core/control/index.js';
-import { reportedTerm } from '../../../picture/index.js';
+import type { ClusterView, NodeId, NodeReport, NodeView } from '../../../../core/control/index.ts';
+import { reportedTerm } from '../../../picture/index.ts';
 
 interface RunningNode extends NodeView {
   readonly report: NodeReport;

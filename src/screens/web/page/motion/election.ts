@@ -6,7 +6,7 @@ import {
   leaderOf,
   type MessageNote,
   majority,
-} from '../../../../core/control/index.js';
+} from '../../../../core/control/index.ts';
 import {
   changesOf,
   type NodeChange,
@@ -15,8 +15,8 @@ import {
   withLogOf,
   withPeers,
   withReports,
-} from './earlier-state.js';
-import { durationsMs, type Progress, type Transition } from './transition.js';
+} from './earlier-state.ts';
+import { durationsMs, type Progress, type Transition } from './transition.ts';
 
 /**
  * Returns the term whose election is animated. Nodes that are cut off from a leader campaign again and again, which

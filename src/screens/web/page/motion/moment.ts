@@ -8,9 +8,9 @@ import {
   isSupported,
   type NodeView,
   servingLeaderOf,
-} from '../../../../core/control/index.js';
-import type { WriteTally } from '../../../picture/index.js';
-import { eventsToTell, withEventsTold } from './told-events.js';
+} from '../../../../core/control/index.ts';
+import type { WriteTally } from '../../../picture/index.ts';
+import { eventsToTell, withEventsTold } from './told-events.ts';
 
 export interface Moment {
   readonly view: ClusterView;

@@ -7,14 +7,14 @@
  * Slowing the cluster down instead would change what clients see.
  */
 
-import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.js';
-import { noWrites } from '../../../picture/index.js';
-import { arrive } from './arrival.js';
-import { answerToShow, reply, requestToFollow, send } from './client.js';
-import { departure } from './departure.js';
-import { changesOf, leadersAmong, withLogOf } from './earlier-state.js';
-import { campaign, votes } from './election.js';
-import { type Moment, MomentTrail } from './moment.js';
+import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.ts';
+import { noWrites } from '../../../picture/index.ts';
+import { arrive } from './arrival.ts';
+import { answerToShow, reply, requestToFollow, send } from './client.ts';
+import { departure } from './departure.ts';
+import { changesOf, leadersAmong, withLogOf } from './earlier-state.ts';
+import { campaign, votes } from './election.ts';
+import { type Moment, MomentTrail } from './moment.ts';
 import {
   acknowledge,
   announceCommit,
@@ -22,10 +22,10 @@ import {
   beforeEntry,
   deliver,
   entryToFollow,
-} from './replication.js';
-import { requestsOf, type ShownRequest } from './requests.js';
-import { eventsThroughFault } from './told-events.js';
-import { type Drawn, type Progress, type Transition, wait } from './transition.js';
+} from './replication.ts';
+import { requestsOf, type ShownRequest } from './requests.ts';
+import { eventsThroughFault } from './told-events.ts';
+import { type Drawn, type Progress, type Transition, wait } from './transition.ts';
 
 export interface PacedView extends Moment {
   /** How far the moment is behind the cluster. */

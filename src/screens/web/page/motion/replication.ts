@@ -12,9 +12,9 @@ import {
   type MessageNote,
   type NodeId,
   type NodeReport,
-} from '../../../../core/control/index.js';
-import { backgroundWriteName, reportedTerm } from '../../../picture/index.js';
-import { withDeletions } from './deletion.js';
+} from '../../../../core/control/index.ts';
+import { backgroundWriteName, reportedTerm } from '../../../picture/index.ts';
+import { withDeletions } from './deletion.ts';
 import {
   changesOf,
   leadersAmong,
@@ -25,8 +25,8 @@ import {
   withLogOf,
   withPeers,
   withReports,
-} from './earlier-state.js';
-import { durationsMs, type Progress, type Transition, wait } from './transition.js';
+} from './earlier-state.ts';
+import { durationsMs, type Progress, type Transition, wait } from './transition.ts';
 
 /** A message lists the terms of at most this many entries. */
 const entryTermsMax = 8;

@@ -1,6 +1,6 @@
 /** The client requests that the nodes report, as one list. */
 
-import type { ClusterView, RequestNote } from '../../../../core/control/index.js';
+import type { ClusterView, RequestNote } from '../../../../core/control/index.ts';
 
 export interface ShownRequest extends RequestNote {
   readonly node: string;

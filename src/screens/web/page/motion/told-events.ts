@@ -9,10 +9,10 @@ import {
   majority,
   type NodeReport,
   type NodeView,
-} from '../../../../core/control/index.js';
-import { reportedTerm, Standings } from '../../../picture/index.js';
-import { runningNodes } from './earlier-state.js';
-import { electionTermOf } from './election.js';
+} from '../../../../core/control/index.ts';
+import { reportedTerm, Standings } from '../../../picture/index.ts';
+import { runningNodes } from './earlier-state.ts';
+import { electionTermOf } from './election.ts';
 
 /** The picture never lags behind these events. */
 const immediate =

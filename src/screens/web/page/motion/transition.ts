@@ -3,8 +3,8 @@
  * cluster has already done it; the picture shows the earlier state until the movement ends. pacer.ts plays them.
  */
 
-import type { ClusterView, MessageNote, NodeId } from '../../../../core/control/index.js';
-import type { ShownRequest } from './requests.js';
+import type { ClusterView, MessageNote, NodeId } from '../../../../core/control/index.ts';
+import type { ShownRequest } from './requests.ts';
 
 /** How long each kind of movement takes on the screen. */
 export const durationsMs = {

@@ -1,7 +1,7 @@
 /** Something that travels once across the picture, such as an entry on its way to a follower's log. */
 
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
-import { distance, type Point } from './geometry.js';
+import { distance, type Point } from './geometry.ts';
 
 /** How a traveller's size changes. A copy is faint as it leaves its original, and a little smaller until it lands, to hide less. */
 const growths = {

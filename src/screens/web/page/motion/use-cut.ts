@@ -1,7 +1,7 @@
 /** Cuts to a new scene, as a film does. If the parts of the picture glided there, time would seem to run backwards. */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { prefersReducedMotion } from './use-paced-view.js';
+import { prefersReducedMotion } from './use-paced-view.ts';
 
 const fadeMs = 450;
 /** The picture measures itself again in the first frames of a scene, which starts more transitions. */

@@ -4,8 +4,8 @@
  */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { Box } from './geometry.js';
-import { prefersReducedMotion } from './use-paced-view.js';
+import type { Box } from './geometry.ts';
+import { prefersReducedMotion } from './use-paced-view.ts';
 
 const glide = { duration: 420, easing: 'ease-in-out', composite: 'add' } as const;
 

@@ -1,9 +1,9 @@
 /** Gives React the moment to show, and renders again when a transition ends. */
 
 import { useEffect, useReducer, useRef } from 'react';
-import type { ClusterView } from '../../../../core/control/index.js';
-import { type PacedView, Pacer, type Readings } from './pacer.js';
-import type { Drawn } from './transition.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
+import { type PacedView, Pacer, type Readings } from './pacer.ts';
+import type { Drawn } from './transition.ts';
 
 let reducedMotion: MediaQueryList | undefined;
 

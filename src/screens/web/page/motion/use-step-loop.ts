@@ -1,9 +1,9 @@
 /** Gives React the frame of a lesson step that repeats its motion, and renders again when the next one is due. */
 
 import { useEffect, useReducer, useState } from 'react';
-import type { ClusterView } from '../../../../core/control/index.js';
-import { type Direction, type LoopFrame, StepLoop } from '../../../picture/index.js';
-import { prefersReducedMotion } from './use-paced-view.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
+import { type Direction, type LoopFrame, StepLoop } from '../../../picture/index.ts';
+import { prefersReducedMotion } from './use-paced-view.ts';
 
 /** Returns null without a direction, and for a user who prefers reduced motion. */
 export function useStepLoop(view: ClusterView, direction?: Direction | null): LoopFrame | null {

@@ -8,10 +8,10 @@ import {
   shownClientLine,
   typedVerb,
   verbCompletions,
-} from '../../../../core/control/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import { useKeys } from '../input/use-keys.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
+} from '../../../../core/control/index.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import { useKeys } from '../input/use-keys.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
 
 interface Exchange {
   readonly number: number;

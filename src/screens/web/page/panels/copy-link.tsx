@@ -1,10 +1,10 @@
 /** A button that copies a link to the current view, and warns if the link may not work for other people. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { thrownMessage } from '../../../../core/base/index.js';
-import { linkLimits } from '../../../picture/index.js';
-import { baseUrlName } from '../../lessons-id.js';
-import { linkBaseOf } from '../sources/link-base.js';
+import { thrownMessage } from '../../../../core/base/index.ts';
+import { linkLimits } from '../../../picture/index.ts';
+import { baseUrlName } from '../../lessons-id.ts';
+import { linkBaseOf } from '../sources/link-base.ts';
 
 interface CopyLinkProps {
   readonly title: string;

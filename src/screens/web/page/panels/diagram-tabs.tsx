@@ -1,10 +1,10 @@
 /** The tabs that put the space-time diagram or the timeline of roles in the place of the logs. */
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { type Capability, type ClusterView, isSupported } from '../../../../core/control/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
-import { RolesView, SpaceTimeView } from './figure-views.js';
+import { type Capability, type ClusterView, isSupported } from '../../../../core/control/index.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
+import { RolesView, SpaceTimeView } from './figure-views.tsx';
 
 const names = ['Logs', 'Space and time', 'Roles'] as const;
 type Tab = (typeof names)[number];

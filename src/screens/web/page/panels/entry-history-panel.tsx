@@ -1,11 +1,11 @@
 /** The panel with the history of the entries at one log index: what happened to each, and why. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Biography, EntryBiography } from '../../../../core/control/index.js';
-import { HistoryReader, termColour } from '../../../picture/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import { useFittedText } from '../lesson/use-fitted-text.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
+import type { Biography, EntryBiography } from '../../../../core/control/index.ts';
+import { HistoryReader, termColour } from '../../../picture/index.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import { useFittedText } from '../lesson/use-fitted-text.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
 
 interface EntryHistoryPanelProps {
   readonly cluster: ShownCluster;

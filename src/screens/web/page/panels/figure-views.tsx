@@ -1,7 +1,7 @@
 /** React components for the space-time diagram and the timeline of node roles. screens/picture draws both. */
 
 import { createElement, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
-import type { ClusterView } from '../../../../core/control/index.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
 import {
   type Drawing,
   type Figure,
@@ -10,10 +10,10 @@ import {
   type SvgPart,
   spaceTimeFigure,
   termColour,
-} from '../../../picture/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
-import { useSize } from '../use-size.js';
+} from '../../../picture/index.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
+import { useSize } from '../use-size.ts';
 
 const columnsMax = 150;
 /** The font size at which diagrams have their natural size. A theme with a larger font scales them up. */

@@ -10,19 +10,19 @@ import {
   leaderOf,
   leadershipOf,
   toStatus,
-} from '../../../../core/control/index.js';
+} from '../../../../core/control/index.ts';
 import {
   asReplayed,
   partitionOf,
   type WriteTally,
   writeVerdictOf,
-} from '../../../picture/index.js';
-import type { ClusterProps } from '../cluster-props.js';
-import type { PageControls } from '../input/use-controls.js';
-import { LessonPicker } from '../lesson/lesson-picker.js';
-import { TimeControls } from '../time/time-controls.js';
-import { WithTerms } from './term-chip.js';
-import { ProjectorButton } from './theme-button.js';
+} from '../../../picture/index.ts';
+import type { ClusterProps } from '../cluster-props.ts';
+import type { PageControls } from '../input/use-controls.ts';
+import { LessonPicker } from '../lesson/lesson-picker.tsx';
+import { TimeControls } from '../time/time-controls.tsx';
+import { WithTerms } from './term-chip.tsx';
+import { ProjectorButton } from './theme-button.tsx';
 
 interface HeaderProps extends ClusterProps {
   readonly controls: PageControls;

@@ -7,7 +7,7 @@ import {
   keyBindings,
   keyTopicTitles,
   type Supporting,
-} from '../../../../core/control/index.js';
+} from '../../../../core/control/index.ts';
 
 interface HelpProps {
   readonly view: Supporting;

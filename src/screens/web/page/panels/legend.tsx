@@ -1,10 +1,10 @@
 /** The legend of colours and symbols. It replaces the details in the sidebar, so it does not cover the cluster. */
 
 import type { ReactNode } from 'react';
-import { isSupported, type Supporting } from '../../../../core/control/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import { LogCell } from '../stage/log-cell.js';
-import { StageLegend } from '../stage/stage-legend.js';
+import { isSupported, type Supporting } from '../../../../core/control/index.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import { LogCell } from '../stage/log-cell.tsx';
+import { StageLegend } from '../stage/stage-legend.tsx';
 
 const logMarks = [
   { state: 'committed', meaning: 'committed' },

@@ -1,10 +1,10 @@
 /** The event list: one sentence per event, with its reason. */
 
 import { memo, type ReactNode } from 'react';
-import type { ClusterView } from '../../../../core/control/index.js';
-import { type EventRun, eventRuns, runWords } from '../../../picture/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
+import { type EventRun, eventRuns, runWords } from '../../../picture/index.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
 
 const runsShownMax = 120;
 

@@ -10,13 +10,13 @@ import {
   keyTip,
   leaderOf,
   type NodeView,
-} from '../../../../core/control/index.js';
-import { diskChoices, phaseOf, phaseText } from '../../../picture/index.js';
-import { nodeButtons } from '../input/buttons.js';
-import type { PageControls } from '../input/use-controls.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
-import { reconnectIntents } from '../stage/walls.js';
-import { CommandLine } from './command-line.js';
+} from '../../../../core/control/index.ts';
+import { diskChoices, phaseOf, phaseText } from '../../../picture/index.ts';
+import { nodeButtons } from '../input/buttons.ts';
+import type { PageControls } from '../input/use-controls.ts';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
+import { reconnectIntents } from '../stage/walls.ts';
+import { CommandLine } from './command-line.tsx';
 
 interface NodePanelProps {
   readonly view: ClusterView;

@@ -1,7 +1,7 @@
 /** A dismissible error banner. */
 
 import type { ReactNode } from 'react';
-import { useKeys } from '../input/use-keys.js';
+import { useKeys } from '../input/use-keys.ts';
 
 interface ProblemProps {
   readonly text: string;

@@ -1,18 +1,18 @@
 /** The column at the side: the selected node, the rarer controls, all events, the legend, or the history of an entry. */
 
 import type { ReactNode } from 'react';
-import { keyTip } from '../../../../core/control/index.js';
-import type { ClusterProps } from '../cluster-props.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import type { PageControls } from '../input/use-controls.js';
-import type { PacedView } from '../motion/pacer.js';
-import { EntryHistoryPanel } from './entry-history-panel.js';
-import { Legend } from './legend.js';
-import { Narration } from './narration.js';
-import { NodePanel } from './node-panel.js';
-import { ThemeButton } from './theme-button.js';
-import { QuickButtons, RareButtons } from './toolbar.js';
-import { WaitingList } from './waiting-list.js';
+import { keyTip } from '../../../../core/control/index.ts';
+import type { ClusterProps } from '../cluster-props.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import type { PageControls } from '../input/use-controls.ts';
+import type { PacedView } from '../motion/pacer.ts';
+import { EntryHistoryPanel } from './entry-history-panel.tsx';
+import { Legend } from './legend.tsx';
+import { Narration } from './narration.tsx';
+import { NodePanel } from './node-panel.tsx';
+import { ThemeButton } from './theme-button.tsx';
+import { QuickButtons, RareButtons } from './toolbar.tsx';
+import { WaitingList } from './waiting-list.tsx';
 
 interface SideColumnProps extends ClusterProps {
   readonly controls: PageControls;

@@ -1,14 +1,14 @@
 /** The page for a simulated cluster, with a timeline that rewinds to any time and a button that copies a link. */
 
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
-import { ClusterPage } from '../cluster-page.js';
-import { Playing } from '../recorded-page.js';
-import { fragmentOf, keepAddress } from '../sources/address-keeper.js';
-import type { SimulatedCluster } from '../sources/simulated-cluster.js';
-import { useRecording } from '../sources/use-recording.js';
-import type { TimelineProps } from '../time/timeline.js';
-import { CopyLink } from './copy-link.js';
-import { Problem } from './problem.js';
+import { ClusterPage } from '../cluster-page.tsx';
+import { Playing } from '../recorded-page.tsx';
+import { fragmentOf, keepAddress } from '../sources/address-keeper.ts';
+import type { SimulatedCluster } from '../sources/simulated-cluster.ts';
+import { useRecording } from '../sources/use-recording.ts';
+import type { TimelineProps } from '../time/timeline.tsx';
+import { CopyLink } from './copy-link.tsx';
+import { Problem } from './problem.tsx';
 
 interface SimulatedPageProps {
   readonly cluster: SimulatedCluster;

@@ -1,7 +1,7 @@
 /** The line above a page of the documentation site, which tells a visitor what this is and where its manual is. */
 
 import type { ReactNode } from 'react';
-import { manualUrlName } from '../../lessons-id.js';
+import { manualUrlName } from '../../lessons-id.ts';
 
 export function SiteBar(): ReactNode {
   const manual = document.querySelector<HTMLMetaElement>(`meta[name=${manualUrlName}]`);

@@ -8,15 +8,15 @@ import {
   suggestionFor,
   tallyText,
   type WriteTally,
-} from '../../../picture/index.js';
-import type { ClusterProps } from '../cluster-props.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
-import type { PageControls } from '../input/use-controls.js';
-import { useFittedText } from '../lesson/use-fitted-text.js';
-import { WithTerms } from './term-chip.js';
-import { useIsProjected } from './theme-button.js';
-import { QuickButtons } from './toolbar.js';
-import { useFittedLines } from './use-fitted-lines.js';
+} from '../../../picture/index.ts';
+import type { ClusterProps } from '../cluster-props.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
+import type { PageControls } from '../input/use-controls.ts';
+import { useFittedText } from '../lesson/use-fitted-text.ts';
+import { WithTerms } from './term-chip.tsx';
+import { useIsProjected } from './theme-button.tsx';
+import { QuickButtons } from './toolbar.tsx';
+import { useFittedLines } from './use-fitted-lines.ts';
 
 /** The most lines of a story, with its cause. The least important ones are left out. */
 const linesMax = 5;

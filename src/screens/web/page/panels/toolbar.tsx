@@ -6,9 +6,9 @@ import {
   inEngineWords,
   isSupported,
   keyTip,
-} from '../../../../core/control/index.js';
-import { type ClusterButton, quickButtons, rareButtons } from '../input/buttons.js';
-import type { PageControls } from '../input/use-controls.js';
+} from '../../../../core/control/index.ts';
+import { type ClusterButton, quickButtons, rareButtons } from '../input/buttons.ts';
+import type { PageControls } from '../input/use-controls.ts';
 
 interface ButtonsProps {
   readonly view: ClusterView;

@@ -8,9 +8,9 @@ import {
   heldName,
   isSupported,
   type MessageNote,
-} from '../../../../core/control/index.js';
-import { leaderTimerName } from '../../../picture/index.js';
-import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+} from '../../../../core/control/index.ts';
+import { leaderTimerName } from '../../../picture/index.ts';
+import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
 
 interface WaitingListProps {
   readonly view: Pick<ClusterView, 'held' | 'supports' | 'nodes' | 'links'>;

@@ -1,8 +1,8 @@
 /** The welcome panel of a new simulation: what Raft is, and two things to try. */
 
 import type { ReactNode } from 'react';
-import { challengesUrlName } from '../../lessons-id.js';
-import type { TeachingCluster } from '../sources/shown-cluster.js';
+import { challengesUrlName } from '../../lessons-id.ts';
+import type { TeachingCluster } from '../sources/shown-cluster.ts';
 
 interface WelcomeProps {
   readonly cluster: TeachingCluster;

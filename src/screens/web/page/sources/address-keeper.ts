@@ -1,9 +1,9 @@
 /** Keeps the URL in sync with the simulation, so that a reload restores the same state. */
 
-import { thrownMessage } from '../../../../core/base/index.js';
-import { toLessonLink } from './lesson-link.js';
-import type { SimulatedCluster } from './simulated-cluster.js';
-import { linkToShare } from './world-link.js';
+import { thrownMessage } from '../../../../core/base/index.ts';
+import { toLessonLink } from './lesson-link.ts';
+import type { SimulatedCluster } from './simulated-cluster.ts';
+import { linkToShare } from './world-link.ts';
 
 /**
  * The delay between URL updates. Safari refuses more than three per second. A long URL is slow to build and takes space

@@ -4,9 +4,9 @@
  * numbers, and choices their former letters.
  */
 
-import { badOption, checkFormatVersion, shortened } from '../../../../core/base/index.js';
-import { type DeskState, type Lesson, workshop, workshopIn } from '../../../lesson/index.js';
-import { fieldsOfLink } from '../../../picture/index.js';
+import { badOption, checkFormatVersion, shortened } from '../../../../core/base/index.ts';
+import { type DeskState, type Lesson, workshop, workshopIn } from '../../../lesson/index.ts';
+import { fieldsOfLink } from '../../../picture/index.ts';
 
 const lessonLinkVersion = 5;
 const shownLengthMax = 60;

@@ -1,6 +1,6 @@
 /** The browser's client for a live cluster, over a WebSocket to the server that served this page. */
 
-import { fromErrorData, LetoError, Listeners } from '../../../../core/base/index.js';
+import { fromErrorData, LetoError, Listeners } from '../../../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClusterView,
@@ -11,9 +11,9 @@ import {
   type Question,
   type Telemetry,
   verbLineOf,
-} from '../../../../core/control/index.js';
-import type { DeskRequest } from '../../../lesson/index.js';
-import { type LineReply, timeOfDay } from '../../../picture/index.js';
+} from '../../../../core/control/index.ts';
+import type { DeskRequest } from '../../../lesson/index.ts';
+import { type LineReply, timeOfDay } from '../../../picture/index.ts';
 import {
   badTokenCode,
   type Greeting,
@@ -21,15 +21,15 @@ import {
   pageProtocolVersion,
   type RequestBody,
   type ServerMessage,
-} from '../../protocol.js';
+} from '../../protocol.ts';
 import {
   blankState,
   type ShownCluster,
   type ShownState,
   type TeachingCluster,
-} from './shown-cluster.js';
-import { hideToken } from './tab-token.js';
-import { Tape } from './tape.js';
+} from './shown-cluster.ts';
+import { hideToken } from './tab-token.ts';
+import { Tape } from './tape.ts';
 
 const reconnectMs = 1000;
 

@@ -3,9 +3,9 @@
  * advances the original to just before it. This needs determinism, so a real cluster cannot do it.
  */
 
-import { predictEvent } from '../../../../core/control/index.js';
-import { actsMax, forkInSteps, type World } from '../../../../engines/world/index.js';
-import { SlicedReplay } from './sliced-replay.js';
+import { predictEvent } from '../../../../core/control/index.ts';
+import { actsMax, forkInSteps, type World } from '../../../../engines/world/index.ts';
+import { SlicedReplay } from './sliced-replay.ts';
 
 /** How far ahead to look for an event before deeming the cluster idle: in election timeouts, with a minimum in ms. */
 const horizon = { timeouts: 4, msMin: 3000 };

@@ -1,7 +1,7 @@
-import type { ClusterView } from '../../../../core/control/index.js';
-import { linesOfText, Player, Recording } from '../../../../engines/recording/index.js';
-import { timeOfDay } from '../../../picture/index.js';
-import { blankState, type ShownCluster, type ShownState } from './shown-cluster.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
+import { linesOfText, Player, Recording } from '../../../../engines/recording/index.ts';
+import { timeOfDay } from '../../../picture/index.ts';
+import { blankState, type ShownCluster, type ShownState } from './shown-cluster.ts';
 
 export class RecordedCluster implements ShownCluster {
   readonly name: string;

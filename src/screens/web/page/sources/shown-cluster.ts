@@ -1,8 +1,8 @@
 /** The interface through which the page shows and controls a live, recorded or simulated cluster. */
 
-import type { ClusterHandle, ClusterView } from '../../../../core/control/index.js';
-import type { DeskRequest, DeskState } from '../../../lesson/index.js';
-import type { LineReply } from '../../../picture/index.js';
+import type { ClusterHandle, ClusterView } from '../../../../core/control/index.ts';
+import type { DeskRequest, DeskState } from '../../../lesson/index.ts';
+import type { LineReply } from '../../../picture/index.ts';
 
 export interface ShownState {
   /** The cluster state to display. Null until the server has first sent it. */

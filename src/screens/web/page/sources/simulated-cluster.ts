@@ -4,7 +4,7 @@
  * The world runs on the page's main thread, because the page could not query it synchronously in a Web Worker.
  */
 
-import { Listeners } from '../../../../core/base/index.js';
+import { Listeners } from '../../../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClusterView,
@@ -12,26 +12,26 @@ import {
   type Intent,
   type Question,
   readClientLine,
-} from '../../../../core/control/index.js';
-import { actsMax, createWorld, forkInSteps, type World } from '../../../../engines/world/index.js';
+} from '../../../../core/control/index.ts';
+import { actsMax, createWorld, forkInSteps, type World } from '../../../../engines/world/index.ts';
 import {
   type DeskRequest,
   type Lesson,
   LessonDesk,
   type StudentAction,
-} from '../../../lesson/index.js';
-import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.js';
-import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
-import type { LessonBookmark } from './lesson-link.js';
-import { Predictor } from './predictor.js';
+} from '../../../lesson/index.ts';
+import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.ts';
+import { SimulatedLessonCluster } from '../lesson/lesson-cluster.ts';
+import type { LessonBookmark } from './lesson-link.ts';
+import { Predictor } from './predictor.ts';
 import {
   blankState,
   type ShownCluster,
   type ShownState,
   type TeachingCluster,
-} from './shown-cluster.js';
-import { SlicedReplay } from './sliced-replay.js';
-import { requestAll } from './world-client.js';
+} from './shown-cluster.ts';
+import { SlicedReplay } from './sliced-replay.ts';
+import { requestAll } from './world-client.ts';
 
 /** The simulation advances every `frameMs`, by at most `stepMsMax`, so it does not jump after a tab was hidden. */
 const frameMs = 40;

@@ -1,19 +1,18 @@
 /** Replays a cluster simulation in short time slices, so that the browser tab stays responsive. */
 
-import type { World, WorldReplay } from '../../../../engines/world/index.js';
+import type { World, WorldReplay } from '../../../../engines/world/index.ts';
 
 const sliceMs = 30;
 
 export class SlicedReplay {
+  readonly untilMs: number;
   /** The simulated time that the replay has reached. */
   reachedMs = 0;
   readonly #work: WorldReplay;
   #world: World | null = null;
 
-  constructor(
-    work: WorldReplay,
-    readonly untilMs: number,
-  ) {
+  constructor(work: WorldReplay, untilMs: number) {
+    this.untilMs = untilMs;
     this.#work = work;
   }
 

@@ -3,7 +3,7 @@
  * recording is kept in memory in parts, and the oldest part is discarded.
  */
 
-import { Recorder, type RecordingSource } from '../../../../engines/recording/index.js';
+import { Recorder, type RecordingSource } from '../../../../engines/recording/index.ts';
 
 /** The recording is held in chunks of about `partCharsMax`, of which only the newest `partsMax` are kept. */
 const partCharsMax = 4 * 1024 ** 2;

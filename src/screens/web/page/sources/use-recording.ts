@@ -1,9 +1,9 @@
 /** Replays a recording in place of the live cluster, when the user drops a file on the page or rewinds time. */
 
 import { useCallback, useEffect, useState } from 'react';
-import { decodeText, textFormOf, thrownMessage } from '../../../../core/base/index.js';
-import { recordingInMemoryBytesMax } from '../../../../engines/recording/index.js';
-import { RecordedCluster } from './recorded-cluster.js';
+import { decodeText, textFormOf, thrownMessage } from '../../../../core/base/index.ts';
+import { recordingInMemoryBytesMax } from '../../../../engines/recording/index.ts';
+import { RecordedCluster } from './recorded-cluster.ts';
 
 /** Tracks the open recording, and opens files dropped on the page. `firstProblem` is an error to show initially. */
 export function useRecording(firstProblem: string | null = null) {

@@ -1,7 +1,7 @@
 /** A client of a simulated node: sends several commands as one connection to a real node would. */
 
-import { type ByteString, escapeByte } from '../../../../core/base/index.js';
-import type { RequestOptions, World, WorldRequest } from '../../../../engines/world/index.js';
+import { type ByteString, escapeByte } from '../../../../core/base/index.ts';
+import type { RequestOptions, World, WorldRequest } from '../../../../engines/world/index.ts';
 
 type Request = Pick<WorldRequest, 'reply'>;
 

@@ -4,18 +4,18 @@
  * detects corruption.
  */
 
-import { badOption, checkFormatVersion, LetoError, toUtf8 } from '../../../../core/base/index.js';
+import { badOption, checkFormatVersion, LetoError, toUtf8 } from '../../../../core/base/index.ts';
 import {
   replayInSteps,
   type WorldRecipe,
   type WorldReplay,
-} from '../../../../engines/world/index.js';
+} from '../../../../engines/world/index.ts';
 import {
   checkLinkLength,
   damagedLinkError,
   fieldsOfLink,
   linkLimits,
-} from '../../../picture/index.js';
+} from '../../../picture/index.ts';
 
 const worldLinkVersion = 2;
 

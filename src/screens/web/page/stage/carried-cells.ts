@@ -1,6 +1,6 @@
 /** The log entries that a message is drawn with. */
 
-import type { MessageNote } from '../../../../core/control/index.js';
+import type { MessageNote } from '../../../../core/control/index.ts';
 
 const cellsMax = 3;
 

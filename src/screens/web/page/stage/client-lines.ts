@@ -1,10 +1,10 @@
 /** Chooses which of the client requests reported by the nodes appear in the cluster drawing. */
 
-import { type ClusterView, isSupported } from '../../../../core/control/index.js';
-import { backgroundWriteName, numberedCommand, type Slide } from '../../../picture/index.js';
-import { requestsOf, type ShownRequest } from '../motion/requests.js';
-import { isDead } from './is-dead.js';
-import { shownKeys } from './shown-keys.js';
+import { type ClusterView, isSupported } from '../../../../core/control/index.ts';
+import { backgroundWriteName, numberedCommand, type Slide } from '../../../picture/index.ts';
+import { requestsOf, type ShownRequest } from '../motion/requests.ts';
+import { isDead } from './is-dead.ts';
+import { shownKeys } from './shown-keys.ts';
 
 const linesShownMax = 2;
 

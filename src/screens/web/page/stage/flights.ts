@@ -4,9 +4,9 @@
  * sent. Others on the same link are skipped meanwhile, so that twenty heartbeats a second appear as one pulse.
  */
 
-import type { MessageNote } from '../../../../core/control/index.js';
-import { messageWords } from '../../../picture/index.js';
-import type { Spot } from './message-spots.js';
+import type { MessageNote } from '../../../../core/control/index.ts';
+import { messageWords } from '../../../picture/index.ts';
+import type { Spot } from './message-spots.ts';
 
 export interface Flight {
   readonly note: MessageNote;

@@ -1,4 +1,4 @@
-import type { ClusterView } from '../../../../core/control/index.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
 
 export function isDead({ nodes }: ClusterView, node: string): boolean {
   return nodes.some(({ id, state }) => id === node && state === 'dead');

@@ -1,9 +1,9 @@
 /** One log entry, as it looks in a log, in a message and in the legend. */
 
 import type { ReactNode } from 'react';
-import type { Emphasis, Slide } from '../../../picture/index.js';
-import { useTermColour } from '../use-term-colour.js';
-import { variables } from '../variables.js';
+import type { Emphasis, Slide } from '../../../picture/index.ts';
+import { useTermColour } from '../use-term-colour.ts';
+import { variables } from '../variables.ts';
 
 /**
  * `mixed` is for a range of entries, of which only some are committed. `wrong` contradicts an earlier commit. `plain`

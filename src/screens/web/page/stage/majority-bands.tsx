@@ -1,10 +1,10 @@
 /** Draws each majority as a band around its nodes, so that the node in both of two bands stands out. */
 
 import type { ReactNode } from 'react';
-import { type Majority, type Slide, termColour } from '../../../picture/index.js';
-import { distanceToBox, type Point, shifted, towards } from '../motion/geometry.js';
-import { hasRoomForSentences } from './node-label.js';
-import type { StageLayout } from './stage-layout.js';
+import { type Majority, type Slide, termColour } from '../../../picture/index.ts';
+import { distanceToBox, type Point, shifted, towards } from '../motion/geometry.ts';
+import { hasRoomForSentences } from './node-label.tsx';
+import type { StageLayout } from './stage-layout.ts';
 
 /** The size of a label on a band, which must match subjects.css, and how far it is from the band's middle. */
 const labelEms = { width: 9, height: 2.6, outwards: 0.8 } as const;

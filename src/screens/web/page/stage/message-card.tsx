@@ -1,10 +1,10 @@
 /** A popup with the fields of one message, and buttons to deliver or drop it while it is pending. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { HeldIntent, MessageNote } from '../../../../core/control/index.js';
-import { fieldRows, messageTitle } from '../../../picture/index.js';
-import { useTermColour } from '../use-term-colour.js';
-import { messageName } from './travelling-message.js';
+import type { HeldIntent, MessageNote } from '../../../../core/control/index.ts';
+import { fieldRows, messageTitle } from '../../../picture/index.ts';
+import { useTermColour } from '../use-term-colour.ts';
+import { messageName } from './travelling-message.tsx';
 
 interface MessageCardProps {
   readonly note: MessageNote;

@@ -1,11 +1,11 @@
 /** How a message looks. Its shape shows its kind, and its colour its term. An AppendEntries looks like its entries. */
 
 import type { ReactNode } from 'react';
-import type { MessageNote } from '../../../../core/control/index.js';
-import { type MessageKind, messageWords } from '../../../picture/index.js';
-import { useTermColour } from '../use-term-colour.js';
-import { carriedCells } from './carried-cells.js';
-import { LogCell } from './log-cell.js';
+import type { MessageNote } from '../../../../core/control/index.ts';
+import { type MessageKind, messageWords } from '../../../picture/index.ts';
+import { useTermColour } from '../use-term-colour.ts';
+import { carriedCells } from './carried-cells.ts';
+import { LogCell } from './log-cell.tsx';
 
 const disc = (radius: number) => <circle r={radius} />;
 

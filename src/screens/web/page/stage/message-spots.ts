@@ -1,7 +1,7 @@
 /** Positions pending messages on their links while time is stopped, clear of each other, the nodes and the client's arrows. */
 
-import type { HeldEvent } from '../../../../core/control/index.js';
-import { messageWords } from '../../../picture/index.js';
+import type { HeldEvent } from '../../../../core/control/index.ts';
+import { messageWords } from '../../../picture/index.ts';
 import {
   type Box,
   boxesMeet,
@@ -11,9 +11,9 @@ import {
   pointOn,
   sharesIn,
   shifted,
-} from '../motion/geometry.js';
-import { carriedCells } from './carried-cells.js';
-import { laneBetween, type StageLayout } from './stage-layout.js';
+} from '../motion/geometry.ts';
+import { carriedCells } from './carried-cells.ts';
+import { laneBetween, type StageLayout } from './stage-layout.ts';
 
 export type MessageOnHold = Extract<HeldEvent, { readonly type: 'message' }>;
 

@@ -1,7 +1,7 @@
 /** What a lesson shows of a node both on the stage and beside its log: its indexes, configuration and sessions. */
 
 import type { ReactNode } from 'react';
-import type { ShownConfiguration, Slide, SlideRow } from '../../../picture/index.js';
+import type { ShownConfiguration, Slide, SlideRow } from '../../../picture/index.ts';
 
 export function NodeFacts({ slide, row }: { slide: Slide; row: SlideRow }): ReactNode {
   const { node, progress, configuration } = row;

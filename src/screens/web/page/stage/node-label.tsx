@@ -7,19 +7,19 @@ import {
   isSupported,
   leaderOf,
   type NodeView,
-} from '../../../../core/control/index.js';
+} from '../../../../core/control/index.ts';
 import {
   type NodePhase,
   phaseGlyphs,
   phaseName,
   type Slide,
   type SlideRow,
-} from '../../../picture/index.js';
-import { NodeFacts } from './node-facts.js';
-import { type ShownKeys, shownKeys } from './shown-keys.js';
-import type { StageLayout } from './stage-layout.js';
-import { shownPhase } from './stage-node.js';
-import { VoteDots } from './vote-dots.js';
+} from '../../../picture/index.ts';
+import { NodeFacts } from './node-facts.tsx';
+import { type ShownKeys, shownKeys } from './shown-keys.ts';
+import type { StageLayout } from './stage-layout.ts';
+import { shownPhase } from './stage-node.tsx';
+import { VoteDots } from './vote-dots.tsx';
 
 interface NodeLabelProps {
   readonly view: ClusterView;

@@ -1,20 +1,20 @@
 /** The stage, which is the main drawing: a ring of nodes with their links and messages, and the client. */
 
 import { type ReactNode, useMemo, useRef } from 'react';
-import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.js';
-import type { Slide } from '../../../picture/index.js';
-import { fontOf } from '../font-size.js';
-import type { Transition } from '../motion/transition.js';
-import { MajorityBands } from './majority-bands.js';
-import { NodeLabel } from './node-label.js';
-import { PartitionLine } from './partition-line.js';
-import { type Seats, seatsAfter } from './seats.js';
-import { StageClient } from './stage-client.js';
-import { crowdMin, layoutStage, type PixelSize, type StageLayout } from './stage-layout.js';
-import { StageLinks } from './stage-links.js';
-import { StageMessages } from './stage-messages.js';
-import { StageNode } from './stage-node.js';
-import { healIntents, type NodePair, separatedPairs, wallPieces } from './walls.js';
+import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.ts';
+import type { Slide } from '../../../picture/index.ts';
+import { fontOf } from '../font-size.ts';
+import type { Transition } from '../motion/transition.ts';
+import { MajorityBands } from './majority-bands.tsx';
+import { NodeLabel } from './node-label.tsx';
+import { PartitionLine } from './partition-line.tsx';
+import { type Seats, seatsAfter } from './seats.ts';
+import { StageClient } from './stage-client.tsx';
+import { crowdMin, layoutStage, type PixelSize, type StageLayout } from './stage-layout.ts';
+import { StageLinks } from './stage-links.tsx';
+import { StageMessages } from './stage-messages.tsx';
+import { StageNode } from './stage-node.tsx';
+import { healIntents, type NodePair, separatedPairs, wallPieces } from './walls.ts';
 
 export interface StageProps {
   readonly view: ClusterView;

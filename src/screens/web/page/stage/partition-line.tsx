@@ -1,8 +1,8 @@
 /** Lets the user partition the cluster by dragging a line between the nodes. */
 
 import { type PointerEvent, type ReactNode, useState } from 'react';
-import { endsOf, type Point, type Segment } from '../motion/geometry.js';
-import type { StageLayout } from './stage-layout.js';
+import { endsOf, type Point, type Segment } from '../motion/geometry.ts';
+import type { StageLayout } from './stage-layout.ts';
 
 interface PartitionLineProps {
   readonly layout: StageLayout;

@@ -1,6 +1,6 @@
 /** Which keys are shown beside the nodes. All nodes show the same ones, so that a difference stands out. */
 
-import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.js';
+import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.ts';
 
 interface ShownKey {
   readonly key: string;

@@ -1,16 +1,16 @@
 /** Draws the client: its latest requests and replies, an arrow to each node that it asked, and what travels there. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
-import type { Slide } from '../../../picture/index.js';
-import { type Point, shifted, towards } from '../motion/geometry.js';
-import { requestsOf, type ShownRequest } from '../motion/requests.js';
-import type { Transition } from '../motion/transition.js';
-import { Traveller } from '../motion/traveller.js';
-import { latestLines, slideLines } from './client-lines.js';
-import { isDead } from './is-dead.js';
-import { clientWayTo, type StageLayout } from './stage-layout.js';
-import { ArrowHead } from './stage-links.js';
+import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.ts';
+import type { Slide } from '../../../picture/index.ts';
+import { type Point, shifted, towards } from '../motion/geometry.ts';
+import { requestsOf, type ShownRequest } from '../motion/requests.ts';
+import type { Transition } from '../motion/transition.ts';
+import { Traveller } from '../motion/traveller.tsx';
+import { latestLines, slideLines } from './client-lines.ts';
+import { isDead } from './is-dead.ts';
+import { clientWayTo, type StageLayout } from './stage-layout.ts';
+import { ArrowHead } from './stage-links.tsx';
 
 /** The delay before a repeated client request is drawn as pending, to avoid flicker. Ignored while time is stopped. */
 const patienceMs = 900;

@@ -18,8 +18,8 @@ import {
   sharesIn,
   shifted,
   towards,
-} from '../motion/geometry.js';
-import type { Seats } from './seats.js';
+} from '../motion/geometry.ts';
+import type { Seats } from './seats.ts';
 
 export interface PixelSize {
   readonly width: number;

@@ -6,15 +6,15 @@ import {
   inEngineWords,
   isSupported,
   type Supporting,
-} from '../../../../core/control/index.js';
-import { type NodePhase, termColour } from '../../../picture/index.js';
-import { LogCell } from './log-cell.js';
-import { MessageShape } from './message-mark.js';
-import { KeyValues } from './node-label.js';
-import { ClientReply } from './stage-client.js';
-import { BrokenLink, WallPiece } from './stage-links.js';
-import { NodeShape } from './stage-node.js';
-import { TimerArc } from './timer-arc.js';
+} from '../../../../core/control/index.ts';
+import { type NodePhase, termColour } from '../../../picture/index.ts';
+import { LogCell } from './log-cell.tsx';
+import { MessageShape } from './message-mark.tsx';
+import { KeyValues } from './node-label.tsx';
+import { ClientReply } from './stage-client.tsx';
+import { BrokenLink, WallPiece } from './stage-links.tsx';
+import { NodeShape } from './stage-node.tsx';
+import { TimerArc } from './timer-arc.tsx';
 
 const line = { from: { x: -22, y: 0 }, to: { x: 22, y: 0 } };
 

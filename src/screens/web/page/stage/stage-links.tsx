@@ -1,12 +1,12 @@
 /** Draws the links that carry messages, the faults of links, and the brick wall that represents a partition. */
 
 import type { ReactNode } from 'react';
-import type { ClusterView, LinkFault } from '../../../../core/control/index.js';
-import { phaseOf } from '../../../picture/index.js';
-import { bisector, endsOf, pointOn, type Segment, shifted, towards } from '../motion/geometry.js';
-import { pressable } from './pressable.js';
-import { laneBetween, linkBetween, type StageLayout } from './stage-layout.js';
-import { hasPair, type NodePair } from './walls.js';
+import type { ClusterView, LinkFault } from '../../../../core/control/index.ts';
+import { phaseOf } from '../../../picture/index.ts';
+import { bisector, endsOf, pointOn, type Segment, shifted, towards } from '../motion/geometry.ts';
+import { pressable } from './pressable.ts';
+import { laneBetween, linkBetween, type StageLayout } from './stage-layout.ts';
+import { hasPair, type NodePair } from './walls.ts';
 
 interface ShownLink {
   readonly ends: NodePair;

@@ -7,9 +7,9 @@ import {
   type HeldIntent,
   isSupported,
   type MessageNote,
-} from '../../../../core/control/index.js';
-import { messageWords, type Slide } from '../../../picture/index.js';
-import { useKeys } from '../input/use-keys.js';
+} from '../../../../core/control/index.ts';
+import { messageWords, type Slide } from '../../../picture/index.ts';
+import { useKeys } from '../input/use-keys.ts';
 import {
   crossingShare,
   distance,
@@ -18,20 +18,20 @@ import {
   pointOn,
   type Segment,
   towards,
-} from '../motion/geometry.js';
-import type { Transition } from '../motion/transition.js';
-import { translation } from '../motion/traveller.js';
-import { prefersReducedMotion } from '../motion/use-paced-view.js';
-import { useTermColour } from '../use-term-colour.js';
-import { type Flight, isDetailed } from './flights.js';
-import { isDead } from './is-dead.js';
-import { MessageCard } from './message-card.js';
-import { MessageMark } from './message-mark.js';
-import type { Spot } from './message-spots.js';
-import { laneBetween, type StageLayout } from './stage-layout.js';
-import { ArrowHead } from './stage-links.js';
-import { messageName, TravellingMessage } from './travelling-message.js';
-import { hopMs, useFlights } from './use-flights.js';
+} from '../motion/geometry.ts';
+import type { Transition } from '../motion/transition.ts';
+import { translation } from '../motion/traveller.tsx';
+import { prefersReducedMotion } from '../motion/use-paced-view.ts';
+import { useTermColour } from '../use-term-colour.ts';
+import { type Flight, isDetailed } from './flights.ts';
+import { isDead } from './is-dead.ts';
+import { MessageCard } from './message-card.tsx';
+import { MessageMark } from './message-mark.tsx';
+import type { Spot } from './message-spots.ts';
+import { laneBetween, type StageLayout } from './stage-layout.ts';
+import { ArrowHead } from './stage-links.tsx';
+import { messageName, TravellingMessage } from './travelling-message.tsx';
+import { hopMs, useFlights } from './use-flights.ts';
 
 /** How long a cross marks where a message was lost. */
 const crossMs = { running: 350, stopped: 2200 } as const;

@@ -1,19 +1,19 @@
 /** Draws one node. Its shape shows its role, and its colour its term. The text beside it is in node-label.tsx. */
 
 import type { ReactNode } from 'react';
-import { type ClusterView, inEngineWords, type NodeView } from '../../../../core/control/index.js';
+import { type ClusterView, inEngineWords, type NodeView } from '../../../../core/control/index.ts';
 import {
   type NodePhase,
   phaseOf,
   phaseText,
   type Slide,
   type SlideRow,
-} from '../../../picture/index.js';
-import type { Point } from '../motion/geometry.js';
-import { useTermColour } from '../use-term-colour.js';
-import { isDetailed } from './flights.js';
-import type { StageLayout } from './stage-layout.js';
-import { TimerArc } from './timer-arc.js';
+} from '../../../picture/index.ts';
+import type { Point } from '../motion/geometry.ts';
+import { useTermColour } from '../use-term-colour.ts';
+import { isDetailed } from './flights.ts';
+import type { StageLayout } from './stage-layout.ts';
+import { TimerArc } from './timer-arc.tsx';
 
 interface StageNodeProps {
   readonly view: ClusterView;

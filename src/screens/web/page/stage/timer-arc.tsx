@@ -1,7 +1,7 @@
 /** The election timer of a node as an arc around it, which runs out unless a heartbeat refills it. */
 
 import type { ReactNode } from 'react';
-import type { NodeReport } from '../../../../core/control/index.js';
+import type { NodeReport } from '../../../../core/control/index.ts';
 
 interface TimerArcProps {
   readonly timer: NonNullable<NodeReport['electionTimer']>;

@@ -1,12 +1,12 @@
 /** Animates a message to its receiver, or to the point where it is lost. */
 
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
-import type { MessageNote } from '../../../../core/control/index.js';
-import { messageTitle } from '../../../picture/index.js';
-import type { Segment } from '../motion/geometry.js';
-import { translation } from '../motion/traveller.js';
-import { MessageMark, MessageShape } from './message-mark.js';
-import type { NumberedFlight } from './use-flights.js';
+import type { MessageNote } from '../../../../core/control/index.ts';
+import { messageTitle } from '../../../picture/index.ts';
+import type { Segment } from '../motion/geometry.ts';
+import { translation } from '../motion/traveller.tsx';
+import { MessageMark, MessageShape } from './message-mark.tsx';
+import type { NumberedFlight } from './use-flights.ts';
 
 interface TravellingMessageProps {
   readonly flight: NumberedFlight;

@@ -1,15 +1,15 @@
 /** Decides which Raft messages to draw as waiting and which to animate. */
 
 import { useLayoutEffect, useRef, useState } from 'react';
-import { type ClusterView, isSupported, type MessageNote } from '../../../../core/control/index.js';
-import type { Slide } from '../../../picture/index.js';
-import { isReportOf } from '../motion/arrival.js';
-import type { Transition } from '../motion/transition.js';
-import { prefersReducedMotion } from '../motion/use-paced-view.js';
-import { type Flight, flightsFor, flightsMax, isLeftToTransitions, newNotes } from './flights.js';
-import { isDead } from './is-dead.js';
-import { type MessageOnHold, type Spot, spotsOf } from './message-spots.js';
-import { clientWayTo, type StageLayout } from './stage-layout.js';
+import { type ClusterView, isSupported, type MessageNote } from '../../../../core/control/index.ts';
+import type { Slide } from '../../../picture/index.ts';
+import { isReportOf } from '../motion/arrival.ts';
+import type { Transition } from '../motion/transition.ts';
+import { prefersReducedMotion } from '../motion/use-paced-view.ts';
+import { type Flight, flightsFor, flightsMax, isLeftToTransitions, newNotes } from './flights.ts';
+import { isDead } from './is-dead.ts';
+import { type MessageOnHold, type Spot, spotsOf } from './message-spots.ts';
+import { clientWayTo, type StageLayout } from './stage-layout.ts';
 
 /** While the cluster's clock is stopped, messages wait between the nodes. They take this long to slide there. */
 export const hopMs = 380;

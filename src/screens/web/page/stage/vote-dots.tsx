@@ -1,7 +1,7 @@
 /** A candidate's tally, with a dot for each voter. */
 
 import type { ReactNode } from 'react';
-import type { Vote } from '../../../picture/index.js';
+import type { Vote } from '../../../picture/index.ts';
 
 export function VoteDots({ votes }: { readonly votes: readonly Vote[] }): ReactNode {
   return (

@@ -6,7 +6,7 @@ import {
   isCutFrom,
   isIsolated,
   type NodeView,
-} from '../../../../core/control/index.js';
+} from '../../../../core/control/index.ts';
 import {
   bisector,
   distance,
@@ -16,8 +16,8 @@ import {
   type Segment,
   sharesIn,
   sharesWhere,
-} from '../motion/geometry.js';
-import type { StageLayout } from './stage-layout.js';
+} from '../motion/geometry.ts';
+import type { StageLayout } from './stage-layout.ts';
 
 const wallWidth = 10;
 /** How many angles are tried when searching for a straight line that separates a partition. */

@@ -1,7 +1,7 @@
 /** Draws what each node has in memory, which a crash erases, beside what it has on its disk. */
 
 import { type ReactNode, useState } from 'react';
-import type { ClusterView } from '../../../../core/control/index.js';
+import type { ClusterView } from '../../../../core/control/index.ts';
 import {
   commandsIn,
   logGrid,
@@ -11,19 +11,19 @@ import {
   type SlideCell,
   type SlideRow,
   slideCommand,
-} from '../../../picture/index.js';
-import { fontOf, slideWidthEms } from '../font-size.js';
-import { fitCommand } from '../logs/fit-command.js';
-import { CommitKey } from '../logs/log-key.js';
-import { boxesOf } from '../logs/log-motion.js';
-import { RowNotes } from '../logs/row-notes.js';
-import { useEntryCommands } from '../logs/use-entry-commands.js';
-import type { Transition } from '../motion/transition.js';
-import { Traveller } from '../motion/traveller.js';
-import type { ShownCluster } from '../sources/shown-cluster.js';
-import { carriedCells } from '../stage/carried-cells.js';
-import { type CellState, commitState, type FittedCommand, LogCell } from '../stage/log-cell.js';
-import type { PixelSize } from '../stage/stage-layout.js';
+} from '../../../picture/index.ts';
+import { fontOf, slideWidthEms } from '../font-size.ts';
+import { fitCommand } from '../logs/fit-command.ts';
+import { CommitKey } from '../logs/log-key.tsx';
+import { boxesOf } from '../logs/log-motion.tsx';
+import { RowNotes } from '../logs/row-notes.tsx';
+import { useEntryCommands } from '../logs/use-entry-commands.ts';
+import type { Transition } from '../motion/transition.ts';
+import { Traveller } from '../motion/traveller.tsx';
+import type { ShownCluster } from '../sources/shown-cluster.ts';
+import { carriedCells } from '../stage/carried-cells.ts';
+import { type CellState, commitState, type FittedCommand, LogCell } from '../stage/log-cell.tsx';
+import type { PixelSize } from '../stage/stage-layout.ts';
 
 /** Only the latest entries are drawn. */
 const slots = 4;

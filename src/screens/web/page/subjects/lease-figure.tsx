@@ -1,10 +1,10 @@
 /** Draws the leases and the followers' promises as bars on a line of time, with each node's clock on its row. */
 
 import type { ReactNode } from 'react';
-import { type LeaseLine, type LeaseRow, termColour } from '../../../picture/index.js';
-import { fontOf } from '../font-size.js';
-import type { PixelSize } from '../stage/stage-layout.js';
-import { variables } from '../variables.js';
+import { type LeaseLine, type LeaseRow, termColour } from '../../../picture/index.ts';
+import { fontOf } from '../font-size.ts';
+import type { PixelSize } from '../stage/stage-layout.ts';
+import { variables } from '../variables.ts';
 
 const fontPixelsMin = 12;
 const widthEms = 24;

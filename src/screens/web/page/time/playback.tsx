@@ -1,10 +1,10 @@
 /** The timeline of a recording, and the controls that play it. */
 
 import type { ReactNode } from 'react';
-import { actionOf, type KeyAction, keyTip, speedText } from '../../../../core/control/index.js';
-import { useKeys } from '../input/use-keys.js';
-import type { RecordedCluster } from '../sources/recorded-cluster.js';
-import type { TimelineProps } from './timeline.js';
+import { actionOf, type KeyAction, keyTip, speedText } from '../../../../core/control/index.ts';
+import { useKeys } from '../input/use-keys.ts';
+import type { RecordedCluster } from '../sources/recorded-cluster.ts';
+import type { TimelineProps } from './timeline.tsx';
 
 export interface PlaybackProps {
   readonly cluster: RecordedCluster;

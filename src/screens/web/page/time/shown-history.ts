@@ -1,7 +1,7 @@
 /** Withholds from the timeline the leaders and the writes that the picture has yet to show. */
 
-import { type LeaderHistory, leaderChangesIn } from '../../../picture/index.js';
-import type { Moment } from '../motion/moment.js';
+import { type LeaderHistory, leaderChangesIn } from '../../../picture/index.ts';
+import type { Moment } from '../motion/moment.ts';
 
 export interface ShownHistory extends LeaderHistory {
   /** Where the last bar ends, if that is before the end of the run. */

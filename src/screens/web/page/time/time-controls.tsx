@@ -1,8 +1,8 @@
 /** Stops, slows and steps the virtual time of the cluster. */
 
 import type { ReactNode } from 'react';
-import { keyTip, presetSpeeds, speedText } from '../../../../core/control/index.js';
-import type { PageControls } from '../input/use-controls.js';
+import { keyTip, presetSpeeds, speedText } from '../../../../core/control/index.ts';
+import type { PageControls } from '../input/use-controls.ts';
 
 interface TimeControlsProps {
   readonly speed: number;

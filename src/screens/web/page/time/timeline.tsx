@@ -1,11 +1,11 @@
 /** The timeline at the bottom of the page: who led when, and the rate of writes. Dragging it rewinds the picture. */
 
 import { memo, type ReactNode, useMemo } from 'react';
-import { type ClusterView, clockText, inEngineWords } from '../../../../core/control/index.js';
-import { delayText, isFaultOrLoss, TimelineSampler, termColour } from '../../../picture/index.js';
-import type { PacedView } from '../motion/pacer.js';
-import { useSize } from '../use-size.js';
-import { historyUntil, type ShownHistory } from './shown-history.js';
+import { type ClusterView, clockText, inEngineWords } from '../../../../core/control/index.ts';
+import { delayText, isFaultOrLoss, TimelineSampler, termColour } from '../../../picture/index.ts';
+import type { PacedView } from '../motion/pacer.ts';
+import { useSize } from '../use-size.ts';
+import { historyUntil, type ShownHistory } from './shown-history.ts';
 
 /** A run up to its latest known moment, which may be later than the one in the picture. */
 export interface WholeRun {

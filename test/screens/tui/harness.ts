@@ -1,24 +1,27 @@
 /** Renders the UI with a fake cluster, through ink onto a fake terminal, as runTui does. */
 
-import type { ClusterView } from '../../../src/core/control/index.js';
-import { App } from '../../../src/screens/tui/app.js';
-import { Controls } from '../../../src/screens/tui/input/controls.js';
-import type { Size } from '../../../src/screens/tui/layout/layout.js';
-import { selectedNode } from '../../../src/screens/tui/scene.js';
-import { type Paint, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import '../../helpers/load-tsx.ts';
+import { createElement } from 'react';
+import type { ClusterView } from '../../../src/core/control/index.ts';
+import { Controls } from '../../../src/screens/tui/input/controls.ts';
+import type { Size } from '../../../src/screens/tui/layout/layout.ts';
+import { selectedNode } from '../../../src/screens/tui/scene.ts';
+import { type Paint, paintPlain } from '../../../src/screens/tui/terminal/paint.ts';
 import {
   acquireScreen,
   FrameStream,
   renderOn,
   restoreScreen,
-} from '../../../src/screens/tui/terminal/screen.js';
-import { TerminalReader } from '../../../src/screens/tui/terminal/terminal-reader.js';
-import { TerminalSize } from '../../../src/screens/tui/terminal/terminal-size.js';
-import type { TuiOptions } from '../../../src/screens/tui/tui-options.js';
-import { FakeTerminal } from './fake-terminal.js';
-import { FakeCluster } from './fixtures.js';
-import { nowMs } from './panel-fixtures.js';
-import { until } from './until.js';
+} from '../../../src/screens/tui/terminal/screen.ts';
+import { TerminalReader } from '../../../src/screens/tui/terminal/terminal-reader.ts';
+import { TerminalSize } from '../../../src/screens/tui/terminal/terminal-size.ts';
+import type { TuiOptions } from '../../../src/screens/tui/tui-options.ts';
+import { FakeTerminal } from './fake-terminal.ts';
+import { FakeCluster } from './fixtures.ts';
+import { nowMs } from './panel-fixtures.ts';
+import { until } from './until.ts';
+
+const { App } = await import('../../../src/screens/tui/app.tsx');
 
 process.env.TZ = 'UTC';
 
@@ -85,16 +88,16 @@ export async function show(
   const reader = new TerminalReader(stdin);
   const ink = renderOn(
     frames,
-    <App
-      view={cluster}
-      size={new TerminalSize(stdout)}
-      controls={controls}
-      input={reader}
-      paint={paint}
-      version="1.2.3"
-      {...options}
-      now={() => ({ nowMs })}
-    />,
+    createElement(App, {
+      view: cluster,
+      size: new TerminalSize(stdout),
+      controls,
+      input: reader,
+      paint,
+      version: '1.2.3',
+      ...options,
+      now: () => ({ nowMs }),
+    }),
   );
   const screen = () => terminal.screen();
   await until(() => cluster.listeners > 0, screen);

@@ -1,36 +1,11 @@
-/** The titled frame around a panel or a node's card. */
+/** Draws a frame with its content. */
 
 import { Box } from 'ink';
 import { type ReactNode, use, useMemo } from 'react';
-import type { Line, Span } from '../terminal/paint.js';
-import { cutLine, lengthOf } from './format.js';
-import { Lines, PaintContext } from './lines.js';
-
-export interface Frame {
-  /** The labels on the top edge. If both do not fit, the right one is left out. */
-  readonly title: Line;
-  readonly topRight?: Line;
-  /** The labels on the bottom edge. If both do not fit, the right one is left out. */
-  readonly bottomLeft?: Line;
-  readonly bottomRight?: Line;
-  readonly border?: Border;
-  readonly lines: readonly Line[];
-}
-
-export interface Border extends Pick<Span, 'tone' | 'term'> {
-  readonly shape: keyof typeof shapes;
-}
-
-const shapes = {
-  thin: { top: '╭─╮', side: '│', bottom: '╰─╯' },
-  heavy: { top: '┏━┓', side: '┃', bottom: '┗━┛' },
-  focused: { top: '▶─╮', side: '│', bottom: '╰─╯' },
-  dashed: { top: '╭╌╮', side: '╎', bottom: '╰╌╯' },
-};
-
-/** The rows and columns that a frame takes from its content, including one column of padding on each side. */
-export const frameRows = 2;
-export const frameColumns = 4;
+import type { Line, Span } from '../terminal/paint.ts';
+import { cutLine, lengthOf } from './format.ts';
+import { type Border, type Frame, frameColumns, frameRows, shapes } from './frame.ts';
+import { Lines, PaintContext } from './lines.tsx';
 
 interface FramedProps {
   readonly frame: Frame;
