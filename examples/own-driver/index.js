@@ -13,8 +13,8 @@ for (const id of ids) takeTurn(id);
 
 function startNode(id, prngSeed) {
   const disk = newMemoryDisk({ voters: ids, learners: [] });
-  // Pings let a leader whose disk hangs step down. With a real disk, report slow writes with the input `diskWaited`.
-  const options = { ...defaultReplicaOptions, id, prngSeed, sendsPings: true };
+  // With a real disk, report slow writes with the input `diskWaited`, so that a leader whose disk hangs steps down.
+  const options = { ...defaultReplicaOptions, id, prngSeed };
   return { disk, replica: new Replica(options, disk.load(), performance.now()) };
 }
 

@@ -27,8 +27,8 @@ class Node {
 
   constructor(id, prngSeed) {
     this.disk = newMemoryDisk({ voters: ids, learners: [] });
-    // Pings let a leader whose disk hangs step down. With a real disk, report slow writes with `raft.diskWaited`.
-    const options = { ...defaultRaftOptions, id, prngSeed, sendsPings: true };
+    // With a real disk, report slow writes with `raft.diskWaited`, so that a leader whose disk hangs steps down.
+    const options = { ...defaultRaftOptions, id, prngSeed };
     this.raft = new Raft(options, this.disk.load(), 0);
   }
 

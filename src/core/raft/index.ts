@@ -41,6 +41,8 @@ export type {
   LeadershipProof,
   LongTurn,
   Message,
+  Ping,
+  PingReply,
   PreVote,
   PreVoteReply,
   ReadIndex,

@@ -155,12 +155,6 @@ export interface PingReply extends Envelope {
   readonly voter: NodeId;
 }
 
-/** The messages of the option `sendsPings`. In the published declarations this is empty, so that older programs compile. */
-interface InternalMessages {
-  /** @internal */
-  readonly pings: Ping | PingReply;
-}
-
 export type Message =
   | PreVote
   | PreVoteReply
@@ -174,4 +168,5 @@ export type Message =
   | InstallSnapshotReply
   | TimeoutNow
   | LongTurn
-  | InternalMessages[keyof InternalMessages];
+  | Ping
+  | PingReply;

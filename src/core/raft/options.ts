@@ -75,15 +75,6 @@ export interface RaftOptions {
   readonly outboxMessagesMax: number;
   /** The seed of all random choices. Every incarnation of a node needs a different one. */
   readonly prngSeed: number;
-  /**
-   * Lets a leader whose disk hangs find out whether the other voters could replace it, so that it can step down. Without
-   * this, such a leader may keep a healthy majority from committing. It needs your calls of `Raft.diskWaited`.
-   *
-   * It is off by default, because your transport must then carry two more messages, which the type `Message` leaves out.
-   * Both have `type`, `from`, `to` and `term`: a `Ping` has nothing else, and a `PingReply` has the node id `voter`. A
-   * transport that sends whole objects, as JSON for example, needs no change.
-   */
-  readonly sendsPings?: boolean;
 }
 
 export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {

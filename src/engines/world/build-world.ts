@@ -25,7 +25,6 @@ export function buildWorld(plan: WorldPlan, version: number): WorldParts {
     ...{ preVote, checkQuorum, fastFailover, maxMemoryBytes },
     ...(plan.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     ...(plan.logTail ? {} : { trailingBytesMax: 0 }),
-    sendsPings: true,
     peersRunSameVersion: true,
     requestPolicy: behaviour.requestPolicy,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,

@@ -522,7 +522,6 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     checkQuorum,
     fastFailover,
     campaignsFirst,
-    sendsPings: true,
     ...(settings.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
     maxMemoryBytes,

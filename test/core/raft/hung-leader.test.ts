@@ -22,17 +22,15 @@ function hangLeader(cluster: Cluster): Set<string> {
   return types;
 }
 
-for (const options of [{}, { sendsPings: true }]) {
-  test(`a leader with a hung disk sends ${options.sendsPings ? 'pings if they are turned on' : 'no pings by default'}`, () => {
-    const cluster = clusterOf(3, options);
-    cluster.elect(n1);
-    cluster.isolate(n3);
-    assert.equal(hangLeader(cluster).has('Ping'), options.sendsPings === true);
-    assert.equal(cluster.leader.id, n1);
-  });
-}
+test('a leader with a hung disk stays if its pings find no majority that could replace it', () => {
+  const cluster = clusterOf(3);
+  cluster.elect(n1);
+  cluster.isolate(n3);
+  assert.ok(hangLeader(cluster).has('Ping'));
+  assert.equal(cluster.leader.id, n1);
+});
 
-test('without pings, a leader with a hung disk stays if the disk of a voter that it needs hangs too', () => {
+test('a leader with a hung disk stays if the disk of a voter that it needs hangs too', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   const follower = cluster.member(n3);
@@ -41,7 +39,7 @@ test('without pings, a leader with a hung disk stays if the disk of a voter that
   assert.equal(cluster.leader.id, n1);
 });
 
-test('without pings, a leader hands over if a voter waits for a snapshot from its hung disk', () => {
+test('a leader hands over if a voter waits for a snapshot from its hung disk', () => {
   const cluster = clusterOf(3, { trailingBytesMax: 0 });
   cluster.elect(n1);
   cluster.isolate(n3);

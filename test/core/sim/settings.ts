@@ -278,7 +278,6 @@ function drawReplica(
     checkQuorum: prng.chance(0.7),
     fastFailover: prng.chance(0.25),
     campaignsFirst: false,
-    sendsPings: true,
     appendBytesMax: rarely(256 * 1024, [1, 100, 300]),
     commandBytesPerEntryMax: 256 * 1024,
     sendBytesPerTurnMax: 2 * 1024 * 1024,

@@ -29,7 +29,7 @@ export function isTestingDisk({ durable }: Readonly<RaftState>): boolean {
   return durable.isTestDue || durable.writing?.isTest === true;
 }
 
-/** A peer passes once it answers the request without saying that it still writes. An earlier release does so right away. */
+/** A peer passes once it answers the request without saying that it still writes. */
 export function recordDiskTest(progress: Progress, reply: AppendEntriesReply): void {
   if (reply.round >= progress.diskTest && !reply.isTestingDisk) progress.diskTest = 0;
 }

@@ -9,10 +9,7 @@ import { countVotes } from '../quorum.ts';
 import type { FollowerReason } from '../reasons.ts';
 import type { RaftState } from '../state.ts';
 
-/**
- * A warning of late votes travels as a LongTurn of this duration. Releases that do not know the warning can decode that
- * message, and it asks nothing of them.
- */
+/** A warning of late votes travels as a LongTurn of this duration, which extends no timeout. */
 const lateVoteWarningMs = 0;
 
 export function isLateVoteWarning({ forMs }: LongTurn): boolean {

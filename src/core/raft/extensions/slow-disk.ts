@@ -14,7 +14,7 @@ import { majority } from '../quorum.ts';
 import { becomeFollower, startElectionTimer } from '../roles.ts';
 import type { InflightWrite, Leadership, RaftState, Stall } from '../state.ts';
 import type { NodeId } from '../types.ts';
-import { expectedWriteMs, hungWriteMs, isDiskBlockingCommits } from './health.ts';
+import { expectedWriteMs, hungWriteMs } from './health.ts';
 import { warnOfLateVotes } from './late-votes.ts';
 import { pingVoters } from './ping.ts';
 import { sendTimeoutNow, startTransfer } from './transfer.ts';
@@ -105,13 +105,14 @@ function timePeerDisks({ log, nowMs, options }: RaftState, { peerDisks, progress
 }
 
 /** Returns the voters that are in contact and store entries quickly. Among slower ones, leadership would go in circles. */
-function quickVoters(state: RaftState, leadership: Leadership): NodeId[] {
-  const { peerDisks, progress } = leadership;
+function quickVoters(state: RaftState, { peerDisks, progress }: Leadership): NodeId[] {
+  const { configuration, nowMs, options } = state;
   // Peers prove nothing by holding entries that this disk has stored too.
   if (state.commitIndex <= state.durable.lastIndex) return [];
-  return votersInTouch(state, leadership).filter((voter) =>
-    peerDisks.quick.some((quick) => quick === progress.get(voter)),
-  );
+  return configuration.voters.filter((voter) => {
+    const peer = peerDisks.quick.find((quick) => quick === progress.get(voter));
+    return peer !== undefined && nowMs - peer.contactAtMs < options.electionTimeoutMsMax;
+  });
 }
 
 /**
@@ -131,19 +132,15 @@ function maybeStepDown(state: RaftState, leadership: Leadership, writing: Inflig
   const leftMs = stall.sinceMs + hungWriteMs(options) - writing.waitedMs;
   const isPingDue =
     leftMs <= pingTimeouts * options.electionTimeoutMsMax && nowMs >= stall.pingDueMs;
-  if (options.sendsPings && isPingDue) {
+  if (isPingDue) {
     stall.pingDueMs = nowMs + options.electionTimeoutMsMax;
     pingVoters(state);
   }
   if (leftMs > 0) return;
-  const working = options.sendsPings
-    ? votersThatAnswered(state, stall)
-    : votersInTouch(state, leadership);
+  const working = votersThatAnswered(state, stall);
   if (working.length < majority(configuration.voters.length)) return;
   // TimeoutNow gives a working voter a head start. Otherwise this node might finish its write, and be elected again.
   const target = working.find((id) => leadership.progress.get(id)?.matchIndex === log.lastIndex);
-  // Without pings, the voters' disks may be just as slow. So leave only if this disk is known to hold the others up.
-  if (!options.sendsPings && !(target && isDiskBlockingCommits(state))) return;
   if (target) sendTimeoutNow(state, target);
   becomeFollower(state, state.currentTerm, null, { type: 'diskHung' });
 }
@@ -151,15 +148,5 @@ function maybeStepDown(state: RaftState, leadership: Leadership, writing: Inflig
 function votersThatAnswered({ configuration, nowMs, options }: RaftState, stall: Stall): NodeId[] {
   return configuration.voters.filter(
     (voter) => nowMs - (stall.pingRepliedAtMs.get(voter) ?? -Infinity) < hungWriteMs(options),
-  );
-}
-
-function votersInTouch(
-  { configuration, nowMs, options }: RaftState,
-  { progress }: Leadership,
-): NodeId[] {
-  return configuration.voters.filter(
-    (voter) =>
-      nowMs - (progress.get(voter)?.contactAtMs ?? -Infinity) < options.electionTimeoutMsMax,
   );
 }
