@@ -1,13 +1,13 @@
 /**
- * Bundles our own code into the few files that the package ships, in dist/app. npm packages stay
- * outside, and are listed under "dependencies" in package.json. Only the pages for browsers include
- * their packages, with their licenses. Run by `npm run build`.
+ * Bundles our code into the few files that the package ships, in dist/app. The npm packages under "dependencies" in
+ * package.json stay outside. Only the pages for browsers include them, with their licenses. Run by `npm run build`.
  *
  * By default the build is for a clone, and has source maps. `--for-users` omits everything that is
  * only for debugging, and `--into <folder>` writes dist/app below another folder.
  *
- * The code that runs in Node is not minified, so stack traces show real names. Dependencies are bundled only into the
- * browser pages, so `npm ls` and `npm audit` are accurate for everything that Node loads.
+ * The code that runs in Node is not minified, so stack traces show real names. `npm ls` and `npm audit` are accurate for
+ * everything that Node loads, except a few small functions that the core takes from packages, which NOTICE lists. These
+ * are bundled everywhere: browsers import the core without a bundler, and Jest cannot load them as ES modules.
  *
  * The library is one CommonJS file, which serves both `import` and `require`. With a separate build for each, a program
  * could load both, and `instanceof` would fail on the other build's errors. With only an ES module, Jest would need a
@@ -49,14 +49,21 @@ const mappedStacks = isForUsers
   ? {}
   : { inject: ['tools/map-stacks.ts'], plugins: [keepMapStacks] };
 
+/** The decoder's build for browsers also serves Node. Its build for Node has tables for encodings that we do not read. */
+const decoder = {
+  '@exodus/bytes/encoding-browser.js': './node_modules/@exodus/bytes/encoding-browser.browser.js',
+};
+
 /**
  * Build options for code that runs in the user's tests, which may fake the clocks. Every use of a global that
  * real-time.ts exports, and every import of node:timers/promises, is redirected to the real ones.
  */
 const realTime = {
   inject: ['tools/real-time.ts'],
-  alias: { 'node:timers/promises': './tools/real-time-promises.ts' },
+  alias: { ...decoder, 'node:timers/promises': './tools/real-time-promises.ts' },
 };
+
+const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
 
 const common = {
   bundle: true,
@@ -65,7 +72,8 @@ const common = {
   logLevel: 'warning',
   platform: 'node',
   target: 'node26',
-  packages: 'external',
+  external: Object.keys({ ...dependencies, ...peerDependencies }),
+  alias: decoder,
   sourcemap: !isForUsers,
   sourcesContent: false,
 };
@@ -95,6 +103,7 @@ const labModule = {
 const modules = {
   ...shared,
   platform: 'neutral',
+  mainFields: ['main'],
   target: 'es2022',
   entryPoints: exportedModules
     .filter((name) => name !== labName)
@@ -201,7 +210,7 @@ const page = {
   sourcemap: false,
   // `licensesIn` appends the licenses in full.
   legalComments: 'none',
-  packages: 'bundle',
+  external: [],
   define: { 'process.env.NODE_ENV': '"production"' },
   jsx: 'automatic',
   outdir: 'dist/app/web',
@@ -230,10 +239,9 @@ function licenseOf(folder) {
  * Returns a comment with the licenses of all code in a build, so that every saved copy of the page
  * includes them.
  */
-function licensesIn({ inputs }) {
-  const folders = Object.keys(inputs).flatMap(
-    (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? [],
-  );
+function licensesIn({ outputs }) {
+  const files = Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs));
+  const folders = files.flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
   const text = ['.', ...new Set(folders.sort())].map(licenseOf).join('\n\n---\n\n');
   if (/\*\/|<!--|<\/?script/i.test(text))
     throw new Error('a license would end the comment or the script element that holds it');

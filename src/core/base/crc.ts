@@ -1,4 +1,7 @@
-/** CRC-32C, the checksum of records on disk and frames on the wire. */
+/**
+ * CRC-32C, the checksum of records on disk, frames on the wire and snapshot chunks. `zlib.crc32c` cannot replace it: Raft
+ * also checks chunks in browsers, and the first releases of Node 26 lack that function.
+ */
 
 import { copyInto, newByteArray } from './byte-array.ts';
 import type { ByteString } from './bytes.ts';

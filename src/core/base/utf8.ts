@@ -1,26 +1,18 @@
 /**
- * Converts between text and UTF-8. It avoids TextEncoder, because `leto-cluster/world` also runs where only the
- * language itself is available, as in a `vm` context.
+ * Converts between text and its UTF-8 as a byte string. `escape` and `unescape` map bytes to and from the `%XX` of the
+ * URI functions. TextEncoder would give an array, which browsers cannot turn into a byte string in one call.
  */
 
 import type { ByteString } from './bytes.ts';
 
-const loneSurrogate = /\p{Surrogate}/gu;
-
 export function toUtf8(text: string): ByteString {
-  return encodeURIComponent(text.replace(loneSurrogate, '\ufffd')).replace(
-    /%([0-9A-F]{2})/g,
-    (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)),
-  );
+  return unescape(encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd')));
 }
 
 /** Decodes a byte string as UTF-8. Returns null if it is invalid. */
 export function fromUtf8(bytes: ByteString): string | null {
-  const escaped = bytes.replace(/[\s\S]/g, (byte) => {
-    return `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
-  });
   try {
-    return decodeURIComponent(escaped);
+    return decodeURIComponent(escape(bytes));
   } catch {
     return null;
   }

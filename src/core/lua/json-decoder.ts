@@ -1,6 +1,6 @@
 /** Implements `cjson.decode`, including lua-cjson's error messages and its extensions to JSON. */
 
-import type { ByteString } from '../base/index.ts';
+import { type ByteString, toUtf8 } from '../base/index.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { JsonOptions } from './json-options.ts';
 import { parseNumber } from './numbers.ts';
@@ -237,22 +237,14 @@ export class JsonDecoder {
   #unicode(): ByteString | null {
     const unit = this.#hexUnit();
     if (unit === null || (unit & 0xfc00) === 0xdc00) return null;
-    if ((unit & 0xf800) !== 0xd800) return utf8(unit);
+    if ((unit & 0xf800) !== 0xd800) return toUtf8(String.fromCharCode(unit));
     const low = this.#hexUnit();
     if (low === null || (low & 0xfc00) !== 0xdc00) return null;
-    return utf8((((unit & 0x3ff) << 10) | (low & 0x3ff)) + 0x10000);
+    return toUtf8(String.fromCharCode(unit, low));
   }
 
   #hexUnit(): number | null {
     const found = this.#take(hexUnit);
     return found === null ? null : Number.parseInt(found[1] as string, 16);
   }
-}
-
-function utf8(point: number): ByteString {
-  if (point <= 0x7f) return String.fromCharCode(point);
-  const tail = (shift: number) => 0x80 | ((point >> shift) & 0x3f);
-  if (point <= 0x7ff) return String.fromCharCode(0xc0 | (point >> 6), tail(0));
-  if (point <= 0xffff) return String.fromCharCode(0xe0 | (point >> 12), tail(6), tail(0));
-  return String.fromCharCode(0xf0 | (point >> 18), tail(12), tail(6), tail(0));
 }

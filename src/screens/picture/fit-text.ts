@@ -1,4 +1,7 @@
-/** Measures, truncates and wraps text in terminal columns, for the terminal UI and for CLI output. */
+/**
+ * Measures, truncates and wraps text in terminal columns, for the terminal UI and for CLI output. string-width and
+ * wrap-ansi would add 35 ms to the start, and take 4 to 100 times as long for the lines of the UI, which are not ASCII.
+ */
 
 /** Matches characters of string length 1 that are two terminal columns wide: East Asian ones, and some emoji. */
 const widePattern =

@@ -54,14 +54,15 @@ test('the bundles import exactly the packages in dependencies and peerDependenci
   assert.deepEqual([...new Set(packages)].sort(), declaredPackages);
 });
 
-test('the Node bundles contain no third-party code', () => {
+test('the Node bundles contain only the third-party code that NOTICE lists', () => {
   // esbuild writes the path of each source file into the bundle as a comment, so these comments show what was bundled.
   const sources = bundles(entries).flatMap((code) => code.match(/^\/\/ \S+\.\w+$/gm) ?? []);
   assert.ok(sources.length > 0);
-  assert.deepEqual(
-    sources.filter((source) => !/^\/\/ (src|tools)\//.test(source)),
-    [],
-  );
+  const packages = sources
+    .filter((source) => !/^\/\/ (src|tools)\//.test(source))
+    .map((source) => /node_modules\/((@[^/]+\/)?[^/]+)/.exec(source)?.[1] ?? source);
+  const [, notice = ''] = readFileSync(join(root, 'NOTICE'), 'utf8').split('Bundled npm packages');
+  assert.deepEqual([...new Set(packages)].sort(), notice.match(/^[@a-z]\S+(?=:\s)/gm));
 });
 
 test('the node.cjs bundle contains only ASCII, so that V8 stores its source at one byte per character', () => {

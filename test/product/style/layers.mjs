@@ -192,9 +192,18 @@ const pure = [...Object.keys(groups.core), 'world', 'harness'];
  * The npm packages that use no I/O, clock or randomness. Only these may be used in the deterministic folders, and only
  * where `homes` allows it.
  */
-const purePackages = ['valibot', 'papaparse'];
+const purePackages = [
+  'valibot',
+  'papaparse',
+  '@exodus/bytes',
+  '@noble/hashes',
+  'damerau-levenshtein',
+];
 
 export const homes = {
+  '@exodus/bytes': ['base'],
+  '@noble/hashes': ['lua'],
+  'damerau-levenshtein': ['control'],
   'redis-parser': ['resp'],
   'prom-client': ['server'],
   level: ['storage'],
@@ -248,7 +257,7 @@ const forbidden = [
     from: { path: within(...pure) },
     to: {
       dependencyTypes: ['core', 'npm', 'npm-dev', 'npm-optional', 'npm-peer'],
-      pathNot: `node_modules/(${purePackages.join('|')})/`,
+      pathNot: `node_modules/(@types/)?(${purePackages.join('|')})/`,
     },
   },
   {

@@ -1,5 +1,8 @@
 /** Finds the word that a user has probably misspelt. */
 
+// Unlike in plain Levenshtein, swapping two neighbouring letters is one edit.
+import distance from 'damerau-levenshtein';
+
 const editsMax = 3;
 const comparedLettersMax = 100;
 /** A correction is suggested only if at most this fraction of the word's letters is wrong. */
@@ -11,7 +14,7 @@ export function didYouMean(word: string, candidates: readonly string[]): string 
   const near = candidates.flatMap((candidate) => {
     const letters = candidate.replace(/^-+/, '');
     if (Math.abs(letters.length - typed.length) > editsMax) return [];
-    const edits = editsBetween(typed, letters);
+    const edits = distance(typed, letters).steps;
     const limit = Math.min(editsMax, wrongShareMax * Math.max(typed.length, letters.length));
     return edits <= limit ? [{ candidate, edits }] : [];
   });
@@ -23,23 +26,6 @@ export function didYouMean(word: string, candidates: readonly string[]): string 
 
 /** Returns the candidate with the smallest edit distance from a word, however large that distance is. */
 export function nearestWord(word: string, candidates: readonly string[]): string | undefined {
-  const edits = candidates.map((other) => editsBetween(word.slice(0, comparedLettersMax), other));
+  const edits = candidates.map((other) => distance(word.slice(0, comparedLettersMax), other).steps);
   return candidates[edits.indexOf(Math.min(...edits))];
-}
-
-/** Returns the edit distance. Unlike in plain Levenshtein, swapping two neighbouring letters is one edit. */
-function editsBetween(one: string, other: string): number {
-  const rows: number[][] = [];
-  const at = (i: number, j: number) => (i === 0 || j === 0 ? i + j : (rows[i - 1]?.[j - 1] ?? 0));
-  for (let i = 1; i <= one.length; i += 1) {
-    const row: number[] = [];
-    rows.push(row);
-    for (let j = 1; j <= other.length; j += 1) {
-      const replaced = at(i - 1, j - 1) + (one[i - 1] === other[j - 1] ? 0 : 1);
-      const isSwap = i > 1 && j > 1 && one[i - 1] === other[j - 2] && one[i - 2] === other[j - 1];
-      const swapped = isSwap ? at(i - 2, j - 2) + 1 : replaced;
-      row.push(Math.min(at(i - 1, j) + 1, at(i, j - 1) + 1, replaced, swapped));
-    }
-  }
-  return at(one.length, other.length);
 }
