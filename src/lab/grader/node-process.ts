@@ -18,7 +18,6 @@ import {
   type WireSender,
 } from '../harness/index.ts';
 import { StderrFile } from './stderr-file.ts';
-import { withoutNowMs } from './unknown-fields.ts';
 
 /** The timer interval. Timeouts count its ticks, not clock time, so that a laptop's sleep does not trigger them. */
 const tickMs = 50;
@@ -39,8 +38,6 @@ export interface NodeProcessOptions {
   readonly answerMsMax: number;
   /** The timeout for the first answer. */
   readonly startMsMax: number;
-  /** Whether the inputs have the field `nowMs`. */
-  readonly hasNowMs: boolean;
 }
 
 type Fault = Omit<ProgramFault, 'stderr'>;
@@ -86,8 +83,7 @@ export class NodeProcess {
     return new Promise((resolve) => {
       this.#asked = { reader: new AnswerReader(this.#sender), resolve };
       this.#waitedMs = 0;
-      const fields = this.#options.hasNowMs ? input : withoutNowMs(input);
-      this.#tree?.child.stdin?.write(`${JSON.stringify(fields)}\n`);
+      this.#tree?.child.stdin?.write(`${JSON.stringify(input)}\n`);
     });
   }
 

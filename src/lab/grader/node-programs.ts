@@ -4,7 +4,6 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { assert, LetoError } from '../../core/base/index.ts';
 import type { LabAnswer, LabInput, LabTask, ProgramFault } from '../harness/index.ts';
 import { NodeProcess, type NodeProcessOptions } from './node-process.ts';
-import { failsOnlyWithNowMs, type ProgramTraits } from './unknown-fields.ts';
 
 const defaultAnswerMsMax = 5000;
 /** The timeout for a process's first answer, which may include compiling the program. */
@@ -24,12 +23,10 @@ interface NodeProgramOptions extends RepeatOptions {
   readonly cwd?: string | undefined;
   /** A node that takes longer than this to answer is reported as hung. */
   readonly answerMsMax?: number;
-  readonly traits?: ProgramTraits;
 }
 
 export class NodePrograms {
   readonly #options: Pick<NodeProcessOptions, 'command' | 'cwd' | 'answerMsMax'>;
-  readonly #traits: ProgramTraits;
   readonly #pauseMs: number;
   readonly #restartsProcesses: boolean;
   readonly #processes = new Map<string, NodeProcess>();
@@ -39,7 +36,6 @@ export class NodePrograms {
 
   constructor(options: NodeProgramOptions) {
     const { command, cwd, answerMsMax = defaultAnswerMsMax } = options;
-    this.#traits = options.traits ?? {};
     this.#pauseMs = options.pauseMs ?? 0;
     this.#restartsProcesses = options.restartsProcesses ?? false;
     this.#options = { command, cwd: cwd ?? process.cwd(), answerMsMax };
@@ -80,30 +76,9 @@ export class NodePrograms {
     const running = this.#processes.get(input.dest);
     if (running && !(this.#restartsProcesses && input.body.type === 'Init'))
       return running.ask(input);
-    const { refusesNowMs } = this.#traits;
-    return refusesNowMs === undefined
-      ? this.#startFirst(input)
-      : this.#start(input, !refusesNowMs, startMsMax);
-  }
-
-  async #startFirst(input: LabInput): Promise<LabAnswer | ProgramFault> {
-    const answer = await this.#start(input, true, startMsMax);
-    // The shorter timeout keeps a program that never answers from taking twice as long to fail.
-    const startAgain = (hasNowMs: boolean) =>
-      this.#start(input, hasNowMs, this.#options.answerMsMax);
-    const refusesNowMs = 'fault' in answer && (await failsOnlyWithNowMs(startAgain));
-    this.#traits.refusesNowMs = refusesNowMs;
-    if (refusesNowMs) return this.#start(input, false, startMsMax);
-    if ('fault' in answer) this.#processes.get(input.dest)?.kill();
-    return answer;
-  }
-
-  /** Replaces the node's process with a new one, and sends it `input`. */
-  #start(input: LabInput, hasNowMs: boolean, msMax: number): Promise<LabAnswer | ProgramFault> {
-    this.#checkOpen();
-    this.#processes.get(input.dest)?.kill();
+    running?.kill();
     assert(input.body.type === 'Init', 'a node gets Init first, and after a fault');
-    const started = new NodeProcess({ ...this.#options, hasNowMs, startMsMax: msMax }, input.body);
+    const started = new NodeProcess({ ...this.#options, startMsMax }, input.body);
     this.#processes.set(input.dest, started);
     this.#endings.add(started.ended);
     void started.ended.then(() => this.#endings.delete(started.ended));

@@ -3,7 +3,6 @@
 import { LetoError } from '../../core/base/index.ts';
 import type { LabTask } from '../harness/index.ts';
 import { NodePrograms, type RepeatOptions } from './node-programs.ts';
-import type { ProgramTraits } from './unknown-fields.ts';
 
 export interface LabProgram {
   /** The program and its arguments, such as `['python3', 'raft.py']`, run without a shell. */
@@ -17,7 +16,6 @@ export interface LabProgram {
 export class ProgramSets {
   readonly #program: LabProgram;
   readonly #sets: NodePrograms[] = [];
-  readonly #traits: ProgramTraits = {};
   isClosed = false;
 
   private constructor(program: LabProgram) {
@@ -54,7 +52,7 @@ export class ProgramSets {
     const { command, cwd, signal } = this.#program;
     signal?.throwIfAborted();
     if (this.isClosed) throw new LetoError('LETO_CLUSTER_GONE', 'the nodes have been stopped');
-    const set = new NodePrograms({ command, cwd, traits: this.#traits, ...options });
+    const set = new NodePrograms({ command, cwd, ...options });
     this.#sets.push(set);
     return set;
   }

@@ -1,12 +1,12 @@
 /**
- * Encodes a table of logs as a URL fragment: `#table=n1_1.1.2-n2_1.1-n3_&v=1`. In a name, a character other than a letter
- * or a digit is a dot and two hex digits. Version 2 adds the positions of the crashed nodes, as in `&crashed=0.2`. The
- * version comes last, so that a link that was cut short is noticed.
+ * Encodes a table of logs as a URL fragment: `#table=n1_1.1.2-n2_1.1-n3_&crashed=0.2&v=2`. In a name, a character other
+ * than a letter or a digit is a dot and two hex digits. `crashed` has the positions of the crashed nodes, and is absent
+ * in version 1. The version comes last, so that a link that was cut short is noticed.
  */
 
 import { checkFormatVersion } from '../../core/base/index.ts';
 import { damagedLinkError, fieldsOfLink } from '../../screens/picture/index.ts';
-import { clusterNodesMin, type LogTable, tableOf } from '../harness/exercise/index.ts';
+import { type LogTable, tableOf } from '../harness/exercise/index.ts';
 
 const linkVersion = 2;
 
@@ -19,9 +19,7 @@ export function toTableLink({ names, logs, crashed }: LogTable): string {
   const escaped = (name: string) =>
     name.replace(/[^\p{L}\p{M}\p{N}]/gu, (char) => `.${char.charCodeAt(0).toString(16)}`);
   const rows = names.map((name, node) => `${escaped(name)}_${logs[node]?.join('.')}`);
-  // A table that earlier releases can show keeps their version.
-  const isPlain = crashed.length === 0 && names.length >= clusterNodesMin;
-  return `#table=${rows.join('-')}${isPlain ? '&v=1' : `&crashed=${crashed.join('.')}&v=${linkVersion}`}`;
+  return `#table=${rows.join('-')}&crashed=${crashed.join('.')}&v=${linkVersion}`;
 }
 
 /**

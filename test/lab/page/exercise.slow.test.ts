@@ -97,7 +97,7 @@ test(
     await untilDrawn(page, 'z z:12 y:12 x:12');
     await checkAccessible(page);
     assert.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'));
-    await page.goto(page.url().replace('&v=1', ''));
+    await page.goto(page.url().replace('&v=2', ''));
     await page.getByText('This link does not work: a part of it is missing').waitFor();
   },
 );

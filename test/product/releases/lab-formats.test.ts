@@ -59,7 +59,9 @@ test('a saved link to a table of logs opens whole, and is refused if it was cut 
       crashed: [],
       ...table,
     });
-    assert.equal(toTableLink(fromTableLink(link) ?? assert.fail()), link);
+    const opened = fromTableLink(link) ?? assert.fail();
+    assert.deepEqual(fromTableLink(toTableLink(opened)), opened);
+    if (link.endsWith('&v=2')) assert.equal(toTableLink(opened), link);
     for (let length = 2; length < link.length; length += 1)
       assert.throws(() => fromTableLink(link.slice(0, length)), /a part of it is missing/);
   }
@@ -94,11 +96,11 @@ test('replaying a saved lab failure report reproduces its lost write, and a repo
   }
 });
 
-test("the lab's reference solution from release 0.2.0 passes the scenario in a failure report saved by that release", async (t) => {
+test("the lab's reference solution passes the scenario in a failure report of format version 1", async (t) => {
   const saved = traceOfFailureDocument(fixtureText('e392ced', 'failure.html.gz'));
   assert.ok(saved);
   const trace = { ...saved, steps: [...saved.steps, { type: 'calm', goal: 'read' } as const] };
-  const { passed } = await replayLab({ ...releasedStarter(t, 'e392ced', 'js', 'solution'), trace });
+  const { passed } = await replayLab({ ...releasedStarter(t, 'f3c0a47', 'js', 'solution'), trace });
   assert.ok(passed);
 });
 

@@ -112,7 +112,7 @@ test("a starter's README names the version of its language that the autograder p
   assert.doesNotMatch(files.get('.github/workflows/lab.yml') ?? '', /actions\/setup-/);
 });
 
-test("`lab init --upgrade` takes the README's version from the folder's own autograder, even an edited or earlier one", async (t) => {
+test("`lab init --upgrade` takes the README's version from the folder's own autograder, even an edited one", async (t) => {
   const program = programInProcess(t);
   const dir = join(program.home, 'course');
   await program.run('lab', 'init', dir, '--lang', 'python', '--autograder');
@@ -122,7 +122,7 @@ test("`lab init --upgrade` takes the README's version from the folder's own auto
     return gradedWith(readFileSync(join(dir, 'README.md'), 'utf8'));
   };
   assert.equal(await namedAfter('node_version=22.14.0\npython_version="3.12"\r\n'), 'Python 3.12');
-  assert.match(await namedAfter('node_version=22.14.0\n'), /grading machine, which is 3\.10 /);
+  assert.match(await namedAfter('node_version=22.14.0\n'), /the Python of the grading machine/);
 });
 
 test("`lab init --autograder` says how to renew an existing README that does not name the autograder's version", async (t) => {

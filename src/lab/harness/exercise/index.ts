@@ -7,7 +7,7 @@ export {
   ignoredText,
   tableAssumptions,
 } from './answers.ts';
-export { clusterNodesMin, type LogTable } from './logs.ts';
+export type { LogTable } from './logs.ts';
 export {
   exampleTable,
   type ReadTable,

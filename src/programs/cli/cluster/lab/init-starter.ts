@@ -70,10 +70,7 @@ export function autograderFiles(): ReadonlyMap<string, string> {
 export function gradingVersion(language: StarterLanguage, dir?: string): string {
   const { tool, pin } = layouts[language];
   const version = new RegExp(`^${pin}=["']?(\\d[\\w.]*)`, 'm').exec(setupScriptOf(dir))?.[1];
-  if (version) return `${tool} ${version}`;
-  // The autograders of earlier releases do not pin Python.
-  const usual = language === 'python' ? ", which is 3.10 in Gradescope's Ubuntu 22.04" : '';
-  return `the ${tool} of the grading machine${usual}`;
+  return version ? `${tool} ${version}` : `the ${tool} of the grading machine`;
 }
 
 function setupScriptOf(dir: string | undefined): string {
