@@ -60,10 +60,7 @@ function folderOf(file: string): string {
   return posix.basename(posix.dirname(file));
 }
 
-/**
- * Returns all test files, the slowest first. It lists the sources, so stale compiled files are
- * ignored.
- */
+/** Returns all test files, the slowest first. */
 export function allFiles(): string[] {
   const rank = (file: string) => {
     if (tierOf(file) === 'nightly') return -1;
@@ -130,7 +127,7 @@ function pathOf(name: string): string {
   const path = (isAbsolute(name) ? relative('.', name) : name).replaceAll('\\', '/');
   return posix
     .normalize(path)
-    .replace(/^(dist\/)?test(\/|$)/, '')
+    .replace(/^test(\/|$)/, '')
     .replace(/\/$/, '');
 }
 

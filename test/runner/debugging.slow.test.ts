@@ -21,6 +21,12 @@ const library = pathToFileURL(join(root, 'dist/app/library/index.cjs'));
 const startsCluster = `import { startCluster } from '${library}';
   test('a cluster starts', async () => (await startCluster({ nodes: 3 })).close());`;
 
+/** Runs the project's test file as CONTRIBUTING.md says to debug one. */
+function debug(t: TestContext, folder: string, flag: string) {
+  const flags = [flag, '--require', join(root, 'test/breakpoints.cjs')];
+  return start(t, folder, ['test/e2e/a.test.ts'], {}, flags);
+}
+
 /** Returns the number of the first line that has `text`. */
 function lineOf(file: string, text: string): number {
   const lines = readFileSync(join(root, file), 'utf8').split('\n');
@@ -94,7 +100,7 @@ test(
     // This first run writes V8's code cache. The threads must still be debuggable when they load the
     // bundle from it.
     assert.equal((await start(t, folder).ended).code, 0);
-    const run = start(t, folder, ['--inspect-brk=0', 'e2e']);
+    const run = debug(t, folder, '--inspect-brk=0');
     const { inspector, socket } = await Inspector.connect(t, (await run.printed(/ws:\S+/))[0]);
     const bundle = pathToFileURL(join(root, 'dist/app/node/node.cjs'));
     const line = lineOf(election, 'return mayNotVoteFor(');
@@ -141,12 +147,12 @@ test(
 );
 
 test(
-  'with --inspect-thread, a debugger can attach to a worker thread and pause at its debugger statement',
+  'without --inspect, a debugger can attach to a worker thread and pause at its debugger statement',
   options,
   async (t) => {
     const code = `import { Worker } from 'node:worker_threads';
     test('a', () => void new Worker('(function inThread() { debugger; })()', { eval: true }));`;
-    const run = start(t, project(t, { 'e2e/a': code }), ['--inspect-thread=0']);
+    const run = debug(t, project(t, { 'e2e/a': code }), '--inspect-port=0');
     const [url] = await run.printed(/ws:\S+/);
     await run.printed(/Thread \d+ has stopped\. Attach with "node inspect 127\.0\.0\.1:\d+"/);
     const { inspector, socket } = await Inspector.connect(t, url);

@@ -1,4 +1,4 @@
-/** The process that runs test files, one after the other. Its arguments are their compiled files. */
+/** The process that runs test files, one after the other. Its arguments are their paths. */
 
 import { after, test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -26,17 +26,14 @@ for (const [at, file] of process.argv.slice(2).entries()) {
   try {
     await import(pathToFileURL(file).href);
   } catch (error) {
-    // Set the exit code as well, because a filter may exclude the failing test below.
-    process.exitCode = 1;
-    const options = process.execArgv.includes('--test-only') ? { only: true } : {};
-    await test(loadTitle, options, () => Promise.reject(error));
+    await test(loadTitle, () => Promise.reject(error));
   }
 }
 
 // This hook is the last one, so it runs once the files' own hooks have cleaned up.
 after(() => {
   const report = () => process.send?.({ type: 'held', by: openHandles() } satisfies Message);
-  if (exitMsMax > 0) setTimeout(report, exitMsMax).unref();
+  setTimeout(report, exitMsMax).unref();
 });
 // Node runs the hooks when a last test ends, and all other tests may have ended already.
 test(endTitle, () => {});

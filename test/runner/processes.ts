@@ -40,17 +40,14 @@ const lastOutputMsMax = 2000;
 const running = new Set<ChildProcess>();
 
 export interface FileRules {
-  /** A file that takes longer counts as hanging; null if it may take any time. */
-  readonly msMax: number | null;
-  /** How long a process may live after its last test and hook; null if there is no limit. */
-  readonly exitMsMax: number | null;
+  /** A file that takes longer counts as hanging. */
+  readonly msMax: number;
+  /** How long a process may live after its last test and hook. */
+  readonly exitMsMax: number;
   /** The reason why a skipped test counts as a failure; null if skipping is allowed. */
   readonly skipIsFailure: string | null;
-  /** True if `nodeFlags` may leave out all tests of a file. */
-  readonly isFiltered?: boolean;
-  readonly nodeFlags?: readonly string[];
-  /** Variables to set besides those of this process. */
-  readonly env?: NodeJS.ProcessEnv;
+  /** The titles of the tests to leave out. */
+  readonly leftOut?: readonly string[];
 }
 
 /** Runs test files in one process. If it dies, the files that have not started run in a new one. */
@@ -63,7 +60,8 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
     return next;
   };
   const finish = () => {
-    if (run.results.length === 0 && !rules.isFiltered) run.fail('the file has tests', 'none ran');
+    if (run.results.length === 0 && !rules.leftOut?.length)
+      run.fail('the file has tests', 'none ran');
     run.finish();
   };
   const child = startTests(files, rules);
@@ -85,7 +83,7 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
       );
     kill(child);
   };
-  const timer = rules.msMax === null ? undefined : setTimeout(endHanging, rules.msMax, rules.msMax);
+  const timer = setTimeout(endHanging, rules.msMax, rules.msMax);
   child.on('message', (message: Message) => {
     if (message.type === 'began') lastTest = message.title;
     else if (message.type === 'note') printOutput(message.text);
@@ -97,7 +95,7 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
     else {
       finish();
       run = begin();
-      timer?.refresh();
+      timer.refresh();
     }
   });
   const failure = await ended(child, printOutput);
@@ -138,9 +136,9 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
     `--test-reporter=${reporter}`,
     ...(files.every(isCpuBound) ? fastHeapFlags : []),
     ...(isQuick ? shortRunFlags : []),
-    ...(rules.nodeFlags ?? []),
+    ...(rules.leftOut ?? []).map((title) => `--test-skip-pattern=^${RegExp.escape(title)}$`),
   ];
-  const env = { ...process.env, ...rules.env };
+  const { env } = process;
   return start(process.execPath, [...flags, entry, ...paths], {
     stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     env: {
@@ -152,7 +150,7 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
       NODE_TEST_CONTEXT: undefined,
       // Without this cache, every process would strip the types of every file again.
       NODE_COMPILE_CACHE: compileCache,
-      TEST_EXIT_MS_MAX: rules.exitMsMax?.toString(),
+      TEST_EXIT_MS_MAX: String(rules.exitMsMax),
       TEST_OWNER_PID: String(process.pid),
     },
   });

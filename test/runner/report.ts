@@ -6,13 +6,13 @@ import type { Result } from './reporter.ts';
 const slowestCount = 10;
 
 /**
- * Matches the test files that check the data and interfaces of published releases. When one fails, the runner prints
+ * Matches the test files that check the data that releases have stored. When one fails, the runner prints
  * `frozenAdvice`. The API surface tests are excluded because they print their own advice.
  */
 const frozenTests =
   /^test\/(product\/releases\/(?!surface)|node\/storage\/upgrade\.|product\/e2e\/(versions|converted-files)\.)/;
 const frozenAdvice =
-  'Users rely on what a release has published or stored. Fix the code, and never rewrite the fixtures of a release.';
+  'Users rely on what a release has stored. Fix the code, and never rewrite the fixtures of a release.';
 /** Matches the failures that come from adding something new. They break no release, and give their own advice. */
 const missingFixture = /needs a fixture/;
 
@@ -82,13 +82,6 @@ export class Report {
     return this.#runs.some((run) => run.hasFailed);
   }
 
-  /** True if no test has passed, failed or been skipped. */
-  get isEmpty(): boolean {
-    return this.#runs.every(
-      ({ name, results }) => !name.startsWith('test/') || results.length === 0,
-    );
-  }
-
   print(line: string): void {
     this.#lastWriter = null;
     this.#print(line);
@@ -106,7 +99,7 @@ export class Report {
 
   add(run: FileRun): void {
     this.#runs.push(run);
-    // Print nothing for a file whose tests were all excluded by a filter.
+    // Print nothing for a file whose tests were all left out.
     if (run.results.length === 0) return;
     const place = `${this.#runs.length}`.padStart(`${this.#total}`.length);
     const counts = countsOf(run.results).filter((text) => !text.startsWith('0 '));

@@ -1,9 +1,6 @@
 /** The test runner, for the project in the current folder. `npm test -- --help` lists its options. */
 
-import { spawnSync } from 'node:child_process';
-import { rm } from 'node:fs/promises';
 import { availableParallelism, constants } from 'node:os';
-import { resolve } from 'node:path';
 import { allFiles, chooseFiles, groupsOf, isPure, tierOf, UnknownName } from './choose-files.ts';
 import { type Options, parseOptions } from './options.ts';
 import { type FileRules, killAll, runFiles, runScript } from './processes.ts';
@@ -32,9 +29,6 @@ const serialFiles = [
   'product/redis/all-failovers.nightly.test.ts',
 ];
 
-/** The folder to which each process and thread writes V8's coverage data. */
-const rawCoverage = 'coverage/raw';
-
 /** Long enough for the sockets, threads and processes that are already closing, even on a busy machine. */
 const exitMsMax = 4000;
 
@@ -51,7 +45,6 @@ const slowRules: FileRules = {
 const rulesByTier = {
   quick: quickRules,
   slow: slowRules,
-  // The limit is an hour, because one nightly file runs all tests of an earlier release.
   nightly: { ...slowRules, msMax: 3_600_000 },
 };
 
@@ -70,54 +63,30 @@ try {
 async function runTests(options: Options): Promise<number> {
   const chosen = chooseFiles(allFiles(), options.names, options.tiers);
   const files = options.isPure ? chosen.filter(isPure) : chosen;
+  if (files.length === 0) throw new UnknownName('no test file matches');
   const scripts = preparationsOf(files);
-  if (options.hasCoverage) scripts.push('tools/install.mjs tools/coverage');
   const report = new Report(files.length + scripts.length, print);
 
   await Promise.all(scripts.map((line) => runScript(line, report)));
-  if (options.hasCoverage) await rm('coverage', { recursive: true, force: true });
-  const isPrepared = !report.hasFailed;
-  if (isPrepared) await runGroups(files, options, report);
-  if (isPrepared && report.isEmpty) {
-    process.stderr.write(
-      `no test matches, in ${files.length} chosen ${files.length === 1 ? 'file' : 'files'}\n`,
-    );
-    return 1;
-  }
+  if (!report.hasFailed) await runGroups(files, options, report);
   report.printSummary();
-  const isReported = !isPrepared || !options.hasCoverage || reportCoverage();
-  return report.hasFailed || !isReported ? 1 : 0;
+  return report.hasFailed ? 1 : 0;
 }
 
 async function runGroups(
   files: readonly string[],
-  options: Options,
+  { leftOut }: Options,
   report: Report,
 ): Promise<void> {
-  const run = (group: string[]) => runFiles(group, rulesOf(group[0] ?? '', options), report);
+  const run = (group: string[]) =>
+    runFiles(group, { ...rulesByTier[tierOf(group[0] ?? '')], leftOut }, report);
   const others = files.filter((file) => !serialFiles.includes(file));
-  const waiting = options.sharesProcesses ? groupsOf(others) : others.map((file) => [file]);
+  const waiting = groupsOf(others);
   const work = async () => {
     for (let group = waiting.shift(); group; group = waiting.shift()) await run(group);
   };
-  await Promise.all(Array.from({ length: options.debugging ? 1 : concurrency }, work));
+  await Promise.all(Array.from({ length: concurrency }, work));
   for (const file of files.filter((name) => serialFiles.includes(name))) await run([file]);
-}
-
-function rulesOf(file: string, { filterFlags, debugging, hasCoverage }: Options): FileRules {
-  return {
-    ...rulesByTier[tierOf(file)],
-    ...(debugging && { msMax: null, exitMsMax: null }),
-    isFiltered: filterFlags.length > 0,
-    nodeFlags: [...filterFlags, ...(debugging?.nodeFlags ?? [])],
-    env: { ...debugging?.env, ...(hasCoverage && { NODE_V8_COVERAGE: resolve(rawCoverage) }) },
-  };
-}
-
-/** Prints the coverage report. Returns false if that fails. */
-function reportCoverage(): boolean {
-  const args = ['tools/coverage/report.mjs', rawCoverage];
-  return spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0;
 }
 
 function preparationsOf(files: readonly string[]): string[] {

@@ -139,7 +139,11 @@ async function runWithLimits(
   const names = Object.keys(files).map((name) => `${name}.test.ts`);
   const lines: string[] = [];
   const report = new Report(names.length, (line) => lines.push(line));
-  await runFiles(names, { msMax: 60_000, exitMsMax: null, skipIsFailure: null, ...limits }, report);
+  await runFiles(
+    names,
+    { msMax: 60_000, exitMsMax: 60_000, skipIsFailure: null, ...limits },
+    report,
+  );
   report.printSummary();
   return lines.join('\n');
 }

@@ -34,10 +34,10 @@ export function start(
   cwd: string,
   args: string[] = [],
   more: NodeJS.ProcessEnv = {},
-  script = runner,
+  nodeArgs = [runner],
 ) {
-  const env = { ...process.env, CI: '', ...more };
-  const child = endWithTest(t, spawn(process.execPath, [script, ...args], { cwd, env }));
+  const env = { ...process.env, CI: '', NODE_TEST_CONTEXT: undefined, ...more };
+  const child = endWithTest(t, spawn(process.execPath, [...nodeArgs, ...args], { cwd, env }));
   let output = '';
   let seen = 0;
   const written = new EventEmitter();

@@ -5,9 +5,10 @@
 
 import { readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
+import { version } from 'esbuild';
 import { temporaryFolder } from '../../helpers/resources.ts';
-import { copyWorkingTree } from '../package/packed.ts';
+import { copyWorkingTree, execute, unpack } from '../package/packed.ts';
 import { root } from '../style/source-files.ts';
 import { beyondWine } from './beyond-wine.ts';
 import { runNode, runWithCleanups } from './machine.ts';
@@ -16,9 +17,7 @@ import { startWine } from './wine.ts';
 const testsMsMax = 60 * 60_000;
 
 await runWithCleanups(async (cleanups, signal) => {
-  const filters = titlesToLeaveOut().map(
-    (title) => `--test-skip-pattern=^${title.replace(/[^\w ]/g, '\\$&')}$`,
-  );
+  const filters = titlesToLeaveOut().map((title) => `--without=${title}`);
   const machine = await startWine(cleanups, temporaryFolder(cleanups, 'windows'));
   const project = join(machine.drive, 'project');
   await copyWorkingTree(project);
@@ -26,12 +25,18 @@ await runWithCleanups(async (cleanups, signal) => {
     recursive: true,
     verbatimSymlinks: true,
   });
-  // The quick tier does without the packages of the slow tier, which are linked into the build.
-  const filter = (path: string) => basename(path) !== 'node_modules';
-  await cp(join(root, 'dist'), join(project, 'dist'), { recursive: true, filter });
+  await cp(join(root, 'dist/app'), join(project, 'dist/app'), { recursive: true });
+  await addEsbuildForWindows(project);
   const words = ['test/runner/run-tests.ts', ...filters, ...process.argv.slice(2)];
   return runNode(cleanups, machine, words, { cwd: project, timeout: testsMsMax, signal });
 });
+
+/** The tests of components load them through esbuild, which has a package for each platform. */
+async function addEsbuildForWindows(project: string): Promise<void> {
+  const words = ['pack', `@esbuild/win32-x64@${version}`, '--pack-destination', project];
+  const tarball = join(project, (await execute('npm', words)).stdout.trim());
+  await unpack(tarball, join(project, 'node_modules/@esbuild/win32-x64'));
+}
 
 /** Prints each test with its reason. */
 function titlesToLeaveOut(): string[] {

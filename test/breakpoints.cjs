@@ -1,21 +1,34 @@
 /**
- * Under a debugger, every thread that the runner starts loads this file. While one thread is
- * stopped, the other threads of its process are blocked. Otherwise the test would continue without
- * the stopped node and close the cluster, which would terminate that thread.
+ * Makes breakpoints in the threads of a cluster usable: `node --require ./test/breakpoints.cjs <test file>`. While one
+ * thread is stopped, the other threads of its process are blocked. Otherwise the test would continue without the stopped
+ * node and close the cluster, which would terminate that thread.
  *
- * With `--inspect-thread`, it also gives the thread that stops an inspector port. A debugger that knows nothing of
- * worker threads, such as `node inspect`, can attach to that.
+ * If the process has no debugger yet, the first thread that stops gets an inspector port, and waits there. A debugger
+ * that knows nothing of worker threads, such as `node inspect`, can attach to that. `--inspect-port` chooses the port.
  */
 
 const { writeSync } = require('node:fs');
 const inspector = require('node:inspector');
-const { BroadcastChannel, isMainThread, threadId } = require('node:worker_threads');
+const {
+  BroadcastChannel,
+  getEnvironmentData,
+  isMainThread,
+  setEnvironmentData,
+  threadId,
+} = require('node:worker_threads');
 
 /**
  * The other threads wait this much longer after a resume, so that they do not run between two
  * debugger steps.
  */
 const stepMsMax = 200;
+
+if (isMainThread) {
+  // A cluster's threads do not inherit `--require`.
+  const { LETO_THREAD_OPTIONS = '' } = process.env;
+  process.env.LETO_THREAD_OPTIONS = `${LETO_THREAD_OPTIONS} --require ${JSON.stringify(__filename)}`;
+  if (inspector.url() === undefined) setEnvironmentData('inspectorPort', process.debugPort);
+}
 
 const channel = new BroadcastChannel('breakpoints');
 channel.unref();
@@ -39,9 +52,8 @@ function countChange() {
  * Waits for a debugger to attach. If another thread already has the port, Node prints a message and
  * this thread continues.
  */
-function waitForDebugger(address) {
-  const [, host = '127.0.0.1', port] = /^(?:(.*):)?(\d+)$/.exec(address);
-  inspector.open(Number(port), host);
+function waitForDebugger(port) {
+  inspector.open(port);
   if (inspector.url() === undefined) return;
   const thread = isMainThread ? 'The main thread' : `Thread ${threadId}`;
   const attach = `node inspect ${new URL(inspector.url()).host}`;
@@ -55,8 +67,8 @@ session.connect();
 session.on('Debugger.paused', () => {
   countChange();
   channel.postMessage(changes);
-  const address = process.env.TEST_INSPECT_THREAD;
-  if (address && inspector.url() === undefined) waitForDebugger(address);
+  const port = getEnvironmentData('inspectorPort');
+  if (port !== undefined && inspector.url() === undefined) waitForDebugger(port);
 });
 session.on('Debugger.resumed', countChange);
 session.post('Debugger.enable');
