@@ -1,6 +1,6 @@
 /** Checks the programs, the clone and the accounts that a publication needs, before it changes anything. */
 
-import { existsSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { lookUp, outputOf, ReleaseError, tryOutputOf } from './commands.ts';
 
 /** The first version whose `gh run list` has `--commit`. */
@@ -24,12 +24,20 @@ export function checkClone(version: string): void {
   if (outputOf(['git', 'status', '--porcelain']) !== '')
     throw new ReleaseError('The clone has uncommitted changes. Commit or stash them first.');
   checkOnMain();
-  if (!existsSync(`test/product/releases/surface/${version}`))
+  if (!hasFixtures(version))
     throw new ReleaseError(
-      `${version} is not frozen yet. Follow docs/internals/releasing.md from step 1.`,
+      `${version} has no fixtures yet. Follow docs/internals/releasing.md from step 1.`,
     );
   if (tryOutputOf(['git', 'var', 'GIT_COMMITTER_IDENT']) === null)
     throw new ReleaseError('git cannot commit. Set user.name and user.email with "git config".');
+}
+
+/** Each folder of fixtures is named after the commit that wrote them. */
+function hasFixtures(version: string): boolean {
+  return globSync('*', { cwd: 'test/product/releases/fixtures' }).some((commit) => {
+    const manifest = tryOutputOf(['git', 'show', `${commit}:package.json`]);
+    return manifest !== null && JSON.parse(manifest).version === version;
+  });
 }
 
 export function checkAccounts(name: string, repository: string): void {

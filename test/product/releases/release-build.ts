@@ -7,7 +7,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rename, rm, symlink } from 'node:fs/promises';
-import { join, sep } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
@@ -38,7 +38,7 @@ export async function releaseBuild(commit: string): Promise<string> {
 }
 
 /** Writes the files of a commit into an empty folder. */
-export async function checkOut(commit: string, folder: string): Promise<void> {
+async function checkOut(commit: string, folder: string): Promise<void> {
   const options = { cwd: root, env: { ...process.env, GIT_INDEX_FILE: join(folder, 'index') } };
   await run('git', ['read-tree', commit], options).catch((cause) => {
     const advice = 'install git, and run "git fetch --unshallow" in a shallow clone';
@@ -55,16 +55,12 @@ async function compile(folder: string): Promise<void> {
     await run(process.execPath, ['tools/bundle.mjs'], { cwd: folder });
     return;
   }
-  await transpile(folder, ['src']);
-}
-
-/** Turns each TypeScript file in these subfolders of a checkout into JavaScript in its dist. */
-export async function transpile(folder: string, subfolders: readonly string[]): Promise<void> {
-  const files = await readdir(folder, { recursive: true });
-  const isWanted = (file: string) => subfolders.some((name) => file.startsWith(name + sep));
+  const files = await readdir(join(folder, 'src'), { recursive: true });
   await build({
     absWorkingDir: folder,
-    entryPoints: files.filter((file) => isWanted(file) && /(?<!\.d)\.tsx?$/.test(file)),
+    entryPoints: files
+      .filter((file) => /(?<!\.d)\.tsx?$/.test(file))
+      .map((file) => join('src', file)),
     outbase: '.',
     outdir: 'dist',
     platform: 'node',

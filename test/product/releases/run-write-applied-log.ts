@@ -1,6 +1,6 @@
 /**
  * Writes the fixtures that replay-logs.ts replays, for one commit: `node
- * dist/test/product/releases/run-write-applied-log.js <commit>`. The state machine of that commit encodes and applies
+ * test/product/releases/run-write-applied-log.ts <commit>`. The state machine of that commit encodes and applies
  * the entries, under its latest version of the command rules. Commands that it lacks are left out.
  */
 

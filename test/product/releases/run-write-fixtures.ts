@@ -1,7 +1,7 @@
 /**
  * Runs the build of a commit to write data folder and backup fixtures (data-fixture.ts):
  *
- *     node tools/transpile.mjs && node dist/test/product/releases/run-write-fixtures.js <commit> [<name of one fixture>]
+ *     node test/product/releases/run-write-fixtures.ts <commit> [<name of one fixture>]
  *
  * A commit that is not listed here counts as a release with all features of data-contents.ts. No `leto-cluster` or
  * `leto` is stopped cleanly: each fixture is the state after `kill -9`.

@@ -24,22 +24,6 @@ export function helpTexts(): Map<string, string> {
   return new Map([...helpsOf(buildProgram([]), 'leto-cluster'), ['leto', usage()]]);
 }
 
-/** Returns the command, its arguments by number, and its flags with their choices, as a help shows them. */
-export function namesInHelp(command: string, help: string): string[] {
-  const [usageLine = ''] = help.replace(' [options]', '').split('\n');
-  const words = (usageLine.match(/[<[].*?[>\]]/g) ?? []).map((_, at) => `argument ${at + 1}`);
-  const options = help.split(/\n(?= {0,2}\S)/).filter((part) => part.startsWith('  -'));
-  const flags = options.flatMap((option) => {
-    const [head = ''] = option.trim().split(/ {2}|\n/);
-    const choices = /\(choices:((?:\s+"[^"]*",?)+)/.exec(option)?.[1]?.match(/[^\s",]+/g) ?? [];
-    return (head.match(/(?<=^| )--?[\w-]+/g) ?? []).flatMap((flag) => [
-      flag,
-      ...choices.map((choice) => `${flag} ${choice}`),
-    ]);
-  });
-  return [command, ...[...words, ...flags].map((name) => `${command} ${name}`)];
-}
-
 /** Returns lines for the exit codes, the error codes, the environment variables and the lessons. */
 export function programLines(): string[] {
   const variables = sourceFiles('src').flatMap(

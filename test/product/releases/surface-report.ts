@@ -6,22 +6,13 @@ import { startCluster } from '../../../src/programs/library/index.ts';
 import { openClient } from '../../helpers/load.ts';
 import { root } from '../style/source-files.ts';
 import { jsonLines, jsonText, otherWriters } from './surface-json.ts';
-import { helpTexts, namesInHelp, programLines } from './surface-programs.ts';
+import { helpTexts, programLines } from './surface-programs.ts';
 import { httpLines, respLines } from './surface-server.ts';
 import { programOf } from './surface-source.ts';
 import { declarationsOf, entryPoints, exportLines } from './surface-types.ts';
 
-interface SurfaceReport {
-  /** The text of each file, by its name. */
-  readonly files: Readonly<Record<string, string>> & { readonly 'types.txt': string };
-  /**
-   * One line for each thing that a user's program may rely on, such as a flag or a JSON field. Type declarations are
-   * not included.
-   */
-  readonly names: readonly string[];
-}
-
-export async function makeReport(): Promise<SurfaceReport> {
+/** Returns the text of each file, by its name. */
+export async function makeReport(): Promise<Record<string, string>> {
   const { resp, http } = await serverLines();
   const sources = [
     ...entryPoints.values(),
@@ -29,20 +20,15 @@ export async function makeReport(): Promise<SurfaceReport> {
     ...Object.keys(otherWriters),
   ];
   const program = programOf(sources);
-  const [exported, json, programs] = [exportLines(program), jsonLines(program), programLines()];
   const helps = [...helpTexts()];
-  const flags = helps.flatMap(([command, help]) => namesInHelp(command, help));
   return {
-    files: {
-      'exports.txt': toText(exported),
-      'types.txt': await declarationsOf(program),
-      'help.txt': helps.map(([command, help]) => `$ ${command} --help\n${help}`).join('\n'),
-      'programs.txt': toText(programs),
-      'json.txt': jsonText(json),
-      'resp.txt': toText(resp),
-      'http.txt': toText(http),
-    },
-    names: [exported, flags, programs, json, resp, http].flat(),
+    'exports.txt': toText(exportLines(program)),
+    'types.txt': await declarationsOf(program),
+    'help.txt': helps.map(([command, help]) => `$ ${command} --help\n${help}`).join('\n'),
+    'programs.txt': toText(programLines()),
+    'json.txt': jsonText(jsonLines(program)),
+    'resp.txt': toText(resp),
+    'http.txt': toText(http),
   };
 }
 
@@ -65,6 +51,6 @@ async function serverLines(): Promise<{ resp: string[]; http: string[] }> {
   }
 }
 
-export function toText(lines: readonly string[]): string {
+function toText(lines: readonly string[]): string {
   return lines.map((line) => `${line}\n`).join('');
 }

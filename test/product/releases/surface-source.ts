@@ -21,27 +21,16 @@ const options: ts.CompilerOptions = {
   noCheck: true,
 };
 
-/** A cache of the parsed files of TypeScript's standard library, shared by every `ts.Program` created here. */
-const parsed = new Map<string, ts.SourceFile | undefined>();
-
 /**
- * Returns a program of the given files (relative to the root) and everything they import. `texts`
- * supplies files that are not on disk. Packages are not loaded, which saves seconds, so their types
- * are `any`.
+ * Returns a program of the given files (relative to the root) and everything they import. Packages are not loaded,
+ * which saves seconds, so their types are `any`.
  */
-export function programOf(files: readonly string[], texts: Readonly<Record<string, string>> = {}) {
+export function programOf(files: readonly string[]) {
   const host = ts.createCompilerHost(options);
-  const { getSourceFile } = host;
   host.jsDocParsingMode = ts.JSDocParsingMode.ParseNone;
-  host.getSourceFile = (name, version) => {
-    const text = texts[name.slice(root.length)];
-    if (text !== undefined) return ts.createSourceFile(name, text, version);
-    if (!parsed.has(name)) parsed.set(name, getSourceFile(name, version));
-    return parsed.get(name);
-  };
   host.resolveModuleNameLiterals = (names, importer) =>
     names.map(({ text }) => {
-      const resolvedFileName = join(dirname(importer), text.replace(/\.js$/, '.ts'));
+      const resolvedFileName = join(dirname(importer), text);
       const isOwn = text.startsWith('.') && host.fileExists(resolvedFileName);
       return { resolvedModule: isOwn ? { resolvedFileName, extension: '.ts' } : undefined };
     });

@@ -22,9 +22,9 @@ export const entryPoints: ReadonlyMap<string, string> = new Map(
 );
 
 /** Returns lines such as `leto-cluster exports startCluster` and `leto-cluster exports type Status`. */
-export function exportLines(program: ts.Program, entries = entryPoints): string[] {
+export function exportLines(program: ts.Program): string[] {
   const checker = program.getTypeChecker();
-  return [...entries].flatMap(([entry, file]) =>
+  return [...entryPoints].flatMap(([entry, file]) =>
     exportsOf(program, file)
       .flatMap((symbol) => {
         const { flags } = targetOf(checker, symbol);
@@ -39,9 +39,9 @@ export function exportLines(program: ts.Program, entries = entryPoints): string[
 }
 
 /** Returns the declarations of all entry points as one module, in the order of their names. */
-export async function declarationsOf(program: ts.Program, entries = entryPoints): Promise<string> {
+export async function declarationsOf(program: ts.Program): Promise<string> {
   const input = join(root, 'all.d.ts');
-  const code = [...entries.values()].map((file) => `export * from './${file.slice(0, -3)}.js';`);
+  const code = [...entryPoints.values()].map((file) => `export * from './${file}';`);
   const bundle = await rollup({
     input,
     external: (id) => /^[^./]/.test(id),
@@ -51,9 +51,7 @@ export async function declarationsOf(program: ts.Program, entries = entryPoints)
     plugins: [emitFrom(program, input, code.join('\n')), dts()],
   });
   const { output } = await bundle.generate({});
-  const values = exportLines(program, entries).flatMap(
-    (line) => line.match(/(?<=exports )\w+$/) ?? [],
-  );
+  const values = exportLines(program).flatMap((line) => line.match(/(?<=exports )\w+$/) ?? []);
   return inOrder(output[0].code, values);
 }
 
@@ -62,7 +60,7 @@ function emitFrom(program: ts.Program, input: string, inputCode: string): Plugin
   return {
     name: 'emit',
     resolveId: (id, importer) =>
-      importer ? join(dirname(importer), id.replace(/\.js$/, '.d.ts')) : id,
+      importer ? join(dirname(importer), id.replace(/\.[jt]s$/, '.d.ts')) : id,
     load: (id) => {
       if (id === input) return inputCode;
       const source = program.getSourceFile(id.replace(/\.d\.ts$/, '.ts'));

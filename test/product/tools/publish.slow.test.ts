@@ -98,7 +98,7 @@ test('after the first publication, the publish tool leaves the pages alone and r
 });
 
 test('the publish tool refuses to start if a prerequisite, such as an npm login or a clean clone, is missing', (t) => {
-  const { clone, surface, git, publish } = createRelease(t);
+  const { clone, fixtures, git, publish } = createRelease(t);
   assert.match(publish({ repository: url }).stderr, /<owner>\/<name>/);
   assert.match(publish({ failing: 'npm whoami' }).stderr, /"npm login"/);
   assert.match(publish({ failing: 'gh' }).stderr, /2\.40 or later, and found none/);
@@ -108,8 +108,8 @@ test('the publish tool refuses to start if a prerequisite, such as an npm login 
     /"gh repo create course\/leto-cluster --public"/,
   );
   assert.match(publish({ owner: 'stranger' }).stderr, /belongs to stranger/);
-  rmSync(surface, { recursive: true });
-  assert.match(publish().stderr, /not frozen yet/);
+  rmSync(fixtures, { recursive: true });
+  assert.match(publish().stderr, /1\.2\.3 has no fixtures yet/);
   assert.equal(git(clone, 'status --porcelain'), '');
   writeFileSync(join(clone, 'notes.txt'), '');
   assert.match(publish().stderr, /uncommitted changes/);

@@ -80,9 +80,7 @@ export function createRelease(t: CleanupScope) {
   };
   const git = (cwd: string, line: string) =>
     execFileSync('git', line.split(' '), { cwd, env, encoding: 'utf8' }).trim();
-  const surface = join(clone, 'test/product/releases/surface/1.2.3');
-  for (const folder of [surface, join(clone, 'docs'), remote, bin])
-    mkdirSync(folder, { recursive: true });
+  for (const folder of [join(clone, 'docs'), remote, bin]) mkdirSync(folder, { recursive: true });
   for (const name of ['gh', 'git', 'npm', 'npx', 'sleep'])
     writeFileSync(join(bin, name), standIn, { mode: 0o755 });
   writeFileSync(
@@ -94,6 +92,7 @@ export function createRelease(t: CleanupScope) {
   git(remote, 'init --quiet --bare');
   for (const line of ['init --quiet --initial-branch main', 'add .', 'commit --quiet -m release'])
     git(clone, line);
+  const fixtures = addFixtures(clone, git(clone, 'rev-parse --short=7 HEAD'));
 
   /** Returns the tool's result, and the calls that reached the stand-ins during this run. */
   function publish({
@@ -134,5 +133,11 @@ export function createRelease(t: CleanupScope) {
   }
 
   const exists = (thing: 'published' | 'site') => existsSync(join(state, thing));
-  return { clone, remote, surface, git, publish, exists };
+  return { clone, remote, fixtures, git, publish, exists };
+}
+
+function addFixtures(clone: string, commit: string): string {
+  const folder = join(clone, 'test/product/releases/fixtures', commit);
+  mkdirSync(folder, { recursive: true });
+  return folder;
 }
