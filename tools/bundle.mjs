@@ -18,6 +18,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
+import { checkNode } from '../bin/check-node.js';
 import { exportedModules } from './exports.mjs';
 import { writeIfChanged } from './write-if-changed.mjs';
 
@@ -88,16 +89,8 @@ const shared = {
   chunkNames: 'chunks/[name]-[hash]',
 };
 
-/**
- * The lab module starts processes, so it must not share chunks with the modules that browsers load.
- */
+/** The lab module starts processes, so it is built apart from the modules that browsers load. */
 const labName = 'library/lab';
-const labModule = {
-  ...shared,
-  ...realTime,
-  splitting: false,
-  entryPoints: [`src/programs/${labName}.ts`],
-};
 
 /** These modules do no I/O, so they also run in a browser. */
 const modules = {
@@ -178,6 +171,9 @@ const library = {
   ...realTime,
 };
 
+/** An old Node cannot parse our bundles, so a small entry point runs this before it loads one. */
+const nodeCheck = `(${checkNode})('leto-cluster');`;
+
 /**
  * `import` scans a whole CommonJS file to find its exports, which takes longer than running it. So
  * the entry point is a small file that re-exports the bundle.
@@ -186,6 +182,7 @@ const libraryEntry = {
   ...commonJs,
   entryPoints: library.entryPoints,
   outfile: 'dist/app/library/index.cjs',
+  banner: { js: `'use strict';${nodeCheck}` },
   plugins: [
     {
       name: 'exports of the bundle',
@@ -196,6 +193,28 @@ const libraryEntry = {
     },
   ],
 };
+
+const lab = {
+  ...library,
+  entryPoints: [`src/programs/${labName}.ts`],
+  outfile: `dist/app/${labName}.cjs`,
+};
+
+/**
+ * Writes the ES module that exports `lab`. A static import of the bundle would be parsed before the check runs, and
+ * `await import()` would keep `require` from loading the module.
+ */
+async function writeLabEntry() {
+  const { entryPoints } = lab;
+  const { metafile } = await build({ entryPoints, format: 'esm', metafile: true, write: false });
+  const [{ exports }] = Object.values(metafile.outputs);
+  const lines = [
+    'import { createRequire } from "node:module";',
+    nodeCheck,
+    `export const { ${exports.join(', ')} } = createRequire(import.meta.url)("./lab.cjs");\n`,
+  ];
+  writeIfChanged(join(into, `dist/app/${labName}.js`), lines.join('\n'));
+}
 
 const page = {
   ...common,
@@ -261,9 +280,10 @@ async function write(options) {
 }
 
 const pages = [page, labPage, exercisePage];
-await Promise.all(
-  [...programs, ...threads, modules, labModule, library, libraryEntry, ...pages].map(write),
-);
+await Promise.all([
+  ...[...programs, ...threads, modules, lab, library, libraryEntry, ...pages].map(write),
+  writeLabEntry(),
+]);
 // Mark these folders as CommonJS with a package.json. The thread bundles in them cannot be renamed to .cjs, because the
 // programs look for them by their .js names.
 for (const folder of ['node', 'storage'])
