@@ -37,7 +37,7 @@ function takeTurn(id, ...inputs) {
   }
   if (hasMore) soon(id);
   clearTimeout(node.timer);
-  const untilDueMs = replica.nextDeadlineMs - performance.now();
+  const untilDueMs = Math.max(0, replica.nextDeadlineMs - performance.now());
   node.timer = setTimeout(takeTurn, untilDueMs, id, { type: 'tick' });
 }
 

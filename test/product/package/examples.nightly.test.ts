@@ -39,7 +39,7 @@ async function install(cwd: string): Promise<void> {
 
 async function installAndTest(cwd: string): Promise<void> {
   await install(cwd);
-  assert.doesNotMatch(await run(cwd, 'npm test'), /(Leto|MaxListenersExceeded)Warning/);
+  assert.doesNotMatch(await run(cwd, 'npm test'), /\wWarning\b|\(node:\d+\)/);
 }
 
 /** Writes two test files with the same `body`, in which `await meet(step)` waits until the other has got as far. */

@@ -9,7 +9,8 @@ import { promisify } from 'node:util';
 const examples = fileURLToPath(new URL('../../../examples/', import.meta.url));
 
 async function outputOf(example: string): Promise<string[]> {
-  const { stdout } = await promisify(execFile)(process.execPath, [`${examples}${example}`]);
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, [`${examples}${example}`]);
+  assert.equal(stderr, '', 'the example prints no warning');
   return stdout.trimEnd().split('\n');
 }
 

@@ -27,7 +27,7 @@ export function usePacedView(
   const paced = pacer.at(actual, performance.now(), drawn, readings);
   useEffect(() => {
     if (!paced.transition) return undefined;
-    const timer = setTimeout(redraw, Math.ceil(paced.endMs - performance.now()));
+    const timer = setTimeout(redraw, Math.max(0, Math.ceil(paced.endMs - performance.now())));
     return () => clearTimeout(timer);
   });
   return { ...paced, catchUp: pacer.catchUp };

@@ -13,7 +13,7 @@ export function useStepLoop(view: ClusterView, direction?: Direction | null): Lo
     direction && !prefersReducedMotion() ? loop.at(view, direction, performance.now()) : null;
   useEffect(() => {
     if (!frame || frame.endMs === Infinity) return undefined;
-    const timer = setTimeout(redraw, Math.ceil(frame.endMs - performance.now()));
+    const timer = setTimeout(redraw, Math.max(0, Math.ceil(frame.endMs - performance.now())));
     return () => clearTimeout(timer);
   });
   return frame;
