@@ -43,7 +43,9 @@ async function startWrites(recorder: Recorder): Promise<Status> {
   recorder.press('w');
   await recorder.hold(10_000);
   recorder.discard();
-  return recorder.until('writes', ({ nodes }) => nodes.every((node) => node.commitIndex > 2));
+  return recorder.until('writes', ({ nodes }) =>
+    nodes.every((node) => (node.commitIndex ?? 0) > 2),
+  );
 }
 
 async function failover(recorder: Recorder): Promise<void> {
@@ -66,7 +68,10 @@ async function partition(recorder: Recorder): Promise<void> {
   await recorder.until('the logs to differ', ({ nodes }) => {
     const old = nodes.find(({ id }) => id === leader);
     if (!old || old.lastLogIndex === old.commitIndex) return false;
-    return nodes.some((node) => node.lastLogTerm > term && node.commitIndex > old.commitIndex + 1);
+    const nextIndex = (old.commitIndex ?? 0) + 1;
+    return nodes.some(
+      (node) => (node.lastLogTerm ?? 0) > term && (node.commitIndex ?? 0) > nextIndex,
+    );
   });
   // The screen lags a little behind the status.
   await recorder.hold(400);

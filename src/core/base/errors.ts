@@ -73,11 +73,6 @@ export const ErrorCode = {
    */
   LETO_LEVELDB_MISSING: 'LETO_LEVELDB_MISSING',
   /**
-   * No call fails with this code; it exists for programs that still refer to it. To detect a crash, read
-   * `error` in the node's status or wait for the `crashed` event.
-   */
-  LETO_NODE_CRASHED: 'LETO_NODE_CRASHED',
-  /**
    * The node cannot do this in its current state: it is dead, paused or not the leader, or the cluster has no
    * leader. Restart or resume the node, or wait for a leader.
    */

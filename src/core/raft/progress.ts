@@ -30,7 +30,7 @@ export interface Progress {
   matchRound: number;
   /** True in probe mode, until the peer replies or the probe may be repeated (see `maybeRepeatProbe`). */
   probeIsSent: boolean;
-  /** @internal The size of the entries in the last probe. */
+  /** The size of the entries in the last probe. */
   probeBytes: number;
   /**
    * The heartbeat sequence number at which the peer joined or was found to have lost entries. Replies to earlier
@@ -39,13 +39,13 @@ export interface Progress {
   firstRound: number;
   /** The highest heartbeat sequence number that the peer has answered. */
   ackedRound: number;
-  /** @internal The latest heartbeat sequence number when the connection to the peer last broke, or -1. */
+  /** The latest heartbeat sequence number when the connection to the peer last broke, or -1. */
   lostRound: number;
-  /** @internal When the peer's last AppendEntriesReply arrived. */
+  /** When the peer's last AppendEntriesReply arrived. */
   repliedAtMs: number;
-  /** @internal The heartbeat sequence number at which the disk test began that the peer has yet to pass, or 0. */
+  /** The heartbeat sequence number at which the disk test began that the peer has yet to pass, or 0. */
   diskTest: number;
-  /** @internal Whether the peer's matchIndex keeps up with commitIndex. */
+  /** Whether the peer's matchIndex keeps up with commitIndex. */
   readonly catchUp: CatchUp;
   /**
    * When the peer was last known to be reachable (see contact.ts). Initially the time when this node became leader or
@@ -88,9 +88,9 @@ export interface SnapshotProgress {
   isReading: boolean;
   /** When the leader began waiting for a snapshot chunk to be acknowledged. Null while none is in flight. */
   waitingSinceMs: number | null;
-  /** @internal The highest heartbeat sequence number that was sent to the peer before the last chunk. */
+  /** The highest heartbeat sequence number that was sent to the peer before the last chunk. */
   sentRound: number;
-  /** @internal How often the wait for an acknowledgement has timed out since `ackedChunks` last rose. */
+  /** How often the wait for an acknowledgement has timed out since `ackedChunks` last rose. */
   timeoutCount: number;
   /** The last snapshot chunk resent at the peer's request, or -1. Used to ignore duplicate requests for it. */
   repeatedFrom: number;

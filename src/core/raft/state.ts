@@ -63,7 +63,7 @@ export interface RaftState {
   termVotes: Map<NodeId, boolean> | null;
   /** True from when a slow disk has delayed some node's vote until a leader is known (late-votes.ts). */
   expectsLateVotes: boolean;
-  /** @internal How many of this node's votes a slow disk has delayed since it last knew a leader (slow-disk.ts). */
+  /** How many of this node's votes a slow disk has delayed since it last knew a leader (slow-disk.ts). */
   delayedVoteCount: number;
   /** The RequestVote of the latest term that this node could not join, because its disk was busy with a vote. */
   missedRequest: Message | null;
@@ -71,9 +71,9 @@ export interface RaftState {
   leadership: Leadership | null;
   /** Null unless this node follows a leader that it has heard from in the current term. */
   following: FollowerState | null;
-  /** @internal Whether this node's lastApplied keeps up with the leader. An election does not reset it. */
+  /** Whether this node's lastApplied keeps up with the leader. An election does not reset it. */
   readonly catchUp: CatchUp;
-  /** @internal When this node last applied an entry, or stored a chunk of a leader's snapshot. */
+  /** When this node last applied an entry, or stored a chunk of a leader's snapshot. */
   advancedAtMs: number;
 
   /** The term, vote and last log index that are synced to disk, and the disk write in flight. */
@@ -172,9 +172,9 @@ export interface FollowerState {
   ackedIndex: LogIndex;
   /** True when this follower owes the leader an AppendEntriesReply even if `matchIndex` has not risen. */
   replyIsDue: boolean;
-  /** @internal When this node began to follow the leader. */
+  /** When this node began to follow the leader. */
   readonly sinceMs: number;
-  /** @internal The number of the latest disk test that the leader asked for, or 0. */
+  /** The number of the latest disk test that the leader asked for, or 0. */
   diskTest: number;
 }
 
@@ -185,9 +185,9 @@ interface DiskProgress {
   writing: InflightWrite | null;
   /** The `waitedMs` of the previous write. */
   lastWaitedMs: number;
-  /** @internal When the previous write completed. */
+  /** When the previous write completed. */
   writtenAtMs: number;
-  /** @internal True when a write must begin even if nothing has changed (disk-test.ts). */
+  /** True when a write must begin even if nothing has changed (disk-test.ts). */
   isTestDue: boolean;
 }
 
@@ -196,16 +196,16 @@ export interface InflightWrite {
   lastIndex: LogIndex;
   /** How long the write has taken so far, according to `Raft.diskWaited`. */
   waitedMs: number;
-  /** @internal True when a leader waits for this write to test the disk. */
+  /** True when a leader waits for this write to test the disk. */
   readonly isTest: boolean;
-  /** @internal Set on a leader while it waits for this write (slow-disk.ts). */
+  /** Set on a leader while it waits for this write (slow-disk.ts). */
   stall?: Stall;
   readonly snapshot: SnapshotPersist | null;
   /** The unfinished snapshot whose chunks this disk write carries. Null when it carries none. */
   readonly staging: Staging | null;
 }
 
-/** @internal A period in which a leader waits for one disk write, and its commitIndex does not rise. */
+/** A period in which a leader waits for one disk write, and its commitIndex does not rise. */
 export interface Stall {
   readonly commitIndex: LogIndex;
   /** The write's `waitedMs` when the period began. */

@@ -185,16 +185,9 @@ export abstract class ClusterVerbs {
    * LETO_TIMED_OUT
    * @example const { nodes: [next] } = await cluster.transfer();
    */
-  // biome-ignore lint/suspicious/noExplicitAny: with `string`, a wrapper of an older program would get `string | undefined`
-  transfer(target?: any): Promise<MetNodes>;
-  /**
-   * This signature keeps `target` required in `Parameters<Cluster['transfer']>`, which older programs rely on.
-   * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_TIMED_OUT
-   * @example await cluster.transfer('n2');
-   */
-  transfer(target: string): Promise<MetNodes>;
-  transfer(target = 'any'): Promise<MetNodes> {
-    return this.carryOut({ type: 'transfer', target });
+  transfer(target: string | { readonly id: string } = 'any'): Promise<MetNodes> {
+    const id = target instanceof Object ? target.id : target;
+    return this.carryOut({ type: 'transfer', target: id });
   }
 
   /**

@@ -63,7 +63,6 @@ const readyMsMaxDefault = 30_000;
  * Close it at the end, or declare it with `await using`.
  */
 export class LocalCluster extends ClusterVerbs implements HostedCluster, TestCluster {
-  /** @internal */
   readonly joinedThreads = new JoinedThreads();
   readonly #engine: ClusterEngine;
   readonly #planner: Planner;
@@ -106,12 +105,10 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     }
   }
 
-  /** @internal */
   get board(): Board {
     return this.#engine.board;
   }
 
-  /** @internal */
   get clientSettings(): ClientSettings {
     const { password, tls, follower, preset } = this.#plan;
     const access = { ...(password && { password }), ...(tls && { tls }) };
@@ -119,7 +116,6 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     return { access, follower, faultAddress, followingPort, preset };
   }
 
-  /** @internal */
   get departures(): Departures | undefined {
     return this.#engine.departures;
   }
@@ -158,7 +154,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     return sharedNowMs();
   }
 
-  /** @internal While time is stopped, advances it by at most `ms`, staying short of the next message or timer. */
+  /** While time is stopped, advances it by at most `ms`, staying short of the next message or timer. */
   async passTime(ms: number): Promise<void> {
     await this.#engine.passTime?.(ms);
   }
@@ -206,7 +202,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     if (!this.isClosed) await this.#primaryPort?.settle(this.board);
   }
 
-  /** @internal Ends all faults, whoever injected them, and restarts the dead nodes. */
+  /** Ends all faults, whoever injected them, and restarts the dead nodes. */
   async endFaults(): Promise<void> {
     this.board.checkOpen();
     if (this.view().faults.alignArmed) await this.#engine.carryOut({ type: 'disarm' });
@@ -216,7 +212,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   }
 
   /**
-   * @internal Restores the default user's access. It acts as the owner of the nodes, because no client may be able
+   * Restores the default user's access. It acts as the owner of the nodes, because no client may be able
    * to log in any more. Resolves with false if it must be tried again, for example for lack of a leader.
    */
   async restoreDefaultUser(): Promise<boolean> {
@@ -225,7 +221,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   }
 
   /**
-   * @internal Waits for the commands that faults have held up, and closes the connections that the primary port has left
+   * Waits for the commands that faults have held up, and closes the connections that the primary port has left
    * on a former leader. Call it once all faults have ended.
    */
   async drainClients(): Promise<void> {
@@ -234,7 +230,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     await this.#engine.drainClients?.();
   }
 
-  /** @internal Counts the other processes and threads that are connected through `connectCluster`. */
+  /** Counts the other processes and threads that are connected through `connectCluster`. */
   async countOtherUsers(): Promise<number> {
     return this.joinedThreads.countBeside(ownThread);
   }
@@ -250,7 +246,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
    */
   readonly onIntent = this.#intentListeners.subscribe;
 
-  /** @internal Like `onIntent`, but before the action. One such as `add` cannot finish while time is stopped. */
+  /** Like `onIntent`, but before the action. One such as `add` cannot finish while time is stopped. */
   readonly onIntentBegun = this.#beginListeners.subscribe;
 
   protected async carryOut(intent: Intent): Promise<MetNodes> {

@@ -27,9 +27,9 @@ export interface ClientSettings {
   readonly follower: FollowerMode;
   /** Null without a primary port. */
   readonly faultAddress: FaultAddress | null;
-  /** The port through which `client()` connects, if it is not the primary port. Absent before 0.6.0, as is `preset`. */
-  readonly followingPort?: number | null;
-  readonly preset?: PresetName | null;
+  /** The port through which `client()` connects, if it is not the primary port. */
+  readonly followingPort: number | null;
+  readonly preset: PresetName | null;
 }
 
 /** `LocalCluster` documents the members. */

@@ -8,7 +8,6 @@ export {
   recordingInMemoryBytesMax,
   type TextLine,
 } from './line-source.ts';
-export { changeWithFacts, viewWithFacts } from './old-sentences.ts';
 export { Player } from './player.ts';
 export { Recorder, type RecordingSink, type RecordingSource } from './recorder.ts';
 export { Recording, type TimedEvent } from './recording.ts';

@@ -1,4 +1,4 @@
-/** Polls a cluster member for its status and its peers, using only commands that older releases also support. */
+/** Polls a cluster member for its status and its peers. */
 
 import {
   type Address,
@@ -105,7 +105,6 @@ function peerIn(fields: Fields): PeerReport[] {
     : [{ id, mode, nextIndex, matchIndex, ...healthIn(fields) } as PeerReport];
 }
 
-/** A member of an earlier release does not report its health, and so counts as healthy. */
 function healthIn(fields: Fields): Pick<NodeReport, 'unhealthy' | 'slowDisk'> {
   const unhealthy = healthProblems.find((one) => one === stringIn(fields.get('unhealthy')));
   return { ...(unhealthy && { unhealthy }), ...(unhealthy === 'slowDisk' && { slowDisk: true }) };

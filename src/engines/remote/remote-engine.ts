@@ -16,7 +16,6 @@ import {
   resolveNode,
   resolveTarget,
   stateError,
-  withoutOldSecrets,
 } from '../../core/control/index.ts';
 import {
   explainRefusal,
@@ -183,7 +182,7 @@ function entryIn(reply: RespReply): LogEntryView {
   return {
     index: integerIn(index),
     term: integerIn(term),
-    command: withoutOldSecrets(printableReply(stringIn(command))),
+    command: printableReply(stringIn(command)),
     committed: stringIn(state) !== 'uncommitted',
     applied: stringIn(state) === 'applied',
   } as LogEntryView;

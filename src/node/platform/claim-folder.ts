@@ -39,8 +39,8 @@ const takenCodes = ['EADDRINUSE', 'EAGAIN', 'EBUSY'];
 const reportedCodes = ['ENOENT', 'ENOTDIR', 'EMFILE', 'ENFILE'];
 
 /**
- * The size of a Unix socket address on Linux, where a folder lock is an abstract socket. We pad its name to this size
- * so that all Node versions use the same address: Node 20 pads short names itself, and later versions do not.
+ * The size of a Unix socket address on Linux, where a folder lock is an abstract socket. Its name is padded to this
+ * size, because runtimes differ in whether they pad a short name themselves.
  */
 const socketPathBytes = 108;
 

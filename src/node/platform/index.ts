@@ -29,6 +29,7 @@ export { listen, whyPortIsTaken } from './listen.ts';
 export { connectLocally, fitsSocket, listenLocally } from './local-socket.ts';
 export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.ts';
 export { packageFile } from './package-file.ts';
+export { packageVersion } from './package-version.ts';
 export { ownProcess, stateOfProcess } from './process-name.ts';
 export { type ProgramTree, startProgramTree } from './program-tree.ts';
 export { relay } from './relay.ts';

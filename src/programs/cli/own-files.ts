@@ -1,9 +1,8 @@
 /** The files of this package that the programs read at run time. */
 
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { packageFile } from '../../node/platform/index.ts';
+import { packageFile, packageVersion } from '../../node/platform/index.ts';
 
 export const packageFolder = resolve(fileURLToPath(packageFile('./')));
 
@@ -15,6 +14,4 @@ export const lessonsFolder = packageFile('lessons/');
 /** The templates of the starter projects that `lab init` writes. */
 export const startersFolder = packageFile('starters/');
 
-const manifest: { version: string } = JSON.parse(readFileSync(packageFile('package.json'), 'utf8'));
-
-export const { version } = manifest;
+export const version = packageVersion;

@@ -4,7 +4,7 @@
  */
 
 import type { Redis, RedisOptions } from 'ioredis';
-import { badOption, LetoError } from '../../core/base/index.ts';
+import { badOption, type LetoError } from '../../core/base/index.ts';
 import {
   type AnswerTo,
   type Biography,
@@ -23,18 +23,19 @@ import {
   resolveNode,
   type Status,
   servingLeaderOf,
+  type Telemetry,
   toNodeStatus,
   toStatus,
 } from '../../core/control/index.ts';
 import {
   type ClientSettings,
+  ClusterVerbs,
   type MetNodes,
   type ReplyFaults,
   ReplyLoss,
   type TestCluster,
 } from '../../engines/cluster/index.ts';
 import { ClusterNode, type NodeOwner, withNodeIds } from './cluster-node.ts';
-import { allowEarlyAwait, DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.ts';
 import { eventStream } from './event-stream.ts';
 import { FaultWarnings } from './fault-warnings.ts';
 import { FollowingClients } from './following-client.ts';
@@ -56,14 +57,16 @@ export interface LeaderWaitOptions extends WaitOptions {
   readonly not?: string | { readonly id: string };
 }
 
+/** A change of the view, as `cluster.watch` reports it. */
+export type ViewChange = Telemetry;
+
 /**
  * A real Raft cluster, from `startCluster` or `connectCluster`. Each node has a thread, a disk and a port for Redis clients.
  * Declare it with `await using`, or close it at the end.
  */
-export class Cluster extends DeprecatedMethods {
+export class Cluster extends ClusterVerbs {
   readonly #cluster: TestCluster;
   readonly #replyFaults: ReplyFaults;
-  readonly #isRelayOld: boolean;
   readonly #assumesConsumer: boolean;
   readonly #faultWarnings: FaultWarnings;
   readonly #access: ClientAccess;
@@ -76,14 +79,13 @@ export class Cluster extends DeprecatedMethods {
   /** @internal */
   constructor(
     cluster: TestCluster,
-    { access, follower, faultAddress, followingPort, preset }: ClientSettings,
+    { access, follower, followingPort, preset }: ClientSettings,
     replyFaults: ReplyFaults,
   ) {
-    super(cluster);
+    super();
     this.#cluster = cluster;
     this.#access = access;
     this.#replyFaults = replyFaults;
-    this.#isRelayOld = Boolean(faultAddress && !faultAddress.knowsConsumers);
     this.#assumesConsumer = preset === 'managed-redis';
     this.#faultWarnings = new FaultWarnings(cluster.board, access);
     this.#clients = new FollowingClients(
@@ -185,9 +187,7 @@ export class Cluster extends DeprecatedMethods {
    *
    * Resolves with the name and the arguments of the command that was hit, so await it only after sending that command.
    * It resolves before the client has retried, so also await your application's operation before you check its effect.
-   * It rejects if the cluster is reset or closed first, and may be ignored. Without `options`, an `await` that directly
-   * follows the call resolves with an empty list if nothing is hit within a second, and the fault stays armed. With
-   * options, such an early `await` waits until another client's command is hit.
+   * It rejects if the cluster is reset or closed first, and may be ignored.
    *
    * If the command is part of a pipeline or transaction, the remaining commands also take effect, and their replies are
    * lost too. The replies to earlier commands in the pipeline may be lost as well.
@@ -207,13 +207,13 @@ export class Cluster extends DeprecatedMethods {
    * - The fault hit a pop that found no item, or a conditional write such as `SET NX` that was refused. A script or
    *   another command that happens to change nothing causes no warning.
    * @throws {LetoError} LETO_BAD_OPTION when there is neither a `client()` nor a primary port, or when the fault is
-   * aimed and the primary port has TLS; LETO_DATA_FOREIGN for `consumer` if release 0.4.0 serves the primary port
+   * aimed and the primary port has TLS
    * @example const lost = cluster.loseNextReply({ command: 'incr', key: 'visits' });
    * await cluster.client().incr('visits');
    * console.log(await lost); // [ 'incr', 'visits' ]
    */
-  loseNextReply(options?: LoseReplyOptions): Promise<string[]> {
-    const aim = toAim(options ?? {}, this.#assumesConsumer);
+  loseNextReply(options: LoseReplyOptions = {}): Promise<string[]> {
+    const aim = toAim(options, this.#assumesConsumer);
     const { primaryPort } = this.view();
     if (!primaryPort && !this.#clients.hasCreated)
       throw badOption(
@@ -223,14 +223,8 @@ export class Cluster extends DeprecatedMethods {
       throw badOption(
         'the primary port cannot read commands under TLS; leave out command and key, or tls',
       );
-    if (aim.consumer && this.#isRelayOld)
-      throw new LetoError(
-        'LETO_DATA_FOREIGN',
-        'the cluster runs an older release, which lacks the option consumer; restart the cluster',
-      );
     const fault = { aim, place: placeOfCaller(this.loseNextReply) };
-    const hit = loseReply(this.#replyFaults, this.#cluster.board, fault, this.#faultWarnings);
-    return options ? hit : allowEarlyAwait(hit);
+    return loseReply(this.#replyFaults, this.#cluster.board, fault, this.#faultWarnings);
   }
 
   /**
@@ -297,7 +291,7 @@ export class Cluster extends DeprecatedMethods {
    *
    * An isolated leader still counts as the leader until it steps down or is replaced, so pass it as `not` to wait for
    * its successor.
-   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, LETO_BAD_OPTION when `not` is not one node
    * @example const next = await cluster.waitForLeader({ not: old });
    */
   async waitForLeader(options: LeaderWaitOptions | number = {}): Promise<ClusterNode> {
@@ -305,12 +299,11 @@ export class Cluster extends DeprecatedMethods {
     checkOptionNames(given, ['not', 'timeoutMs']);
     const { not, ...wait } = given;
     const ids = this.view().nodes.map(({ id }) => id);
-    const other = typeof not === 'object' ? not.id : not && matchName(not, ids);
+    const other = typeof not === 'object' ? not?.id : not && matchName(not, ids);
     // The node need not exist, because it may have been removed.
     if (not !== undefined && !/^n\d$/i.test(String(other)))
-      process.emitWarning(
-        '`not` is ignored unless it is one node or its id, such as `nodes[0]` of what a fault resolves with',
-        'DeprecationWarning',
+      throw badOption(
+        'not must be one node or its id, such as nodes[0] of what a fault resolves with',
       );
     let leader = '';
     const hasLeader = (view: ClusterView) => {
@@ -327,7 +320,7 @@ export class Cluster extends DeprecatedMethods {
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example await cluster.waitForQuorum({ timeoutMs: 5000 });
    */
-  waitForQuorum(options: WaitOptions | number = {}): Promise<void> {
+  async waitForQuorum(options: WaitOptions | number = {}): Promise<void> {
     return this.waitFor(hasQuorum, { what: 'a majority', ...toWaitOptions(options) });
   }
 
@@ -395,9 +388,7 @@ export class Cluster extends DeprecatedMethods {
    * @example const stop = cluster.watch((change) => console.log(change.type));
    */
   watch(listener: (change: ViewChange) => void): () => void {
-    const add = (guarded: typeof listener) =>
-      this.#cluster.watch((telemetry) => guarded(toViewChange(telemetry)));
-    return subscribe(this.#cluster, add, listener);
+    return subscribe(this.#cluster, (guarded) => this.#cluster.watch(guarded), listener);
   }
 
   /**
@@ -508,7 +499,12 @@ export class Cluster extends DeprecatedMethods {
 }
 
 function toWaitOptions<T extends WaitOptions>(options: T | number): Partial<T> {
-  return typeof options === 'number' ? ({ timeoutMs: options } as T) : options;
+  const given = typeof options === 'number' ? ({ timeoutMs: options } as T) : options;
+  if (given?.timeoutMs === undefined) return given;
+  // A caller who passes the time until a deadline may have missed it already.
+  const timeoutMs = Math.max(0, given.timeoutMs ?? waitMsDefault);
+  if (Number.isNaN(timeoutMs)) throw badOption('timeoutMs must be a number of milliseconds');
+  return { ...given, timeoutMs };
 }
 
 function hasQuorum(view: ClusterView): boolean {

@@ -36,21 +36,9 @@ export type {
   Status,
 } from '../../core/control/index.ts';
 export type { MetNodes } from '../../engines/cluster/index.ts';
-export type { Cluster, LeaderWaitOptions, WaitOptions } from './cluster.ts';
+export type { Cluster, LeaderWaitOptions, ViewChange, WaitOptions } from './cluster.ts';
 export type { ClusterNode } from './cluster-node.ts';
 export { type ConnectOptions, connectCluster } from './connect-cluster.ts';
-export type { ViewChange } from './deprecated.ts';
-export {
-  ControlClient,
-  ControlServer,
-  clusterHome,
-  DiskThread,
-  deleteClusterData,
-  forgetCluster,
-  knownNames,
-  logPath,
-  readHomeRecord,
-} from './deprecated.ts';
 export type { LoseReplyOptions } from './lost-replies.ts';
 export type { StartOptions } from './options.ts';
 export { startCluster } from './start-cluster.ts';

@@ -11,8 +11,8 @@ import {
   whyNotReady,
 } from '../../core/control/index.ts';
 import { delay, type TestCluster, timeoutMsMax } from '../../engines/cluster/index.ts';
-import { ConnectionClosed, itemsIn, stringIn } from '../../node/client/index.ts';
-import { type Ask, answerMsMax, withConnection } from './node-connection.ts';
+import { ConnectionClosed } from '../../node/client/index.ts';
+import { answerMsMax, withConnection } from './node-connection.ts';
 
 const retryMs = 20;
 /** The share of the remaining time for which a reset waits for clients, so that one that never stops cannot fail it. */
@@ -85,9 +85,7 @@ class Reset {
     const cluster = this.#cluster;
     await this.#step(() => cluster.endFaults());
     // This comes before the wait, because Redis's replicas and Sentinels are clients too, and may have been locked out.
-    const isRestored = await this.#step(() =>
-      cluster.restoreDefaultUser().catch((error) => restoreAsClient(cluster, this.#access, error)),
-    );
+    const isRestored = await this.#step(() => cluster.restoreDefaultUser());
     await this.#step((ms) => cluster.waitUntil(isReadyOrCrashed, ms, 'the cluster to be ready'));
     if (!isReady(cluster.board.view)) return false;
     const problem = 'has not been emptied';
@@ -168,32 +166,4 @@ class Reset {
 
 function isReadyOrCrashed(view: ClusterView): boolean {
   return isReady(view) || view.nodes.some(({ state }) => state === 'dead');
-}
-
-/**
- * A cluster that still runs release 0.4.0 cannot restore the default user as its owner, so that user has to do it.
- * @throws {LetoError} `refusal`, which asks to restart the cluster, if that user may not
- */
-async function restoreAsClient(
-  cluster: TestCluster,
-  access: ClientAccess,
-  refusal: unknown,
-): Promise<boolean> {
-  if (!(refusal instanceof LetoError) || refusal.code !== 'LETO_DATA_FOREIGN') throw refusal;
-  const { view } = cluster.board;
-  const restore = async (ask: Ask) => {
-    const users = itemsIn(await ask('acl', 'list')).map(stringIn);
-    if (!users.some((line) => /^user default .* ~\* &\* \+@all$/.test(line)))
-      await ask('acl', 'setuser', 'default', 'allkeys', 'allchannels', 'allcommands');
-  };
-  const nodes = isSupported(view, 'raft')
-    ? view.nodes.filter((node) => node === leaderOf(view))
-    : view.nodes;
-  try {
-    for (const node of nodes) await withConnection(node, access, answerMsMax, restore);
-  } catch (error) {
-    if (/^(NOPERM|NOAUTH|WRONGPASS)/.test(thrownMessage(error))) throw refusal;
-    return false;
-  }
-  return nodes.length > 0;
 }

@@ -70,12 +70,11 @@ function warnNotFound(who: string, name: string, why: string): void {
 }
 
 export async function unshareCluster(cluster: object): Promise<void> {
-  for (const [name, owner] of shared) if (owner.cluster === cluster) await unshareName(name);
-}
-
-export async function unshareName(name: string): Promise<void> {
-  const opened = shared.get(name)?.opened;
-  shared.delete(name);
-  // After a failure, there remains a socket on which nobody listens, which the next cluster of this name replaces.
-  for (const release of (await opened) ?? []) await release().catch(() => {});
+  for (const [name, sharing] of shared) {
+    if (sharing.cluster !== cluster) continue;
+    shared.delete(name);
+    // After a failure, there remains a socket on which nobody listens, which the next cluster of this name replaces.
+    for (const release of await sharing.opened) await release().catch(() => {});
+    return;
+  }
 }

@@ -22,11 +22,10 @@ test('if the start time differs, the lock decides', { skip }, async (t) => {
 
 test('a folder is kept if its creator may not have locked it', { skip }, async (t) => {
   usePrivateTmpdir(t);
-  const ofEarlierRelease = leaveFolder(`${creator}-abcdef`);
   const justCreated = leaveFolder(`${creator}_abcdef`);
   rmdirSync(join(justCreated, 'n1'));
   await deleteAbandonedFolders();
-  assert.deepEqual([ofEarlierRelease, justCreated].map(existsSync), [true, true]);
+  assert.ok(existsSync(justCreated));
 });
 
 test('where locks are forbidden, only a free pid allows a deletion', { skip }, async (t) => {

@@ -16,10 +16,10 @@ import { creators, leaveFolder, usePrivateTmpdir, whileLocked } from './left-fol
 test('a temporary folder is deleted if its creator is gone, but not if it runs or is on another host', async (t) => {
   usePrivateTmpdir(t);
   const { gone, running, foreign } = creators;
-  const deleted = [`${gone}_abcdef`, `${gone}-abcdef`].map(leaveFolder);
+  const deleted = leaveFolder(`${gone}_abcdef`);
   const kept = [`${running}_abcdef`, `${foreign}_abcdef`, `${gone}_abcdef-copy`].map(leaveFolder);
   await deleteAbandonedFolders();
-  assert.deepEqual([...deleted, ...kept].filter(existsSync), kept);
+  assert.deepEqual([deleted, ...kept].filter(existsSync), kept);
 });
 
 test('the data that a dead process left is kept while another cluster or node uses it', async (t) => {

@@ -9,14 +9,9 @@ import { closeSync, openSync, readdirSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
-import {
-  type Cluster,
-  startCluster,
-  waitTimeoutMs,
-  withClient,
-  write,
-} from '../../product/releases/library-helpers.ts';
+import { waitTimeoutMs, withClient, write } from './fault-cluster.ts';
 
 /** Runs `task` while every thread of Node's thread pool is blocked on opening a named pipe. */
 async function withBusyPool(t: TestContext, task: () => Promise<void>): Promise<void> {
@@ -52,7 +47,10 @@ for (const flush of [false, true]) {
       assert.ok(readdirSync(join(cluster.dataDir, 'n1', 'raft-log', 'segments')).length >= 20);
       assert.equal(snapshotIndex(), 0);
     });
-    await cluster.waitUntil(() => snapshotIndex() > 0, waitTimeoutMs, 'the snapshot');
+    await cluster.waitFor(() => snapshotIndex() > 0, {
+      timeoutMs: waitTimeoutMs,
+      what: 'the snapshot',
+    });
     await cluster.kill('n1');
     assert.deepEqual(await keysAfterRestart(cluster), ['key']);
   });
@@ -73,7 +71,10 @@ for (const flush of [false, true]) {
     for (const type of ['full', 'failing'] as const) {
       await cluster.disk('n1', { type });
       await assert.rejects(write(cluster, 'n1', type, '1'));
-      await cluster.waitUntil(() => node()?.state === 'dead', waitTimeoutMs, 'the stop');
+      await cluster.waitFor(() => node()?.state === 'dead', {
+        timeoutMs: waitTimeoutMs,
+        what: 'the stop',
+      });
       assert.match(node()?.error ?? '', /the disk failed a write/);
       assert.deepEqual(await keysAfterRestart(cluster), ['ok', 'slow']);
     }

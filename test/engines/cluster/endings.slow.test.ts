@@ -33,11 +33,12 @@ import {
 import { DiskThread } from '../../../src/engines/cluster/threads/disk-thread.ts';
 import { type LifeResources, NodeLife } from '../../../src/engines/cluster/threads/node-life.ts';
 import { listen } from '../../../src/node/platform/index.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
 import { clusterView, nodeView } from '../../core/control/fixtures.ts';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 import { watchTimers } from '../../node/runtime/stopped-time.ts';
-import { startCluster, write } from '../../product/releases/library-helpers.ts';
 import { n2, replaceBuiltIn, setVariable, stub } from './fakes.ts';
+import { write } from './fault-cluster.ts';
 
 const anyPort = { host: '127.0.0.1', port: 0, flag: '--port' };
 
@@ -98,7 +99,7 @@ test('a node with a long log does not wait for a snapshot when it stops during a
   await cluster.waitForReady();
   await write(cluster, 'n1', 'key', 'x'.repeat(2 ** 20));
   await cluster.disk('n1', { type: 'slow', delayMs: 1 });
-  for (const type of ['stop', 'restart'] as const) await cluster.dispatch({ type, target: 'n1' });
+  for (const type of ['stop', 'restart'] as const) await cluster[type]('n1');
   await cluster.waitForReady();
   assert.equal(cluster.view().nodes[0]?.report?.snapshotIndex, 0);
 });

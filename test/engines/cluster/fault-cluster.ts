@@ -8,16 +8,19 @@ import { openClient, shortPause } from '../../helpers/load.ts';
 
 export const waitTimeoutMs = 60_000;
 
-export function othersThan(cluster: LocalCluster, ...ids: readonly string[]): string[] {
+/** The engine's cluster or the library's. */
+type AnyCluster = Pick<LocalCluster, 'view' | 'status' | 'waitForReady'>;
+
+export function othersThan(cluster: AnyCluster, ...ids: readonly string[]): string[] {
   return cluster.status().nodes.flatMap(({ id }) => (ids.includes(id) ? [] : [id]));
 }
 
 export async function withClient<T>(
-  cluster: LocalCluster,
+  cluster: AnyCluster,
   id: string,
   use: (client: Redis) => Promise<T>,
 ): Promise<T> {
-  const client = openClient(cluster.addresses().find((node) => node.id === id)?.port ?? 0);
+  const client = openClient(cluster.view().nodes.find((node) => node.id === id)?.respPort ?? 0);
   await client.connect();
   try {
     return await use(client);
@@ -26,7 +29,7 @@ export async function withClient<T>(
   }
 }
 
-export async function write(cluster: LocalCluster, id: string, key: string, value: string) {
+export async function write(cluster: AnyCluster, id: string, key: string, value: string) {
   await withClient(cluster, id, async (client) => {
     assert.equal(await client.set(key, value), 'OK');
   });
@@ -37,7 +40,7 @@ export async function writeToLeader(cluster: LocalCluster, key: string, value: s
 }
 
 /** Waits until all nodes have the same log and have applied it; fails when they never do. */
-export async function assertEqualLogs(cluster: LocalCluster): Promise<void> {
+export async function assertEqualLogs(cluster: AnyCluster): Promise<void> {
   await cluster.waitForReady(waitTimeoutMs);
   let logs = await logsOf(cluster);
   const endMs = performance.now() + waitTimeoutMs;
@@ -49,10 +52,10 @@ export async function assertEqualLogs(cluster: LocalCluster): Promise<void> {
 }
 
 /** The log of each node, one entry per line. */
-function logsOf(cluster: LocalCluster): Promise<string[]> {
+function logsOf(cluster: AnyCluster): Promise<string[]> {
   const logOf = async (client: Redis) => {
     const entries = (await client.call('raft', 'log')) as unknown[][];
     return entries.map((entry) => entry.join(' ')).join('\n');
   };
-  return Promise.all(cluster.addresses().map(({ id }) => withClient(cluster, id, logOf)));
+  return Promise.all(cluster.view().nodes.map(({ id }) => withClient(cluster, id, logOf)));
 }

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { planCluster } from '../../../src/core/control/index.ts';
@@ -36,16 +36,12 @@ test('a failed restore from a backup deletes the partly written data folder', as
   assert.equal(existsSync(dataDir), false);
 });
 
-test('a partly created data folder cannot be opened while the process that is creating it is alive', async (t) => {
+test('a partly created data folder cannot be opened until its creator has closed it', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const plan = planCluster({ dataDir });
-  // Imitate release eeee35a, which takes no lock and only writes its process id into cluster.json.
-  await (await openClusterFolder(plan)).close();
+  const creator = await endWithTest(t, openClusterFolder(plan));
   await assert.rejects(openClusterFolder(plan), { code: 'LETO_DATA_LOCKED' });
   assert.deepEqual(await readdir(dataDir), ['cluster.json']);
-  const record = join(dataDir, 'cluster.json');
-  const text = await readFile(record, 'utf8');
-  // No process has this id.
-  await writeFile(record, text.replace(`-${process.pid}-`, '-999999999-'));
+  await creator.close();
   assert.equal((await endWithTest(t, openClusterFolder(plan))).isComplete, false);
 });

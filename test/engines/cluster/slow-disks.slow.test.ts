@@ -1,11 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import {
-  leaderAfter,
-  startCluster,
-  waitTimeoutMs,
-  writeWithRetry,
-} from '../../product/releases/library-helpers.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { leaderAfter, writeWithRetry } from '../../programs/library/faults.ts';
+import { waitTimeoutMs } from './fault-cluster.ts';
 
 test("two of three nodes elect a leader even if one's disk sync takes longer than the election timeout", async () => {
   await using cluster = await startCluster({ port: 0 });
@@ -21,10 +18,16 @@ test('a leader whose disk hangs is replaced, and status reports its slow disk un
   const node = () => cluster.status().nodes.find(({ id }) => id === old);
   await cluster.disk(old, { type: 'slow', delayMs: 60_000 });
   await writeWithRetry(cluster, 'key', 'value');
-  await cluster.waitUntil(() => node()?.slowDisk === true, waitTimeoutMs, 'a slow disk');
+  await cluster.waitFor(() => node()?.slowDisk === true, {
+    timeoutMs: waitTimeoutMs,
+    what: 'a slow disk',
+  });
   await leaderAfter(cluster, old);
   const metrics = await fetch(`http://127.0.0.1:${node()?.httpPort}/metrics`);
   assert.match(await metrics.text(), /^leto_disk_is_slow 1$/m);
   await cluster.disk(old, { type: 'ok' });
-  await cluster.waitUntil(() => !node()?.slowDisk, waitTimeoutMs, 'a healthy disk');
+  await cluster.waitFor(() => !node()?.slowDisk, {
+    timeoutMs: waitTimeoutMs,
+    what: 'a healthy disk',
+  });
 });

@@ -3,9 +3,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { startCluster } from '../../../src/programs/library/index.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
-import { startCluster, withClient, write } from '../../product/releases/library-helpers.ts';
+import { withClient, write } from './fault-cluster.ts';
 
 test('a node takes a snapshot during a graceful stop only if its log has grown large', async (t) => {
   const dataDir = join(temporaryFolder(t), 'kept');
@@ -14,7 +15,7 @@ test('a node takes a snapshot during a graceful stop only if its log has grown l
   for (const valueBytes of [10, 2 ** 20, 10]) {
     await using cluster = await startCluster({ nodes: 1, port: 0, dataDir });
     await cluster.waitForReady();
-    const client = connectTo(t, cluster.addresses()[0]?.port ?? 0);
+    const client = connectTo(t, cluster.node('n1').port);
     await client.connect();
     snapshotIndexes.push(cluster.view().nodes[0]?.report?.snapshotIndex ?? -1);
     assert.equal(await client.get('key'), stored);
@@ -28,12 +29,12 @@ test('a node takes a snapshot during a graceful stop only if its log has grown l
 test('a node with a long log and a full disk stops cleanly instead of crashing', async (t) => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   await cluster.waitForReady();
-  const client = connectTo(t, cluster.addresses()[0]?.port ?? 0);
+  const client = connectTo(t, cluster.node('n1').port);
   await client.connect();
   await client.set('key', 'x'.repeat(2 ** 20));
   client.disconnect();
-  await cluster.dispatch({ type: 'disk', target: 'n1', fault: { type: 'full' } });
-  await cluster.dispatch({ type: 'stop', target: 'n1' });
+  await cluster.disk('n1', { type: 'full' });
+  await cluster.stop('n1');
   const { state, error } = cluster.view().nodes[0] ?? {};
   assert.deepEqual([state, error], ['dead', null]);
 });

@@ -120,16 +120,15 @@ test('a transfer is sent to the leader, and a question about a log to its node',
   follower.replies['raft log 1 9'] = ['applied', 'committed', 'uncommitted'].map((state, at) => [
     7 + at,
     2,
-    at === 0 ? 'USER_SET ann on #5e88' : 'DEL MY_USER_SET a',
+    'DEL a',
     state,
   ]);
-  const entry = { term: 2, command: 'DEL MY_USER_SET a' };
+  const entry = { term: 2, command: 'DEL a' };
   assert.deepEqual(await cluster.ask({ type: 'log', node: 'n2', from: null, to: 9 }), {
     node: n2,
     firstLogIndex: 3,
     entries: [
-      // A member of release 0.5.0 lists the hashes of passwords.
-      { ...entry, command: 'USER_SET (hidden)', index: 7, committed: true, applied: true },
+      { ...entry, index: 7, committed: true, applied: true },
       { ...entry, index: 8, committed: true, applied: false },
       { ...entry, index: 9, committed: false, applied: false },
     ],

@@ -1,7 +1,7 @@
 /**
  * Tests that a node's data has a single owner, and that a rejected attempt to open it does not
- * disturb that owner. Whole clusters, copies of the package and earlier releases are tested in
- * product/releases/data-lock.slow.test.ts.
+ * disturb that owner. Whole clusters and copies of the package are tested in
+ * programs/library/data-lock.slow.test.ts.
  */
 
 import assert from 'node:assert/strict';

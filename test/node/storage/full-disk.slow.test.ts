@@ -8,12 +8,13 @@ import { type TestContext, test } from 'node:test';
 import type { LetoError } from '../../../src/core/base/errors.ts';
 import type { Persist } from '../../../src/core/raft/index.ts';
 import { DataFolder } from '../../../src/node/storage/data-folder.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { withClient, write } from '../../engines/cluster/fault-cluster.ts';
 import { LetoNodes } from '../../helpers/leto.ts';
 import { Program } from '../../helpers/program.ts';
 import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
 import { cannotMount, mount } from '../../helpers/small-disk.ts';
 import { steadyFlags, steadyTiming } from '../../helpers/timing.ts';
-import { startCluster, withClient, write } from '../../product/releases/library-helpers.ts';
 import {
   dataOptions,
   entries,

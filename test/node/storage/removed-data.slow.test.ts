@@ -7,14 +7,10 @@ import { test } from 'node:test';
 import { DataFolder } from '../../../src/node/storage/data-folder.ts';
 import { logPathsIn } from '../../../src/node/storage/leveldb/database-files.ts';
 import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { waitTimeoutMs, withClient, write } from '../../engines/cluster/fault-cluster.ts';
 import { failCalls } from '../../helpers/failing-files.ts';
 import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
-import {
-  startCluster,
-  waitTimeoutMs,
-  withClient,
-  write,
-} from '../../product/releases/library-helpers.ts';
 import {
   dataOptions,
   hardState,
@@ -75,7 +71,10 @@ test('a node whose data folder is moved stops with an error, and can restart onc
   const folder = join(cluster.dataDir, 'n1');
   renameSync(folder, `${folder}.old`);
   const node = () => cluster.view().nodes[0];
-  await cluster.waitUntil(() => node()?.state === 'dead', waitTimeoutMs, 'the stop');
+  await cluster.waitFor(() => node()?.state === 'dead', {
+    timeoutMs: waitTimeoutMs,
+    what: 'the stop',
+  });
   assert.match(node()?.error ?? '', removed.message);
   renameSync(`${folder}.old`, folder);
   await cluster.restart('n1');

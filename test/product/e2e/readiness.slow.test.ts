@@ -5,10 +5,11 @@ import { test } from 'node:test';
 import { isReady, serviceOf, toStatus } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { attachToMembers } from '../../../src/engines/remote/index.ts';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
+import { write } from '../../engines/cluster/fault-cluster.ts';
 import { until } from '../../helpers/leto.ts';
 import { atEnd } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
-import { type Cluster, startCluster, write } from '../releases/library-helpers.ts';
 
 async function ledByN1(): Promise<Cluster> {
   const cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });

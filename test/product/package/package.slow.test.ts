@@ -77,46 +77,27 @@ function linkedFiles(document: string): string[] {
 const compiler = join(root, 'test/node_modules/typescript/bin/tsc');
 const strictWithoutNode = ['--strict', '--noEmit', '--module', 'nodenext', '--typeRoots', 'none'];
 
-/** A program that uses every export of release 7d4de23. */
-const oldProgram = `
-import {
-  type Cluster, type ClusterEvent, type ClusterOptions, type ClusterView, ControlClient, ControlServer,
-  clusterHome, deleteClusterData, type DiskFault, DiskThread, forgetCluster, type Intent, knownNames,
-  LetoError, logPath, type NodeStatus, readHomeRecord, startCluster, type Status,
-} from 'leto-cluster';
+/** A program that uses the published types, in a project without Node's own. */
+const typedProgram = `
+import { type Cluster, type DiskFault, LetoError, type NodeStatus, startCluster } from 'leto-cluster';
 
-const options: ClusterOptions = { port: 0, name: 'old' };
-const cluster: Cluster = await startCluster(options);
+const cluster: Cluster = await startCluster({ port: 0, name: 'typed' });
 const fault: DiskFault = { type: 'full' };
-const intent: Intent = { type: 'disk', target: 'n1', fault };
-const server: ControlServer = await ControlServer.take(cluster.name, () => {});
-const client: ControlClient = await ControlClient.connect(cluster.name);
-const status: Status = await client.status();
-export const node: NodeStatus | undefined = status.nodes[0];
-export const pending: Promise<void>[] = [
-  server.serve(cluster), client.dispatch(intent), cluster.dispatch(intent), cluster.waitForReady(1000),
-  cluster.waitUntil((view: ClusterView) => view.speed === 1, 1000, 'real time'),
-  deleteClusterData(cluster.dataDir), forgetCluster('old'),
-];
-export const stops: (() => void)[] = [
-  cluster.onEvent(({ event }: ClusterEvent) => event), cluster.onChange(() => {}),
-  cluster.onLines('n1', (lines) => lines.length), cluster.watch((it) => it.type === 'event' && it.later),
-];
-export const port: number = cluster.addresses()[0].port;
+await cluster.disk('n1', fault);
+for (const target of [undefined, 'n2', cluster.node('n2')]) await cluster.transfer(target);
+const node: NodeStatus = cluster.node('n1').status();
+// @ts-expect-error It is null on the engine sentinel.
+export const commitIndex: number = node.commitIndex;
+export const stop: () => void = cluster.watch((change) => change.type === 'event' && change.event.text);
 export const count: number = (await cluster.ask({ type: 'keys', node: 'n1', prefix: '', max: 1 })).count;
-export const texts: string[] = [clusterHome('old'), logPath('old'), ...(await knownNames())];
-export const pid: number | undefined = (await readHomeRecord('old'))?.pid;
-export const isCrash = (it: unknown) => it instanceof LetoError && it.code === 'LETO_NODE_CRASHED';
-export const disk: DiskThread = new DiskThread(new URL('file:///disk-worker.js'), {
-  folder: 'n1', clusterId: 'old', nodeId: 'n1', voters: ['n1'], isNew: true,
-});
+export const isLate = (it: unknown) => it instanceof LetoError && it.code === 'LETO_TIMED_OUT';
 `;
 
-test('the npm tarball works with the node:test example, and its types still accept a program written for 0.1.0', async () => {
+test('the npm tarball works with the node:test example, and a strict TypeScript program compiles against its types', async () => {
   const project = await createProject('node-test', folder, tarball);
   const env = { ...process.env, NODE_TEST_CONTEXT: undefined };
   const { stdout } = await executeLine('npm test', { cwd: project, env });
   assert.match(stdout, /pass 1\b/);
-  await writeFile(join(project, 'old.mts'), oldProgram);
-  await execute(process.execPath, [compiler, ...strictWithoutNode, 'old.mts'], { cwd: project });
+  await writeFile(join(project, 'typed.mts'), typedProgram);
+  await execute(process.execPath, [compiler, ...strictWithoutNode, 'typed.mts'], { cwd: project });
 });

@@ -30,7 +30,8 @@ let started: ReturnType<typeof startServers> | undefined;
 async function startServers() {
   const cluster = await endWithTest(scope, startCluster(steadyTiming));
   const { port: leader } = await cluster.leader();
-  const follower = cluster.addresses().find(({ port }) => port !== leader)?.port ?? assert.fail();
+  const follower =
+    cluster.status().nodes.find(({ respPort }) => respPort !== leader)?.respPort ?? assert.fail();
   const flags = () => ['--dir', temporaryFolder(scope), '--repl-diskless-sync-delay', '0'];
   const master = await RedisPeer.start(scope, ...flags());
   const replica = await RedisPeer.start(

@@ -1,7 +1,4 @@
-/**
- * Runs every subcommand that needs a running cluster, mixing this build with the real programs of
- * each release.
- */
+/** What the subcommands and the library do with a running cluster, if this version or another one has started it. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -9,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { ControlClient } from '../../../src/engines/cluster/index.ts';
+import { connectCluster, startCluster } from '../../../src/programs/library/index.ts';
 import { reservePorts } from '../../helpers/ports.ts';
 import { Program, programFile } from '../../helpers/program.ts';
 import { endWithTest } from '../../helpers/resources.ts';
@@ -53,16 +51,8 @@ const verbLines = [
   'record --stop',
 ];
 
-async function programOf(commit: string | null): Promise<string> {
-  return commit === null ? programFile : join(await releaseBuild(commit), 'bin', 'leto-cluster.js');
-}
-
-/**
- * Starts a cluster with the CLI of the commit `cluster`, to be controlled with the CLI of the commit `client`. Null
- * stands for the current build.
- */
-async function upWith(t: TestContext, cluster: string | null, client: string | null) {
-  const [clusterFile, clientFile] = [await programOf(cluster), await programOf(client)];
+/** Starts a cluster with the CLI in the file `starter`, to be controlled with this build. */
+async function upWith(t: TestContext, starter: string) {
   const { env, home: cwd } = Program.create(t);
   const start = (file: string, line: string) => {
     return new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
@@ -77,24 +67,13 @@ async function upWith(t: TestContext, cluster: string | null, client: string | n
   };
   const port = await reservePorts(4);
   const flags = `--port ${port} --data-dir data --election-timeout 2000-3000 --wait-timeout 120`;
-  const up = async () => {
-    const { code, stderr } = await start(clusterFile, `up -d ${flags}`);
+  const up = async (file: string) => {
+    const { code, stderr } = await start(file, `up -d ${flags}`);
     assert.equal(code, 0, stderr);
   };
-  await up();
+  await up(starter);
   process.env.LETO_CLUSTER_HOME = env.LETO_CLUSTER_HOME;
-  return { up, run: (line: string) => start(clientFile, line), dataDir: join(cwd, 'data') };
-}
-
-type Pair = Awaited<ReturnType<typeof upWith>>;
-
-async function assertListsStopsAndDestroys({ up, run, dataDir }: Pair): Promise<void> {
-  assert.match((await run('ps')).stdout, /default +running +3 /);
-  assert.equal((await run('down')).stdout, 'stopped default\n');
-  assert.match((await run('ps')).stdout, /default +stopped/);
-  await up();
-  assert.equal((await run('destroy')).code, 0);
-  assert.equal(existsSync(dataDir), false);
+  return { up, run: (line: string) => start(programFile, line), dataDir: join(cwd, 'data') };
 }
 
 /**
@@ -113,40 +92,34 @@ async function heldMessage(t: TestContext): Promise<number> {
   }
 }
 
-test('if the running cluster was started by release 7d4de23, subcommands fail with a one-line error that says to restart the cluster', async (t) => {
-  const pair = await upWith(t, '7d4de23', null);
+test('a cluster of 0.7.0 is listed and keeps its data locked, but must be restarted before it is used', async (t) => {
+  const starter = join(await releaseBuild('03b5fc3'), 'bin', 'leto-cluster.js');
+  const { up, run, dataDir } = await upWith(t, starter);
+  const advice = /older leto-cluster; .*restart the cluster: .* down, then up .*\n?$/;
   for (const line of [...verbLines, 'attach --web', 'events -f', 'logs n1 -f']) {
-    const { code, stdout, stderr } = await pair.run(line.replace('<message>', '1'));
-    assert.deepEqual([code, stdout], [1, ''], line);
-    assert.match(stderr, /^leto-cluster: .* older leto-cluster; restart the cluster: .*\n$/, line);
+    const { code, stdout, stderr } = await run(line.replace('<message>', '1'));
+    assert.deepEqual([code, stdout, stderr.split('\n').length], [1, '', 2], line);
+    assert.match(stderr, advice, line);
   }
-  await assertListsStopsAndDestroys(pair);
+  await assert.rejects(connectCluster(), { code: 'LETO_DATA_FOREIGN', message: advice });
+  await assert.rejects(startCluster({ dataDir }), { code: 'LETO_DATA_LOCKED' });
+  const { code, stdout, stderr } = await run('ps');
+  assert.equal(code, 0);
+  assert.match(stdout, /default +running .*data\n/);
+  assert.match(stderr, advice);
+  assert.equal((await run('down')).stdout, 'stopped default\n');
+  await up(programFile);
+  assert.match((await run('ps')).stdout, /default +running +3 /);
 });
 
-for (const [cluster, client] of [
-  ['eeee35a', null],
-  [null, 'eeee35a'],
-  ['e392ced', null],
-  [null, 'e392ced'],
-  ['f3c0a47', null],
-  [null, 'f3c0a47'],
-  ['1bd065a', null],
-  [null, '1bd065a'],
-  ['79c388d', null],
-  [null, '79c388d'],
-  ['351d965', null],
-  [null, '351d965'],
-  ['03b5fc3', null],
-  [null, '03b5fc3'],
-] as const) {
-  test(`the CLI of ${client ? `release ${client}` : 'this build'} controls a cluster started by ${cluster ? `release ${cluster}` : 'this build'}`, async (t) => {
-    const pair = await upWith(t, cluster, client);
-    for (const line of verbLines) {
-      const number = line.includes('<message>') ? await heldMessage(t) : 0;
-      const { code, stdout, stderr } = await pair.run(line.replace('<message>', String(number)));
-      assert.equal(code, 0, `${line}: ${stderr}`);
-      assert.doesNotMatch(stdout, /undefined|NaN/, line);
-    }
-    await assertListsStopsAndDestroys(pair);
-  });
-}
+test('every subcommand works on a cluster of this version', async (t) => {
+  const { run, dataDir } = await upWith(t, programFile);
+  for (const line of verbLines) {
+    const number = line.includes('<message>') ? await heldMessage(t) : 0;
+    const { code, stdout, stderr } = await run(line.replace('<message>', String(number)));
+    assert.equal(code, 0, `${line}: ${stderr}`);
+    assert.doesNotMatch(stdout, /undefined|NaN/, line);
+  }
+  assert.equal((await run('destroy')).code, 0);
+  assert.equal(existsSync(dataDir), false);
+});

@@ -17,7 +17,10 @@ import {
   readHomeRecord,
   stoppedDataDirOf,
 } from '../../../src/engines/cluster/index.ts';
-import { toMessageConnection } from '../../../src/engines/cluster/socket/control-protocol.ts';
+import {
+  ownVersions,
+  toMessageConnection,
+} from '../../../src/engines/cluster/socket/control-protocol.ts';
 import { socketPath, writeHomeRecord } from '../../../src/engines/cluster/socket/home.ts';
 import { listenLocally } from '../../../src/node/platform/index.ts';
 import { Program } from '../../helpers/program.ts';
@@ -59,10 +62,6 @@ async function fakeCluster(t: TestContext, answers: Record<string, unknown>): Pr
   return called;
 }
 
-function statusOf(commit: string): unknown {
-  return JSON.parse(fixtureText(commit, 'control-status.json'));
-}
-
 /** Returns a data folder with one node and this cluster.json. */
 function dataWith(t: TestContext, record: string): string {
   const dataDir = join(temporaryFolder(t), 'data');
@@ -73,39 +72,42 @@ function dataWith(t: TestContext, record: string): string {
 
 const kill = { type: 'kill', target: 'n1' } as const;
 
-test('ControlClient controls a cluster started by a compatible build, whether or not that cluster reports its protocol versions', async (t) => {
-  for (const versions of [{}, { versions: [2, 99] }]) {
+test('a cluster of any other version gets no request but `versions` and `down`', async (t) => {
+  for (const [answers, starter] of [
+    [{}, 'an older leto-cluster'],
+    [{ versions: [2] }, 'an older leto-cluster'],
+    [{ versions: [ownVersions[0], '99.0.1'] }, 'leto-cluster 99.0.1'],
+  ] as const) {
     setHome(temporaryFolder(t));
-    await fakeCluster(t, { ...versions, status: statusOf('eeee35a'), dispatch: ['n1'] });
+    const called = await fakeCluster(t, { ...answers, status: null, dispatch: null });
     const client = await endWithTest(t, ControlClient.connect(name));
-    assert.deepEqual(await client.dispatch(kill), ['n1']);
-    assert.deepEqual(await client.status(), statusOf('eeee35a'));
+    const message = new RegExp(`started by ${starter}; .*restart the cluster: leto-cluster down, `);
+    for (const request of [
+      () => client.dispatch(kill),
+      () => client.status(),
+      () => client.watch(),
+    ])
+      await assert.rejects(request, { code: 'LETO_DATA_FOREIGN', message });
+    assert.deepEqual(called, Object.keys(answers));
+    await client.down();
   }
 });
 
-test('ControlClient can get an overview of a cluster started by old release 7d4de23 and stop it, but rejects other requests', async (t) => {
-  setHome(temporaryFolder(t));
-  const called = await fakeCluster(t, { status: statusOf('7d4de23'), dispatch: null });
-  const client = await endWithTest(t, ControlClient.connect(name));
-  const message = /started by an older leto-cluster; restart the cluster: leto-cluster down, /;
-  for (const request of [() => client.dispatch(kill), () => client.status(), () => client.watch()])
-    await assert.rejects(request, { code: 'LETO_DATA_FOREIGN', message });
-  assert.deepEqual(called, ['status']);
-  assert.equal((await client.overview())?.leader, 'n1');
-  await client.down();
-});
-
-test('a cluster started by a newer build rejects commands with an upgrade hint, but can be listed and destroyed', async (t) => {
+test('a cluster started by a newer build rejects commands and names its version, but can be listed and destroyed', async (t) => {
   const program = Program.create(t);
   const homeFile = setHome(program.env.LETO_CLUSTER_HOME ?? '');
   const dataDir = dataWith(t, '{"formatVersion":99,"nodes":["n1"],"former":[]}');
   writeFileSync(homeFile, JSON.stringify({ formatVersion: 99, dataDir, isTemporary: false }));
-  const called = await fakeCluster(t, { versions: [99], status: 'other', dispatch: 'other' });
+  const called = await fakeCluster(t, {
+    versions: [99, '9.0.0'],
+    status: 'other',
+    dispatch: 'other',
+  });
   const { code, stderr } = await program.run('kill', 'n1');
   assert.equal(code, 1);
   assert.match(
     stderr,
-    /^leto-cluster: .* by a newer leto-cluster; upgrade this one, or restart.*\n$/,
+    /^leto-cluster: .* by leto-cluster 9\.0\.0; use that version, or restart.*\n$/,
   );
   assert.deepEqual(JSON.parse((await program.run('ps', '--json')).stdout), [
     { name, state: 'running', nodes: null, leader: null, port: null, dataDir },

@@ -12,7 +12,6 @@ import { until } from '../../helpers/leto.ts';
 import { endWithTest, fileScope } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 import { missing } from '../../helpers/tools.ts';
-import { catchWarnings } from './warnings.ts';
 
 const scope = fileScope();
 let cluster: Cluster;
@@ -95,7 +94,7 @@ for (const follower of ['error', 'readonly', 'moved'] as const) {
     copy.on('error', () => {});
     // Add an event listener to keep the process alive, because a plain ioredis client built from `client.options` does
     // not.
-    other.onEvent(() => {});
+    other.watch(() => {});
     let isWriting = true;
     const writer = async () => {
       while (isWriting) await copy.set('a', 'b');
@@ -237,13 +236,4 @@ test('a READONLY error returned by a script reaches the caller instead of causin
     cluster.client().eval("return redis.error_reply('READONLY x')", 0),
     /READONLY x/,
   );
-});
-
-test('waitForLeader({ not }) warns and excludes no node if `not` is anything other than a single node', async (t) => {
-  const warnings = catchWarnings(t);
-  const { id } = await cluster.leader();
-  for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader(), 'n9'])
-    assert.equal((await cluster.waitForLeader({ not: not as string })).id, id);
-  assert.equal(warnings.length, 4);
-  assert.match(String(warnings[0]), /ignored unless it is one node/);
 });

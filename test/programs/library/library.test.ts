@@ -63,7 +63,7 @@ test('a connected cluster shows and controls the same nodes, and reset() undoes 
     [ready, speed, links, faults],
     [true, 1, [], { disks: [], alignArmed: false, recording: null }],
   );
-  assert.ok(nodes.every(({ snapshotIndex }) => snapshotIndex > 0));
+  assert.ok(nodes.every(({ snapshotIndex }) => (snapshotIndex ?? 0) > 0));
   assert.equal(await client.dbsize(), 0);
 
   await client.call('leave', 'n3');

@@ -8,9 +8,9 @@ import { passwordOverrideWarning } from '../../../src/core/control/index.ts';
 import {
   ConnectedCluster,
   ControlServer,
+  knownClusterNames,
   LocalCluster,
 } from '../../../src/engines/cluster/index.ts';
-import * as deprecated from '../../../src/programs/library/deprecated.ts';
 import { connectCluster, startCluster } from '../../../src/programs/library/index.ts';
 import { awaitBeforeExit, subscribe } from '../../../src/programs/library/open-clusters.ts';
 import { exampleEvent } from '../../core/control/example-events.ts';
@@ -85,11 +85,11 @@ test('a cluster whose name is taken starts with a warning, and leaves the name t
     nextCluster(t, { ...clusterView(), cluster: name });
     return endWithTest(t, startCluster({ name }));
   };
-  await start('a');
+  const owner = await start('a');
   await (await start('a')).close();
-  assert.deepEqual(await deprecated.knownNames(), ['a']);
-  // The deprecated server may take the name from a cluster of its own process.
-  const server = await deprecated.ControlServer.take('a', () => {});
+  assert.deepEqual(await knownClusterNames(), ['a']);
+  await owner.close();
+  const server = await ControlServer.claim('a', () => {});
   atEnd(t, () => server.release(false));
   await start('a');
   t.mock.method(ControlServer.prototype, 'serve', () => Promise.reject(new Error('no space')));

@@ -350,16 +350,6 @@ test('loseNextReply() drops only one reply when two clients send commands concur
   }
 });
 
-test('`await loseNextReply()` returns an empty array instead of hanging when no command has been sent yet', async (t) => {
-  const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
-  const client = cluster.client();
-  assert.deepEqual(await cluster.loseNextReply(), []);
-  assert.equal(await client.incr('count'), 2);
-  const hit = cluster.loseNextReply().then(String);
-  assert.equal(await client.incr('count'), 4);
-  assert.equal(await hit, 'incr,count');
-});
-
 test('loseNextReply() throws on invalid options, and its promise rejects if the cluster closes first', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   for (const [aim, message] of [

@@ -12,10 +12,10 @@ const dayMs = 86_400_000;
 
 const program = `
   const { mock } = require('node:test');
-  const { ControlClient, ControlServer, startCluster } = require('leto-cluster');
+  const { connectCluster, startCluster } = require('leto-cluster');
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'setImmediate'] });
   globalThis.queueMicrotask = () => {};
-  startCluster({ nodes: 1 }).then(async (cluster) => {
+  startCluster({ nodes: 1, name: 'mocked' }).then(async (cluster) => {
     await cluster.waitFor(() => false, { timeoutMs: 1 }).catch(({ code }) => console.log(code));
     await cluster.waitForReady();
     const redis = cluster.client();
@@ -23,12 +23,9 @@ const program = `
     await cluster.kill('n1');
     await cluster.restart('n1');
     console.log(await redis.get('greeting'));
-    const server = await ControlServer.take('mocked', () => {});
-    await server.serve(cluster);
-    const client = await ControlClient.connect('mocked');
-    console.log((await client.status()).leader);
-    client.close();
-    await server.release(false);
+    const connected = await connectCluster({ name: 'mocked' });
+    console.log((await connected.leader()).id);
+    await connected.close();
     await cluster.close();
   });`;
 

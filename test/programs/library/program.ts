@@ -7,9 +7,10 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { test } from 'node:test';
-import { startCluster } from '../../../src/programs/library/index.ts';
+import { startCluster, type ViewChange } from '../../../src/programs/library/index.ts';
 
 const [, , end] = process.argv;
+const isKill = (change: ViewChange) => change.type === 'event' && change.event.event === 'killed';
 
 if (end === 'fails') {
   test('a test that fails before it closes its cluster', async () => {
@@ -35,9 +36,9 @@ if (end === 'fails') {
     process.stdout.write(await client.set('a', 'b'));
   }
   if (end === 'listens') {
-    const stop = cluster.onEvent(({ event }) => {
-      if (event !== 'killed') return;
-      process.stdout.write(event);
+    const stop = cluster.watch((change) => {
+      if (!isKill(change)) return;
+      process.stdout.write('killed');
       stop();
     });
     setTimeout(() => cluster.kill('n1'), 200).unref();
@@ -49,7 +50,7 @@ if (end === 'fails') {
   }
   if (end === 'has a listener that throws') {
     process.on('uncaughtException', ({ message }) => process.stdout.write(message));
-    cluster.onEvent(({ event }) => assert.notEqual(event, 'killed', 'as planned'));
+    cluster.watch((change) => assert.ok(!isKill(change), 'as planned'));
     await cluster.kill('n1');
     await cluster.restart('n1');
     await cluster.close();

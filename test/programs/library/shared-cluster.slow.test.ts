@@ -15,7 +15,6 @@ import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { Redis } from 'ioredis';
 import {
-  ControlServer,
   connectCluster,
   type StartOptions,
   startCluster,
@@ -205,14 +204,6 @@ test('a second cluster with the same name in one process starts with a warning, 
   assert.equal(await second.client().ping(), 'PONG');
   await second.close();
   assert.equal((await connect(t)).url, first.url);
-});
-
-test('the deprecated ControlServer.take(name) accepts a name that startCluster() has already registered in the same process', async (t) => {
-  const cluster = await start(t, { nodes: 1 });
-  const server = await ControlServer.take(name, () => {});
-  await server.serve(cluster);
-  assert.equal((await connect(t)).url, cluster.url);
-  await server.release(false);
 });
 
 test('reset() clears every kind of fault, and deletes the keys of all databases', async (t) => {

@@ -5,15 +5,13 @@ import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { LetoError } from '../../../src/core/base/index.ts';
 import type { Intent, NodeView } from '../../../src/core/control/index.ts';
-import { Board, ControlClient, type LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { Board, type LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { ownThread } from '../../../src/engines/cluster/joined-threads.ts';
 import { type FaultEnd, ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.ts';
 import { ClientConnection, ConnectionClosed } from '../../../src/node/client/index.ts';
 import { Cluster } from '../../../src/programs/library/cluster.ts';
-import * as deprecated from '../../../src/programs/library/deprecated.ts';
 import { eventStream } from '../../../src/programs/library/event-stream.ts';
 import { FaultWarnings } from '../../../src/programs/library/fault-warnings.ts';
-import { exampleEvent } from '../../core/control/example-events.ts';
 import { clusterView, nodeView } from '../../core/control/fixtures.ts';
 import {
   cutLink,
@@ -23,10 +21,8 @@ import {
   n2,
   n3,
   reporting,
-  setVariable,
   stub,
 } from '../../engines/cluster/fakes.ts';
-import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
 import { catchWarnings } from './warnings.ts';
 
 function libraryOn(view = clusterView(), access = {}) {
@@ -68,6 +64,9 @@ test('each method asks for the action of the same name, with its options or thei
   await asks(cluster.heal('n1', 'n2'), { type: 'heal', between: ['n1', 'n2'] });
   await asks(cluster.partition(['n1'], ['n2']), { type: 'partition', groups: [['n1'], ['n2']] });
   await asks(cluster.add({ force: true }), { type: 'add', learner: false, force: true });
+  for (const target of ['n2', cluster.node('n2')])
+    await asks(cluster.transfer(target), { type: 'transfer', target: 'n2' });
+  await asks(cluster.transfer(), { type: 'transfer', target: 'any' });
   await asks(cluster.step(), { type: 'step', count: 1 });
 });
 
@@ -91,15 +90,6 @@ test('URLs have the password and the scheme for TLS, and without a leader name a
     assert.throws(() => cluster.loseNextReply({ command }), /a command's name/);
 });
 
-test('loseNextReply() refuses `consumer` if the primary port is that of 0.4.0, which would ignore it', () => {
-  const { inner } = libraryOn({ ...clusterView(), primaryPort: 9 });
-  const settings = { ...inner.clientSettings, faultAddress: { port: 9, token: '' } };
-  const cluster = new Cluster(inner, settings, new ReplyLoss());
-  assert.throws(() => cluster.loseNextReply({ command: 'brpop', consumer: true }), {
-    code: 'LETO_DATA_FOREIGN',
-  });
-});
-
 test('a quorum is more than half of the voters, which run, follow the leader and can reach it', async () => {
   const oneDead = (...more: NodeView[]) => clusterView(nodeView('n3', { state: 'dead' }), ...more);
   await libraryOn(oneDead()).cluster.waitForQuorum(1);
@@ -121,15 +111,15 @@ test('a wait excludes a leader by any form of its name, and refuses an async pre
   await assert.rejects(cluster.waitFor((async () => false) as never), /returned a promise/);
 });
 
-test('waitForLeader warns only if `not` is given and is not one node', async (t) => {
-  const warnings = catchWarnings(t);
+test('waitForLeader rejects a `not` that is not one node', async () => {
   const { cluster } = libraryOn();
   for (const not of [undefined, 'N2', 'n9', { id: 'n2' }])
-    await cluster.waitForLeader({ not } as object);
-  assert.equal(warnings.length, 0);
-  for (const not of ['leader', ['n1'], { nodes: ['n1'] }])
-    await cluster.waitForLeader({ not } as object);
-  assert.equal(warnings.length, 3);
+    assert.equal((await cluster.waitForLeader({ not } as object)).id, 'n1');
+  for (const not of ['leader', '', null, ['n1'], { nodes: ['n1'] }, cluster.leader()])
+    await assert.rejects(cluster.waitForLeader({ not } as object), {
+      code: 'LETO_BAD_OPTION',
+      message: /^not must be one node or its id/,
+    });
 });
 
 test('the status of a cluster or a node includes what the nodes have not reported yet', (t) => {
@@ -179,15 +169,6 @@ async function twoNodes(t: TestContext, answer = (_line: string): unknown => 'OK
   ];
   return { ...libraryOn({ ...clusterView(), nodes }), leader, follower };
 }
-
-test('a wrapper of transfer() that was written while its target was required still compiles', async (t) => {
-  const { cluster } = await twoNodes(t);
-  const { mock } = t.mock.method(cluster, 'transfer', async () => ({ nodes: [n2] }));
-  const inferred: Cluster['transfer'] = (target) => cluster.transfer(target.toLowerCase());
-  const spread = (...[target]: Parameters<Cluster['transfer']>) => inferred(target.trim());
-  await spread(' N2 ');
-  assert.deepEqual(mock.calls[0]?.arguments, ['n2']);
-});
 
 test('reset() starts over if a node crashes or the default user is not restored, and ends with a wait and snapshots', async (t) => {
   const steps: string[] = [];
@@ -273,60 +254,6 @@ test('reset() passes on the error of a step, and begins no step after its timeou
   assert.equal(mock.callCount(), 1);
 });
 
-test("reset() restores the default user of an older release through the leader's port, if that user may do so", async (t) => {
-  let users: unknown = ['user default on nopass ~* &* +@all'];
-  const { cluster, inner, leader, follower } = await twoNodes(t, (line) =>
-    line === 'acl list' ? users : 'OK',
-  );
-  const refusal = new LetoError('LETO_DATA_FOREIGN', 'restart the cluster');
-  t.mock.method(inner, 'restoreDefaultUser', () => Promise.reject(refusal));
-  await cluster.reset();
-  users = ['user default on nopass ~* &* +@all -get', 'user other on nopass ~* &* +@all'];
-  await cluster.reset();
-  assert.deepEqual(
-    [leader, follower].map(({ asked }) => asked.filter((line) => line.startsWith('acl'))),
-    [['acl list', 'acl list', 'acl setuser default allkeys allchannels allcommands'], []],
-  );
-  for (const code of ['NOPERM', 'NOAUTH', 'WRONGPASS']) {
-    users = new Error(code);
-    await assert.rejects(cluster.reset(), refusal);
-  }
-});
-
-test('only an await that directly follows loseNextReply() without options gives up, after a second', async (t) => {
-  catchWarnings(t);
-  const { inner, leader, board } = await twoNodes(t);
-  board.showPrimaryPort(leader.port);
-  const loss = new ReplyLoss();
-  atEnd(t, () => loss.close());
-  const cluster = new Cluster(inner, inner.clientSettings, loss);
-  const timers = t.mock.method(globalThis, 'setTimeout', (run: () => void, _ms: number) => {
-    run();
-    return { unref() {} };
-  }).mock;
-  const settled: string[] = [];
-  const wait = async (name: string, lost: Promise<unknown>) => {
-    await lost;
-    settled.push(name);
-  };
-  const late = cluster.loseNextReply();
-  const waits = [
-    wait('early', cluster.loseNextReply()),
-    wait('with options', cluster.loseNextReply({})),
-    wait(
-      'then',
-      cluster.loseNextReply().then(() => {}),
-    ),
-  ];
-  await setImmediate();
-  waits.push(wait('late', late));
-  await setImmediate();
-  timers.restore();
-  assert.deepEqual([settled, timers.calls[0]?.arguments[1]], [['early'], 1000]);
-  while (loss.isArmed) loss.takeUnseen()?.();
-  await Promise.all(waits);
-});
-
 test('a lost reply causes a warning if it cannot have tested a write of the program', async (t) => {
   const texts = catchWarnings(t);
   const specs: Record<string, unknown> = {
@@ -390,65 +317,10 @@ test('every wait method accepts a plain number as its timeout in milliseconds', 
   }
 });
 
-test("the deprecated ControlServer keeps a cluster's record only if it is told to", async (t) => {
-  setVariable(t, 'LETO_CLUSTER_HOME', temporaryFolder(t, 'h'));
-  for (const [name, keepsRecord] of [
-    ['kept', true],
-    ['gone', false],
-  ] as const) {
-    const server = await deprecated.ControlServer.take(name, () => {});
-    await server.serve(libraryOn().cluster).finally(() => server.release(keepsRecord));
-    assert.equal((await deprecated.readHomeRecord(name)) !== null, keepsRecord, name);
+test('every wait method takes a negative timeout as 0, and rejects one that is not a number', async () => {
+  const { cluster } = libraryOn(clusterView(nodeView('n1', { state: 'starting' })));
+  for (const wait of ['leader', 'waitForQuorum', 'waitForReady', 'reset'] as const) {
+    await assert.rejects(cluster[wait](-5), { code: 'LETO_TIMED_OUT', message: / 0 s/ });
+    await assert.rejects(cluster[wait]({ timeoutMs: Number.NaN }), { code: 'LETO_BAD_OPTION' });
   }
-  assert.deepEqual(await deprecated.knownNames(), ['kept']);
-  await deprecated.forgetCluster('kept');
-  assert.deepEqual(await deprecated.knownNames(), []);
-});
-
-test('the deprecated ControlClient passes on each call with its arguments, and returns the answer', async (t) => {
-  const inner = stub<ControlClient>({});
-  t.mock.method(ControlClient, 'connect', async () => inner);
-  const client = await deprecated.ControlClient.connect('old');
-  const listener = () => {};
-  for (const [name, args, answer] of [
-    ['status', [], 'the status'],
-    ['waitForReady', [70], 'the status'],
-    ['events', [listener], 'the events'],
-    ['ask', [{ type: 'log', node: 'n2' }], 'the log'],
-    ['lines', ['n2', listener], 'the lines'],
-    ['dispatch', [{ type: 'heal' }], undefined],
-    ['untilClosed', [], undefined],
-    ['down', [], undefined],
-    ['close', [], undefined],
-  ] as const) {
-    const method = t.mock.fn(async () => answer);
-    Object.assign(inner, { [name]: method });
-    assert.equal(await Reflect.apply(client[name], client, args), answer, name);
-    assert.deepEqual(
-      method.mock.calls.map((call) => call.arguments),
-      [args],
-      name,
-    );
-  }
-});
-
-test('the deprecated methods of a cluster act, wait, and listen until they are told to stop', async (t) => {
-  const { cluster, board, orders } = libraryOn();
-  await cluster.dispatch({ type: 'pause', target: 'n2' });
-  assert.deepEqual(
-    orders.map(({ type }) => type),
-    ['pause'],
-  );
-  const { mock } = t.mock.method(cluster, 'waitFor', async () => {});
-  await cluster.waitUntil(Boolean, 70, 'luck');
-  assert.deepEqual(mock.calls[0]?.arguments, [Boolean, { timeoutMs: 70, what: 'luck' }]);
-  const heard: string[] = [];
-  const stops = [
-    cluster.onEvent(({ event }) => heard.push(event)),
-    cluster.onChange(() => heard.push('change')),
-  ];
-  board.record(n1, exampleEvent('crashed'));
-  for (const stop of stops) stop();
-  board.record(n1, exampleEvent('killed'));
-  assert.deepEqual(heard.sort(), ['change', 'crashed']);
 });

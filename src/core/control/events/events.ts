@@ -46,7 +46,7 @@ export interface Observation {
   readonly message: string;
   /**
    * The change that a poll of a remote node found, or Redis's own name for an event in its log. Absent for a remark about
-   * the whole cluster, and in the events of a cluster that runs 0.6.0 or earlier.
+   * the whole cluster.
    */
   readonly kind?:
     | ('unreachable' | 'reachable' | 'restarted' | 'snapshot')

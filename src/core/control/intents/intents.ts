@@ -108,12 +108,12 @@ export type Intent =
 export type TargetIntent = Extract<Intent, { readonly target: string }>;
 
 /**
- * Returns the error for an unknown intent, which a client of another version may send. The parameter is `never` so that
+ * Returns the error for an unknown intent, which a caller in JavaScript may pass. The parameter is `never` so that
  * a switch over intents compiles only if it is exhaustive.
  */
 export function unknownIntent(intent: never): LetoError {
   const { type } = intent as { readonly type: string };
-  return badOption(`this cluster does not support ${type}: it runs another version`);
+  return badOption(`there is no action of the type ${type}`);
 }
 
 export const defaultClusterName = 'default';

@@ -57,7 +57,7 @@ function isWord(given: string | undefined, word: string): boolean {
 }
 
 /**
- * Hides the secrets in a log entry that another node or a recording has already put into words. Releases up to 0.5.0
+ * Hides the secrets in a log entry that a recording has already put into words. Releases up to 0.5.0
  * included the rules of ACL SETUSER, with the hashes of passwords.
  */
 export function withoutOldSecrets(entryText: string): string {

@@ -121,5 +121,6 @@ export function shownProblemOf({ nodes, leader }: Seen, node: NodeStatus): Healt
   if (!current) return null;
   if (current.peers.find(({ id }) => id === node.id)?.unhealthy === 'outOfTouch')
     return 'outOfTouch';
-  return node.unhealthy === 'behind' && node.lastLogIndex < current.commitIndex ? 'behind' : null;
+  const lacksCommitted = node.lastLogIndex < (current.commitIndex ?? 0);
+  return node.unhealthy === 'behind' && lacksCommitted ? 'behind' : null;
 }

@@ -48,10 +48,10 @@ export interface NodeStatus {
   readonly votedFor: string | null;
   readonly leader: string | null;
   readonly lastLogIndex: number;
-  readonly lastLogTerm: number;
-  readonly commitIndex: number;
-  readonly lastApplied: number;
-  readonly snapshotIndex: number;
+  readonly lastLogTerm: number | null;
+  readonly commitIndex: number | null;
+  readonly lastApplied: number | null;
+  readonly snapshotIndex: number | null;
   readonly respPort: number | null;
   readonly raftPort: number | null;
   readonly httpPort: number | null;
@@ -131,11 +131,8 @@ function healthFields({ slowDisk }: NodeReport, problem: HealthProblem | null) {
   return { ...(slowDisk && { slowDisk }), ...(problem && { unhealthy: problem }) };
 }
 
-/**
- * Overrides that clear the Raft-only status fields for a real Redis server. The public `NodeStatus` type still declares
- * the numeric ones non-null, because changing that would break the builds of its users.
- */
-const withoutRaft: object = {
+/** Overrides that clear the Raft-only status fields for a real Redis server. */
+const withoutRaft = {
   votedFor: null,
   lastLogTerm: null,
   commitIndex: null,

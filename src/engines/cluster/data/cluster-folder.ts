@@ -17,9 +17,7 @@ import {
   deleteFolderIfEmpty,
   type Lock,
   listContent,
-  ownProcess,
   pathExists,
-  stateOfProcess,
   unwritableError,
   userPath,
 } from '../../../node/platform/index.ts';
@@ -93,7 +91,7 @@ export class ClusterFolder {
   /** Records that all nodes have data. Must be called before any of them votes or appends. */
   async markComplete(): Promise<void> {
     if (this.isComplete) return;
-    await this.#change({ isComplete: true, creator: null });
+    await this.#change({ isComplete: true });
   }
 
   /** Returns true when a node may be added under this id: a new one, or a removed one with data. */
@@ -212,10 +210,7 @@ export async function openClusterFolder(
     claim = await claimCluster(path);
     const fields = await readFields(path);
     const known = fields && (await toRecord(path, fields));
-    if (known) {
-      checkCreator(path, known);
-      checkNodes(path, known, plan);
-    }
+    if (known) checkNodes(path, known, plan);
     const record = known ?? (await newRecord(path, plan));
     if (!known && !isRecordedLast) await writeFirstRecord(path, record);
     const place = new FolderPlace(path, known ?? (isRecordedLast ? null : record));
@@ -265,17 +260,7 @@ async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord
   }
   const clusterId = randomUUID();
   const lists = { nodes: plan.ids, joining: [], former: [] };
-  return {
-    formatVersion: recordVersion,
-    clusterId,
-    ...lists,
-    isComplete: false,
-    creator: ownProcess(),
-  };
-}
-
-function checkCreator(path: string, { isComplete, creator }: ClusterRecord): void {
-  if (!isComplete && creator && stateOfProcess(creator) === 'running') throw startingError(path);
+  return { formatVersion: recordVersion, clusterId, ...lists, isComplete: false };
 }
 
 function checkNodes(path: string, { nodes }: ClusterRecord, plan: ClusterPlan): void {

@@ -33,12 +33,6 @@ export interface ClusterRecord {
   readonly nodes: readonly string[];
   /** True once every node has created its data. From then on, an empty node folder means that data was lost. */
   readonly isComplete: boolean;
-  /**
-   * The process that is creating the nodes' data. Only the second release 0.1.0 reads this, and refuses the
-   * folder while that process runs. Nothing else would stop it: it checks only the nodes' locks, which do not exist
-   * yet, and ignores the lock on the cluster folder.
-   */
-  readonly creator?: string | null;
   /** Nodes that were added to the running cluster, and may not have created their data yet. */
   readonly joining: readonly string[];
   /**
@@ -46,10 +40,7 @@ export interface ClusterRecord {
    * its state could vote twice in a term (dissertation 3.8).
    */
   readonly former: readonly string[];
-  /**
-   * Nodes that are being added as voters, until their promotion is committed. Absent when there is none. Releases that
-   * do not know the field ignore it.
-   */
+  /** Nodes that are being added as voters, until their promotion is committed. Absent when there is none. */
   readonly promoting?: readonly string[] | undefined;
 }
 

@@ -17,11 +17,8 @@ import {
 } from '../../../node/platform/index.ts';
 import { keepFiles } from './keep-files.ts';
 
-/**
- * Matches a temporary folder's name, `leto-cluster-<process>_<random>`, and captures the creating process and the
- * separator after it. Releases up to 0.4.0 write `-` there. They do not lock their folders, and ignore those with `_`.
- */
-const namePattern = /^leto-cluster-([0-9a-f]{8}-\d+-\d+)([-_])\w{6}$/;
+/** Matches a temporary folder's name, `leto-cluster-<process>_<random>`, and captures the creating process. */
+const namePattern = /^leto-cluster-([0-9a-f]{8}-\d+-\d+)_\w{6}$/;
 
 /** For each folder in use, its lock, and the function that ends its protection from the system's cleaning. */
 const protections = new Map<string, { lock: Lock | null; stopKeeping: () => void }>();
@@ -54,15 +51,14 @@ export async function deleteAbandonedFolders(): Promise<void> {
 }
 
 async function deleteIfAbandoned(name: string): Promise<void> {
-  const [, creator, separator] = namePattern.exec(name) ?? [];
+  const [, creator] = namePattern.exec(name) ?? [];
   if (creator === undefined) return;
   const state = stateOfProcess(creator);
   if (state === 'running' || state === 'unknown') return;
   const path = join(tmpdir(), name);
   const entries = await readdir(path, { withFileTypes: true });
   // A creator locks its folder before it writes to it, so an empty folder may be about to be locked.
-  const wasLocked = separator === '_' && entries.length > 0;
-  if (state === 'maybeGone' && !wasLocked) return;
+  if (state === 'maybeGone' && entries.length === 0) return;
 
   // Even if the creator is gone, someone may have started a cluster or a single node on the data that it left.
   const nodeFolders = entries.filter((it) => it.isDirectory()).map((it) => join(path, it.name));

@@ -21,8 +21,6 @@ export interface FaultAddress {
   readonly port: number;
   /** The first line that a client must send, so that only those who control the cluster can arm faults. */
   readonly token: string;
-  /** Absent for the relay of 0.4.0, which ignores `Aim.consumer`. */
-  readonly knowsConsumers?: true;
 }
 
 type Request = { readonly id: number; readonly aim: Aim } | 'disarmAll';
@@ -42,7 +40,7 @@ export async function serveFaults(loss: ReplyLoss): Promise<FaultAddress> {
   });
   server.maxConnections = connectionsMax;
   const port = await listen(server, { host: loopback, port: 0, flag: '--primary-port' });
-  return { port, token, knowsConsumers: true };
+  return { port, token };
 }
 
 function answerRequests(socket: Socket, loss: ReplyLoss): void {

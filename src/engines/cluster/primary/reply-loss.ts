@@ -29,7 +29,7 @@ export type ReportHit = (clientPort?: number) => void;
 /** Judges the reply to one command. Returns null if the reply may pass. */
 export type Verdict = (readOutcome: () => Outcome) => ReportHit | null;
 
-/** How a fault has ended. The relay of 0.4.0 sends only `hit`. */
+/** How a fault has ended. */
 export interface FaultEnd {
   /** The name and arguments of the command that was hit, or what disarmed the fault. */
   readonly hit: string[] | 'reset' | 'closed';

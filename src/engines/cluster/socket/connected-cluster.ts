@@ -104,19 +104,15 @@ export class ConnectedCluster implements TestCluster {
     await this.#client.call(methods().endFaults, null);
   }
 
-  /** @throws {LetoError} LETO_DATA_FOREIGN if release 0.4.0 runs the cluster */
   restoreDefaultUser(): Promise<boolean> {
     return this.#client.call(methods().restoreDefaultUser, null);
   }
 
-  /** A cluster before 0.6.0 cannot do this, and is reset without it. */
   async drainClients(): Promise<void> {
-    await this.#client.call(methods().drainClients, null).catch((error) => {
-      if (error?.code !== 'LETO_DATA_FOREIGN') throw error;
-    });
+    await this.#client.call(methods().drainClients, null);
   }
 
-  /** A cluster of 0.4.0 cannot tell, and one that has ended has no users. */
+  /** A cluster that has ended has no users. */
   countOtherUsers(): Promise<number> {
     return this.#client.call(methods().countOtherUsers, null).catch(() => 0);
   }

@@ -19,9 +19,9 @@ import {
 } from '../../../core/control/index.ts';
 import { loadJsonRpc } from '../load-packages.ts';
 import {
-  controlVersion,
   fromResponseError,
   methods,
+  ownVersions,
   type SentLine,
   toMessageConnection,
 } from './control-protocol.ts';
@@ -29,18 +29,15 @@ import { connectToCluster } from './home.ts';
 import { RemoteView } from './remote-view.ts';
 import { connectWithinRun } from './run-sockets.ts';
 
-/** A running cluster's version of the control protocol, compared with the version that this client speaks. */
-type Age = 'older' | 'same' | 'newer';
-
 /**
- * A connection to a running cluster. Any request may fail with LETO_CLUSTER_GONE. All but `down` and
- * `overview` fail with LETO_DATA_FOREIGN when the cluster speaks another version of the protocol.
+ * A connection to a running cluster. Any request may fail with LETO_CLUSTER_GONE. All but `down` fail with
+ * LETO_DATA_FOREIGN when another version of this package runs the cluster.
  */
 export class ControlClient {
   readonly #name: string;
   readonly #socket: Socket;
   readonly #connection: MessageConnection;
-  #age: Promise<Age> | null = null;
+  #versionCheck: Promise<void> | null = null;
 
   private constructor(name: string, socket: Socket) {
     this.#name = name;
@@ -76,14 +73,7 @@ export class ControlClient {
     return this.#request(() => this.#connection.sendRequest(methods().status));
   }
 
-  /** Returns the leader and the nodes, or null if the cluster's control protocol is newer than this client's. */
-  overview(): Promise<Pick<Status, 'leader' | 'nodes'> | null> {
-    return withLetoErrors(async () =>
-      (await this.#learnAge()) === 'newer' ? null : this.#connection.sendRequest(methods().status),
-    );
-  }
-
-  /** Runs a user action such as `kill`. @throws {LetoError} as `Cluster.dispatch` does */
+  /** Runs a user action such as `kill`. @throws {LetoError} as `LocalCluster.dispatch` does */
   dispatch(intent: Intent): Promise<readonly string[]> {
     return this.#request(() => this.#connection.sendRequest(methods().dispatch, intent));
   }
@@ -135,22 +125,18 @@ export class ControlClient {
 
   /**
    * Tells the cluster about a Redis command that `leto-cluster send` sent, so that a guided lesson can check it. Errors
-   * are ignored, because the cluster may be too old to support this request, or may have exited.
+   * are ignored, because the cluster may have exited.
    */
   async reportSent(line: SentLine): Promise<void> {
     await this.#request(() => this.#connection.sendRequest(methods().sent, line)).catch(() => {});
   }
 
-  /** Sends any request of the protocol. A cluster that lacks it counts as older. */
+  /** Sends any request of the protocol. */
   call<Params, Result>(
     method: RequestType<Params, Result, ErrorData>,
     params: Params,
   ): Promise<Result> {
-    return this.#request(() =>
-      this.#connection.sendRequest<Result>(method.method, params).catch((error) => {
-        throw isUnknownMethod(error) ? otherBuildError(this.#name, 'older') : error;
-      }),
-    );
+    return this.#request(() => this.#connection.sendRequest<Result>(method.method, params));
   }
 
   on<Params>(method: NotificationType<Params>, listener: (params: Params) => void): void {
@@ -180,43 +166,27 @@ export class ControlClient {
     this.#socket.destroy();
   }
 
-  async #request<T>(send: () => Promise<T>): Promise<T> {
-    const age = await withLetoErrors(() => this.#learnAge());
-    if (age !== 'same') throw otherBuildError(this.#name, age);
-    return withLetoErrors(send);
-  }
-
-  #learnAge(): Promise<Age> {
-    this.#age ??= versionsOf(this.#connection).then((versions) => {
-      if (versions.includes(controlVersion)) return 'same';
-      return versions.some((version) => version > controlVersion) ? 'newer' : 'older';
+  #request<T>(send: () => Promise<T>): Promise<T> {
+    return withLetoErrors(() => {
+      this.#versionCheck ??= this.#checkVersion();
+      return this.#versionCheck.then(send);
     });
-    return this.#age;
   }
-}
 
-/** Returns the control protocol versions that a cluster speaks. Old clusters cannot say, so theirs is inferred. */
-async function versionsOf(connection: MessageConnection): Promise<readonly number[]> {
-  try {
-    return await connection.sendRequest(methods().versions);
-  } catch (error) {
-    if (!isUnknownMethod(error)) throw error;
-    return 'faults' in (await connection.sendRequest(methods().status)) ? [2] : [1];
+  async #checkVersion(): Promise<void> {
+    const versions = await this.#connection.sendRequest(methods().versions).catch((error) => {
+      if (error?.code === loadJsonRpc().ErrorCodes.MethodNotFound) return [];
+      throw error;
+    });
+    if (String(versions) === String(ownVersions)) return;
+    const [, version] = versions;
+    const starter = version ? `leto-cluster ${version}` : 'an older leto-cluster';
+    const down = commandLineFor(this.#name, 'down');
+    const message =
+      `cluster ${this.#name} was started by ${starter}; use that version, or restart the cluster: ` +
+      `${down}, then up as before (data without --data-dir is lost)`;
+    throw new LetoError('LETO_DATA_FOREIGN', message);
   }
-}
-
-function isUnknownMethod(error: unknown): boolean {
-  const { ErrorCodes, ResponseError } = loadJsonRpc();
-  return error instanceof ResponseError && error.code === ErrorCodes.MethodNotFound;
-}
-
-function otherBuildError(name: string, age: Exclude<Age, 'same'>): LetoError {
-  const restart = `restart the cluster: ${commandLineFor(name, 'down')}, then up as before (data without --data-dir is lost)`;
-  const message =
-    age === 'older'
-      ? `cluster ${name} was started by an older leto-cluster; ${restart}`
-      : `cluster ${name} was started by a newer leto-cluster; upgrade this one, or ${restart}`;
-  return new LetoError('LETO_DATA_FOREIGN', message);
 }
 
 async function withLetoErrors<T>(send: () => Promise<T>): Promise<T> {

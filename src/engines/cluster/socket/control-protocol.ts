@@ -1,7 +1,7 @@
 /**
  * The JSON-RPC methods of the control socket, and the encoding of errors. control-client.ts calls them and
- * control-socket.ts answers. A running cluster may outlive an upgrade, so the protocol is versioned. Methods and fields
- * may be added within a version if they are optional for both sides. `versions` and `down` never change.
+ * control-socket.ts answers. A running cluster may outlive an upgrade, and a client works only with a cluster of its own
+ * version. `versions` and `down` never change, so that any client can recognize and stop any cluster.
  */
 
 import type { Socket } from 'node:net';
@@ -17,11 +17,15 @@ import type {
   Status,
   Telemetry,
 } from '../../../core/control/index.ts';
+import { packageVersion } from '../../../node/platform/index.ts';
 import { loadJsonRpc } from '../load-packages.ts';
 import type { ClientSettings } from '../test-cluster.ts';
 
-/** The control protocol's version. Version 2 added injected faults to the status, and descriptions to events. */
-export const controlVersion = 2;
+/**
+ * The answer to `versions`: the number of the protocol, and the version of the package. Both must equal the client's, so
+ * the protocol may change in any release without a new number.
+ */
+export const ownVersions = [3, packageVersion] as const;
 
 /** The cluster's state, and when it was captured, on the monotonic clock of the cluster's process. */
 export interface DatedView {
@@ -35,7 +39,7 @@ export interface SentLine {
   readonly reply: string | null;
 }
 
-/** Names the thread that joins. A client of 0.4.0 sends null instead. */
+/** Names the thread that joins. */
 interface Joiner {
   readonly thread: string;
 }
@@ -54,14 +58,14 @@ export interface FollowWish {
   readonly linesOf: readonly string[];
 }
 
-/** The methods of `connectCluster`, which a cluster has from 0.4.0 on. */
+/** The methods of `connectCluster`. */
 function defineLibraryMethods() {
   const { NotificationType, RequestType } = loadJsonRpc();
   type Dispatched = { readonly nodes: readonly string[]; readonly fault: number | null };
   return {
     /** Returns the cluster's state. Later changes are sent as `changed` notifications, once `follow` was called. */
-    join: new RequestType<Joiner | null, JoinedCluster, ErrorData>('join'),
-    /** Counts the joined threads, apart from the caller's. A cluster of 0.4.0 lacks this method. */
+    join: new RequestType<Joiner, JoinedCluster, ErrorData>('join'),
+    /** Counts the joined threads, apart from the caller's. */
     countOtherUsers: new RequestType<null, number, ErrorData>('countOtherUsers'),
     follow: new RequestType<FollowWish, void, ErrorData>('follow'),
     /** Sends the changes that are still waiting. */
@@ -70,9 +74,7 @@ function defineLibraryMethods() {
     dispatchFault: new RequestType<Intent, Dispatched, ErrorData>('dispatchFault'),
     undoFault: new RequestType<number, void, ErrorData>('undoFault'),
     endFaults: new RequestType<null, void, ErrorData>('endFaults'),
-    /** A cluster of 0.4.0 lacks this method. */
     restoreDefaultUser: new RequestType<null, boolean, ErrorData>('restoreDefaultUser'),
-    /** A cluster before 0.6.0 lacks this method. */
     drainClients: new RequestType<null, void, ErrorData>('drainClients'),
     untilReady: new RequestType<{ readonly timeoutMs?: number }, void, ErrorData>('untilReady'),
     nodeLines: new NotificationType<{ node: string; lines: readonly string[] }>('nodeLines'),
@@ -82,8 +84,8 @@ function defineLibraryMethods() {
 function defineMethods() {
   const { NotificationType, RequestType, RequestType0 } = loadJsonRpc();
   return {
-    /** Returns the versions of this protocol that the cluster serves. */
-    versions: new RequestType0<readonly number[], ErrorData>('versions'),
+    /** Returns the cluster's `ownVersions`. */
+    versions: new RequestType0<readonly unknown[], ErrorData>('versions'),
     status: new RequestType0<Status, ErrorData>('status'),
     /** Executes an action such as `kill`, and returns the ids of the affected nodes. */
     dispatch: new RequestType<Intent, readonly string[], ErrorData>('dispatch'),

@@ -12,8 +12,8 @@ import { listenLocally } from '../../../node/platform/index.ts';
 import { loadJsonRpc } from '../load-packages.ts';
 import { ControlFeed } from './control-feed.ts';
 import {
-  controlVersion,
   methods,
+  ownVersions,
   type SentLine,
   toMessageConnection,
   toResponseError,
@@ -101,7 +101,7 @@ export class ControlSocket {
   }
 
   #registerHandlers(connection: MessageConnection, feed: ControlFeed): void {
-    connection.onRequest(methods().versions, () => [controlVersion]);
+    connection.onRequest(methods().versions, () => ownVersions);
     connection.onRequest(methods().status, () => this.#respond((cluster) => cluster.status()));
     connection.onRequest(methods().dispatch, (intent) =>
       this.#respond((cluster) => cluster.dispatch(intent)),

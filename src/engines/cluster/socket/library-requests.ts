@@ -1,6 +1,5 @@
 /** Answers one client of the control socket that is a `ConnectedCluster` (connected-cluster.ts). */
 
-import { randomUUID } from 'node:crypto';
 import type { MessageConnection, RequestType } from 'vscode-jsonrpc/node';
 import { badOption, type ErrorData } from '../../../core/base/index.ts';
 import { faultsKeptMax, type HostedCluster } from '../../../core/control/index.ts';
@@ -33,7 +32,7 @@ export function answerLibraryRequests(
   let faultCount = 0;
   let thread = '';
   answer(methods().join, (cluster, joiner) => {
-    thread = joiner?.thread ?? randomUUID();
+    thread = joiner.thread;
     cluster.joinedThreads.add(connection, thread);
     connection.onDispose(() => cluster.joinedThreads.delete(connection));
     feed.collectChanges(cluster);

@@ -2,7 +2,6 @@
 
 import { Listeners } from '../../../core/base/index.ts';
 import { type ClusterView, foldTelemetry, type Telemetry } from '../../../core/control/index.ts';
-import { changeWithFacts, viewWithFacts } from '../../recording/index.ts';
 import type { DatedView } from './control-protocol.ts';
 
 export class RemoteView {
@@ -12,8 +11,7 @@ export class RemoteView {
   readonly #listeners = new Listeners<[changes: readonly Telemetry[]]>();
 
   constructor({ view, nowMs }: DatedView) {
-    // The cluster may run an earlier release.
-    this.#view = viewWithFacts(view);
+    this.#view = view;
     this.#aheadMs = nowMs - performance.now();
   }
 
@@ -33,8 +31,7 @@ export class RemoteView {
   /** Calls the listener with new changes. Returns a function that unsubscribes. */
   readonly subscribe = this.#listeners.subscribe;
 
-  apply(received: readonly Telemetry[]): void {
-    const changes = received.map(changeWithFacts);
+  apply(changes: readonly Telemetry[]): void {
     this.#view = changes.reduce(foldTelemetry, this.#view);
     this.#listeners.emit(changes);
   }

@@ -80,7 +80,6 @@ export class DiskHandle {
   /**
    * Call when the node's thread has ended, before the next `attach`. Resolves once the disk has finished the work that
    * the node left behind, or after `quietMsMax`.
-   * @internal
    */
   async nodeEnded(): Promise<void> {
     this.#port.postMessage({ type: 'nodeEnded' });

@@ -1,7 +1,7 @@
 /**
  * The two locks on a node's data. Our own lock on the folder, the claim, is taken first. LevelDB's lock on the file
- * LOCK additionally excludes earlier releases and other containers. It is a POSIX lock, which a process loses when it
- * closes any descriptor of the file, so only the holder of the claim may open LOCK, and no code may read or copy it.
+ * LOCK additionally excludes other containers, which do not see the claim. It is a POSIX lock, which a process loses
+ * when it closes any descriptor of the file, so only the holder of the claim may open LOCK, and no code may read or copy it.
  *
  * If a command such as `leto -verify` cannot test LevelDB's lock, it stops instead of assuming that the folder is free.
  */
@@ -35,8 +35,7 @@ export async function claimData(folder: string): Promise<Lock> {
   let claim: Lock | null = null;
   try {
     claim = await claimFolder(folder);
-    // An older release of this package, loaded in the same process, would ignore our folder lock.
-    // It would have LevelDB's LOCK file open, so check for that too.
+    // Where a sandbox forbids the claim, only LevelDB's lock is left, and a POSIX lock does not exclude its own process.
     if (claim && !isOpenInProcess(join(location, lockName))) return claim;
     throw dataLocked(location);
   } catch (error) {

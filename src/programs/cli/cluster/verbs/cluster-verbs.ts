@@ -101,21 +101,21 @@ async function listClusters({ json }: GlobalOptions): Promise<void> {
 async function clusterLine(name: string): Promise<ClusterLine | null> {
   const record = await readHomeRecord(name);
   try {
-    const overview = await withCluster(
+    const { nodes, leader } = await withCluster(
       name,
-      (client) => client.overview(),
+      (client) => client.status(),
       ControlClient.connectListed,
     );
-    const { nodes, leader = null } = overview ?? {};
-    const port = nodes?.[0]?.respPort ?? null;
+    const port = nodes[0]?.respPort ?? null;
     const dataDir = record?.dataDir ?? null;
-    return { name, state: 'running', nodes: nodes?.length ?? null, leader, port, dataDir };
+    return { name, state: 'running', nodes: nodes.length, leader, port, dataDir };
   } catch (error) {
     if (!(error instanceof LetoError)) throw error;
     const unknown = { nodes: null, leader: null, port: null };
-    if (error.code === 'LETO_CLUSTER_UNREACHABLE') {
+    if (error.code === 'LETO_CLUSTER_UNREACHABLE' || error.code === 'LETO_DATA_FOREIGN') {
       reportOwnError(error);
-      return { name, state: 'unreachable', ...unknown, dataDir: record?.dataDir ?? null };
+      const state = error.code === 'LETO_DATA_FOREIGN' ? 'running' : 'unreachable';
+      return { name, state, ...unknown, dataDir: record?.dataDir ?? null };
     }
     const dataDir = stoppedDataDirOf(record);
     return dataDir === null ? null : { name, state: 'stopped', ...unknown, dataDir };

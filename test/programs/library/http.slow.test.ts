@@ -1,12 +1,13 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/** The HTTP ports of a cluster's nodes. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { leaderOf } from '../../../src/core/control/index.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { waitTimeoutMs } from '../../engines/cluster/fault-cluster.ts';
 import { holdPort, reservePorts } from '../../helpers/ports.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 import { ask } from '../../node/server/http-node.ts';
-import { startCluster } from './library-helpers.ts';
 
 test('there is no HTTP unless it is asked for', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
@@ -27,24 +28,7 @@ test('HTTP ports are counted up from the first, and kept through restarts', asyn
   assert.deepEqual(ports(), [httpPort, httpPort + 1, httpPort + 2]);
 });
 
-test('free ports stay the node’s own, and a member that is added has one', async () => {
-  await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
-  await cluster.waitForReady();
-  const ports = () => cluster.status().nodes.map((node) => node.httpPort ?? 0);
-  const before = ports();
-  assert.equal(new Set(before).size, 3);
-  await cluster.kill('n1');
-  await cluster.restart('n1');
-  assert.deepEqual(ports(), before);
-  await cluster.add();
-  const added = ports()[3] ?? 0;
-  const { status, headers } = await ask(added, 'PUT /db/a', 'x');
-  assert.equal(status, 307);
-  const leader = leaderOf(cluster.view());
-  assert.equal(headers.location, `http://127.0.0.1:${leader?.httpPort}/db/a`);
-});
-
-test('a node tells by HTTP what the cluster tells of it', async () => {
+test("a node's GET /status agrees with cluster.status()", async () => {
   await using cluster = await startCluster({
     ...steadyTiming,
     nodes: 3,
@@ -73,7 +57,7 @@ test('an HTTP port that is taken is named, with the option that chooses another'
   await assert.rejects(start, { code: 'LETO_PORT_TAKEN', message });
 });
 
-test('a leader that is stopped kindly answers no HTTP client with doubt', async () => {
+test('a leader that stops gracefully gives no HTTP client an uncertain answer', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
@@ -85,10 +69,9 @@ test('a leader that is stopped kindly answers no HTTP client with doubt', async 
       statuses.push(reply.status);
     }
   })();
-  await cluster.waitUntil(
+  await cluster.waitFor(
     ({ nodes }) => nodes.every(({ report }) => (report?.lastApplied ?? 0) > 20),
-    60_000,
-    'some writes',
+    { timeoutMs: waitTimeoutMs, what: 'some writes' },
   );
   await cluster.stop('leader');
   await writing;

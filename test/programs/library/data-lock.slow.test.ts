@@ -1,4 +1,4 @@
-/** A cluster's data is locked against other threads, package copies, processes and releases. */
+/** A cluster's data is locked against other threads, copies of the package and processes. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -13,8 +13,6 @@ import { Worker } from 'node:worker_threads';
 import { deleteClusterData } from '../../../src/engines/cluster/index.ts';
 import type * as Library from '../../../src/programs/library/index.ts';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
-import { isLevelLocked } from '../../node/storage/level-lock.ts';
-import { releaseBuild } from './release-build.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const locked = 'LETO_DATA_LOCKED';
@@ -82,21 +80,8 @@ test("a running cluster's data folder cannot be opened by another thread, anothe
   assert.deepEqual(await once(worker, 'message'), [locked]);
   await assert.rejects(deleteClusterData(dataDir), { code: locked });
   await checkProgramsRefused(t, dataDir);
-  assert.equal(await startInProcess(await releaseBuild('eeee35a'), dataDir), locked);
   await first.close();
   assert.equal(await startInProcess(root, dataDir), 'started');
   await deleteClusterData(dataDir);
   assert.equal(existsSync(dataDir), false);
-});
-
-test('this build cannot open a data folder until the older release (eeee35a) that is using the folder closes it', async (t) => {
-  const dataDir = join(temporaryFolder(t), 'data');
-  const release = await releaseBuild('eeee35a');
-  const old = await start(t, release, dataDir);
-  await assert.rejects(start(t, root, dataDir), { code: locked });
-  await checkProgramsRefused(t, dataDir);
-  assert.equal(await isLevelLocked(join(dataDir, 'n1')), true);
-  await old.close();
-  for (const folder of [root, release, root])
-    assert.equal(await startInProcess(folder, dataDir), 'started');
 });

@@ -1,41 +1,30 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/** A client of the control socket, against real nodes. */
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import type * as library from '../../../src/programs/library/index.ts';
-import { shortPause as turn } from '../../helpers/load.ts';
+import { ControlClient, ControlServer, LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { until } from '../../helpers/leto.ts';
 import { atEnd, endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
-import {
-  type Cluster,
-  leto,
-  waitTimeoutMs as patienceMs,
-  startCluster,
-} from './library-helpers.ts';
-
-const { ControlClient, ControlServer } = leto;
+import { waitTimeoutMs } from './fault-cluster.ts';
 
 const name = 'distant';
 const ending = fileScope();
 process.env.LETO_CLUSTER_HOME = temporaryFolder(ending);
-let cluster: Cluster;
-let server: library.ControlServer;
+let cluster: LocalCluster;
+let server: ControlServer;
 before(async () => {
-  server = await ControlServer.take(name, () => {});
-  cluster = await startCluster({ ...steadyTiming, port: 0, name });
+  server = await ControlServer.claim(name, () => {});
+  cluster = await LocalCluster.start({ ...steadyTiming, port: 0, name });
   await server.serve(cluster);
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
 });
 atEnd(ending, async () => {
   await cluster.close();
   await server.release(false);
 });
 
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await turn();
-}
-
-test('a view at a distance becomes what the view here is', async (t) => {
+test("a client's view follows that of the cluster", async (t) => {
   const client = await endWithTest(t, ControlClient.connect(name));
   const distant = await client.watch();
   assert.equal(distant.view().cluster, name);
@@ -54,7 +43,7 @@ test('a view at a distance becomes what the view here is', async (t) => {
     cluster.view().events.slice(0, distant.view().events.length),
   );
   await client.dispatch({ type: 'heal' });
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   await until(() => distant.view().events.length === cluster.view().events.length);
   assert.deepEqual(distant.view().events, cluster.view().events);
   assert.ok(changes > 0);
@@ -63,7 +52,7 @@ test('a view at a distance becomes what the view here is', async (t) => {
   await until(() => cluster.view().rates.length === 0);
 });
 
-test('a node is asked from a distance, and refuses there as it does here', async (t) => {
+test("a client can query a node and follow its log lines, and gets the cluster's errors", async (t) => {
   const client = await endWithTest(t, ControlClient.connect(name));
   const { entries } = await client.ask({ type: 'log', node: 'n1', from: 1, to: 1 });
   assert.equal(entries[0]?.command, 'no-op');

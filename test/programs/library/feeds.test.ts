@@ -1,26 +1,25 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/** What watch(), ask() and onLines() report of real nodes. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { leaderOf, linesKeptMax, type Telemetry } from '../../../src/core/control/index.ts';
-import { steadyTiming } from '../../helpers/timing.ts';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
 import {
-  type Cluster,
-  leaderAfter,
   othersThan,
-  waitTimeoutMs as patienceMs,
-  startCluster,
+  waitTimeoutMs,
   withClient,
   write,
-} from './library-helpers.ts';
+} from '../../engines/cluster/fault-cluster.ts';
+import { steadyTiming } from '../../helpers/timing.ts';
+import { leaderAfter } from './faults.ts';
 
 async function startReady(nodes = 3): Promise<Cluster> {
   const cluster = await startCluster({ ...steadyTiming, nodes, port: 0 });
-  await cluster.waitForReady(patienceMs);
+  await cluster.waitForReady(waitTimeoutMs);
   return cluster;
 }
 
-test('messages are told while somebody watches, of lives that begin meanwhile too', async () => {
+test('messages are reported only while somebody watches, also by a node that restarts meanwhile', async () => {
   await using cluster = await startReady();
   assert.deepEqual([cluster.view().notes, cluster.view().rates], [[], []]);
   const seen: Telemetry['type'][] = [];
@@ -28,14 +27,20 @@ test('messages are told while somebody watches, of lives that begin meanwhile to
   const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
   const speaks = (id: string) => cluster.view().rates.some(({ from }) => from === id);
-  await cluster.waitUntil(() => speaks(leader) && speaks(other), patienceMs, 'traffic');
+  await cluster.waitFor(() => speaks(leader) && speaks(other), {
+    timeoutMs: waitTimeoutMs,
+    what: 'traffic',
+  });
   const { notes } = cluster.view();
   assert.ok(notes.some(({ from, type }) => from === leader && type === 'AppendEntries'));
   assert.ok(notes.every(({ isLost }) => !isLost));
   await cluster.kill(other);
   assert.ok(!speaks(other), 'a dead node sends nothing');
   await cluster.restart(other);
-  await cluster.waitUntil(() => speaks(other), patienceMs, 'traffic of the next life');
+  await cluster.waitFor(() => speaks(other), {
+    timeoutMs: waitTimeoutMs,
+    what: 'traffic of the next life',
+  });
   assert.ok(seen.includes('traffic') && seen.includes('node') && seen.includes('event'));
   stop();
   stop();
@@ -45,7 +50,7 @@ test('messages are told while somebody watches, of lives that begin meanwhile to
   assert.equal(seen.length, before);
 });
 
-test('messages on a cut link are told as lost', async () => {
+test('messages on a cut link are reported as lost', async () => {
   await using cluster = await startReady();
   const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
@@ -53,17 +58,17 @@ test('messages on a cut link are told as lost', async () => {
   await cluster.cut(leader, other, { oneWay: true });
   const isLost = () =>
     cluster.view().notes.some((note) => note.isLost && note.from === leader && note.to === other);
-  await cluster.waitUntil(isLost, patienceMs, 'a lost message');
+  await cluster.waitFor(isLost, { timeoutMs: waitTimeoutMs, what: 'a lost message' });
   stop();
 });
 
-test('two watch as one does, and the last to go ends it', async () => {
+test('messages are reported until the last watcher has left', async () => {
   await using cluster = await startReady(1);
   const [first, second] = [cluster.watch(() => {}), cluster.watch(() => {})];
   first();
   await cluster.add({ learner: true });
   const speaks = () => cluster.view().rates.length > 0;
-  await cluster.waitUntil(speaks, patienceMs, 'traffic');
+  await cluster.waitFor(speaks, { timeoutMs: waitTimeoutMs, what: 'traffic' });
   second();
   assert.ok(!speaks());
 });
@@ -76,7 +81,7 @@ test('a node reports its disk, and those who watch see its election timer', asyn
       const isLeader = id === leaderOf(cluster.view())?.id;
       return report?.syncMsP99 && (report.electionTimer === null) === isLeader;
     });
-  await cluster.waitUntil(shows, patienceMs, 'election timers');
+  await cluster.waitFor(shows, { timeoutMs: waitTimeoutMs, what: 'election timers' });
   stop();
 });
 
@@ -97,7 +102,7 @@ test('a node answers for itself, without Raft', async () => {
   assert.deepEqual(keys, { pairs: [{ key: 'city', value: 'Basel' }], count: 1 });
 });
 
-test('what can not be answered is refused, with what to do', async () => {
+test('a question that cannot be answered is rejected with advice', async () => {
   await using cluster = await startReady();
   const log = (node: string, from: number | null = null) =>
     cluster.ask({ type: 'log', node, from, to: 1 });
@@ -111,7 +116,7 @@ test('what can not be answered is refused, with what to do', async () => {
   await assert.rejects(log('n1'), { code: 'LETO_CLUSTER_GONE' });
 });
 
-test("a node's log tells what happens to it and who comes and goes, past its death", async () => {
+test("a node's log lines show its events and its clients, and survive a restart", async () => {
   await using cluster = await startReady();
   const heard: string[] = [];
   const stop = cluster.onLines('n2', (lines) => heard.push(...lines));

@@ -1,20 +1,18 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/** Link faults between real nodes, over both transports. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterOptions, TransportKind } from '../../../src/core/control/index.ts';
-import { steadyTimeouts, steadyTiming } from '../../helpers/timing.ts';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
 import {
   assertEqualLogs,
-  type Cluster,
-  leaderAfter,
   othersThan,
-  startCluster,
-  untilRole,
+  waitTimeoutMs,
   withClient,
   write,
-  writeWithRetry as writeAnyhow,
-} from './library-helpers.ts';
+} from '../../engines/cluster/fault-cluster.ts';
+import { steadyTimeouts, steadyTiming } from '../../helpers/timing.ts';
+import { leaderAfter, writeWithRetry } from './faults.ts';
 
 /** It may say why; it must not say OK. */
 const notAcknowledged = /UNCERTAIN|not leader/;
@@ -30,7 +28,7 @@ const facts: readonly Fact[] = [
   ['an isolated leader acknowledges nothing and steps down, and the others go on', isolateLeader],
   ['of five nodes in groups of 2 and 3 only the three go on', splitFive, { nodes: 5 }],
   ['a follower that hears no leader asks for votes, and the others go on', deafenFollower],
-  ['a node that is cut off stays so in its next life, and the others in theirs', isolateLives],
+  ['an isolated node stays isolated when it or the others restart', isolateThroughRestarts],
   [
     'over links that take 100 ms and more a leader is elected, and commits',
     (cluster) => electOver(cluster, { delayMs: 100, jitterMs: 50 }),
@@ -54,6 +52,11 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       await assertEqualLogs(cluster);
     });
   }
+}
+
+function untilRole(cluster: Cluster, id: string, ...roles: string[]): Promise<void> {
+  const hasRole = () => roles.includes(cluster.node(id).status().role ?? '');
+  return cluster.waitFor(hasRole, { timeoutMs: waitTimeoutMs, what: `${id} to be ${roles}` });
 }
 
 async function isolateLeader(cluster: Cluster): Promise<void> {
@@ -93,11 +96,11 @@ async function deafenFollower(cluster: Cluster): Promise<void> {
   const [deaf = ''] = othersThan(cluster, leader);
   await cluster.cut(leader, deaf, { oneWay: true });
   await untilRole(cluster, deaf, 'preCandidate');
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeWithRetry(cluster, 'key', 'value');
   assert.equal(cluster.status().links.length, 1);
 }
 
-async function isolateLives(cluster: Cluster): Promise<void> {
+async function isolateThroughRestarts(cluster: Cluster): Promise<void> {
   await cluster.isolate('n2');
   await cluster.kill('n2');
   await cluster.restart('n2');
@@ -116,12 +119,12 @@ async function electOver(cluster: Cluster, fault: Parameters<Cluster['link']>[2]
   const old = await leaderAfter(cluster, null);
   await cluster.kill(old);
   await leaderAfter(cluster, old);
-  await writeAnyhow(cluster, 'key', 'value');
+  await writeWithRetry(cluster, 'key', 'value');
   await cluster.restart(old);
   await assertEqualLogs(cluster);
 }
 
-test('a node that comes under the name of one that was cut off and left has sound links', async () => {
+test('a node that is added under the id of an isolated and removed one has no link faults', async () => {
   await using cluster = await startCluster({ ...steadyTiming, nodes: 4, port: 0 });
   await cluster.waitForReady();
   await cluster.isolate('n4');

@@ -1,18 +1,17 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/** Pauses of real nodes, over both transports. */
 
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import type { ReadMode, TransportKind } from '../../../src/core/control/index.ts';
-import { until } from '../../helpers/leto.ts';
-import { steadyTimeouts } from '../../helpers/timing.ts';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
 import {
   assertEqualLogs,
-  type Cluster,
-  leaderAfter,
-  startCluster,
+  waitTimeoutMs,
   withClient,
   write,
-} from './library-helpers.ts';
+} from '../../engines/cluster/fault-cluster.ts';
+import { steadyTimeouts } from '../../helpers/timing.ts';
+import { leaderAfter } from './faults.ts';
 
 function stateOf(cluster: Cluster, id: string): string | undefined {
   return cluster.status().nodes.find((node) => node.id === id)?.state;
@@ -48,7 +47,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       });
     }
 
-    test('a paused node hears the others when it goes on, and has all that it missed', async () => {
+    test('a resumed node catches up on all that it missed', async () => {
       await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
       const leader = await leaderAfter(cluster, null);
@@ -61,10 +60,10 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       assert.ok(own.indexOf('paused') < own.indexOf('resumed'));
     });
 
-    test('a paused node is killed, and lives again', async () => {
+    test('a paused node can be killed and restarted', async () => {
       await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
-      for (let life = 0; life < 3; life += 1) {
+      for (let round = 0; round < 3; round += 1) {
         await cluster.pause('n2');
         await cluster.kill('n2');
         assert.equal(stateOf(cluster, 'n2'), 'dead');
@@ -75,7 +74,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   });
 }
 
-test('what can not be paused or resumed is refused with a code, and says why', async () => {
+test('an impossible pause or resume is rejected with a code and the reason', async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   const refused = (message: RegExp) => ({ code: 'LETO_NODE_STATE', message });
@@ -90,7 +89,7 @@ test('what can not be paused or resumed is refused with a code, and says why', a
   await assert.rejects(cluster.pause('n9'), { code: 'LETO_NO_SUCH_NODE' });
 });
 
-test('pauses and resumes in a hurry come out right', async () => {
+test('concurrent pauses and resumes leave the cluster healthy', async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   for (let round = 0; round < 20; round += 1) {
     const pause = cluster.pause('n1');
@@ -102,7 +101,7 @@ test('pauses and resumes in a hurry come out right', async () => {
   await assertEqualLogs(cluster);
 });
 
-test('a cluster with a paused node is closed kindly: it goes on, and stops', async () => {
+test('close() resumes a paused node, and then stops it', async () => {
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
@@ -110,7 +109,7 @@ test('a cluster with a paused node is closed kindly: it goes on, and stops', asy
   assert.deepEqual(eventsOf(cluster, 'n2').slice(-3), ['paused', 'resumed', 'stopped']);
 });
 
-test('a cluster with a paused node is closed by force', async () => {
+test('close() with `force` kills a paused node', async () => {
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
@@ -118,38 +117,14 @@ test('a cluster with a paused node is closed by force', async () => {
   assert.deepEqual(eventsOf(cluster, 'n2').slice(-2), ['paused', 'killed']);
 });
 
-const threadResources = ['MessagePort', 'Worker'];
-
-function threadResourceCount(): number {
-  return process.getActiveResourcesInfo().filter((type) => threadResources.includes(type)).length;
-}
-
-test('a cluster that was broken in every way leaves no thread and no port behind', async () => {
-  const before = threadResourceCount();
-  const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
-  await cluster.waitForReady();
-  // Since eeee35a the threads of an open cluster do not keep the process alive either.
-  assert.equal(threadResourceCount(), before);
-  await cluster.link('n1', 'n2', { delayMs: 5000 });
-  await cluster.isolate('n3');
-  await cluster.pause('n1');
-  await cluster.kill('n2');
-  await cluster.restart('n2');
-  await cluster.pause('n2');
-  await cluster.close();
-  // The thread that replaces the killed one may still be starting. Piscina holds its port open until it is ready.
-  await until(() => threadResourceCount() === before);
-});
-
-test('a paused node takes no order, and is left alone where all are meant', async () => {
+test('a paused node refuses a snapshot, and `all` leaves it out', async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
   await assert.rejects(cluster.snapshot('n2'), { code: 'LETO_NODE_STATE', message: /paused/ });
   await cluster.snapshot('all');
-  await cluster.waitUntil(
+  await cluster.waitFor(
     ({ nodes }) => nodes.every(({ id, report }) => id === 'n2' || (report?.snapshotIndex ?? 0) > 0),
-    60_000,
-    'the snapshots of the others to be reported',
+    { timeoutMs: waitTimeoutMs, what: 'the snapshots of the others to be reported' },
   );
 });

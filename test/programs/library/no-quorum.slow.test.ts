@@ -1,15 +1,16 @@
-/** Tests of release 7d4de23, run against today's package: see library-helpers.ts. */
+/** A leader that has lost its majority, under a flood of writes. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isReady, leaderOf } from '../../../src/core/control/index.ts';
+import { startCluster } from '../../../src/programs/library/index.ts';
+import { waitTimeoutMs } from '../../engines/cluster/fault-cluster.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
-import { startCluster } from './library-helpers.ts';
 
 const writes = 20_000;
 
-test('without a quorum each of many writes is answered, and all goes on when it is back', async (t) => {
+test('without a quorum each of many writes is answered, and the cluster recovers with its majority', async (t) => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
@@ -36,7 +37,10 @@ test('without a quorum each of many writes is answered, and all goes on when it 
   client.disconnect();
 
   await cluster.restart('all');
-  await cluster.waitUntil(isReady, 60_000, 'the cluster to be ready again');
+  await cluster.waitFor(isReady, {
+    timeoutMs: waitTimeoutMs,
+    what: 'the cluster to be ready again',
+  });
   const next = connectTo(t, leaderOf(cluster.view())?.respPort ?? 0);
   await next.connect();
   assert.equal(await next.set('back', 'again'), 'OK');
