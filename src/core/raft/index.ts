@@ -41,8 +41,6 @@ export type {
   LeadershipProof,
   LongTurn,
   Message,
-  Ping,
-  PingReply,
   PreVote,
   PreVoteReply,
   ReadIndex,

@@ -394,8 +394,8 @@ export class Replica {
   }
 
   /**
-   * Whether a new entry that switches to `ruleSet`, or to none, may name its session's user. Older releases cannot read
-   * that field. But after the switch, an entry without it belongs to the default user.
+   * Whether a new entry that switches to `ruleSet`, or to none, may name its session's user. Rule sets before 5 do not
+   * have that field. But after the switch, an entry without it belongs to the default user.
    */
   #mayNameOwner(ruleSet: number | null): boolean {
     const { ruleSets, keyspace } = this.#machine;

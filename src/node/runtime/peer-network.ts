@@ -14,7 +14,7 @@ import {
   type NodeSettings,
   type ToNode,
 } from '../../core/control/index.ts';
-import { firstRuleSet, longCopyUs } from '../../core/kv/index.ts';
+import { longCopyUs } from '../../core/kv/index.ts';
 import type { Configuration, NodeId } from '../../core/raft/index.ts';
 import type { Replica } from '../../core/replica/index.ts';
 import { type ClientService, healthCheckIntervalMs } from '../server/index.ts';
@@ -71,10 +71,6 @@ interface PeerLinks {
   readonly transport: FaultyTransport;
   /** Null when peers are connected by MessagePorts. */
   readonly raftPort: number | null;
-  /** False if the peer may run a release too old to exchange state machine hashes, which detect divergence. */
-  knowsDigests(peer: NodeId): boolean;
-  /** True if the peer is connected and may run a release too old to exchange state machine hashes. */
-  isLinkedToOlder(peer: NodeId): boolean;
   /** Connects to a peer by the port or address that the supervisor sent. */
   link(message: LinkMessage): void;
   /** Connects to the members of the current configuration. Only needed without a supervisor. */
@@ -98,13 +94,13 @@ export async function openPeerNetwork(options: PeerNetworkOptions): Promise<Peer
   const open = settings.transport === 'tcp' ? openTcp : openPorts;
   const network = await open(options, onMessage);
   const timer = setInterval(
-    () => network.transport.sendAside(comparison.reports(network.knowsDigests)),
+    () => network.transport.sendAside(comparison.reports()),
     comparisonIntervalMs,
   );
   const healthTimer = new AdaptiveTimer(healthCheckIntervalMs, (isIdle) => {
     // While all is well on an idle node, there are no Sentinel events to look for.
-    if (isIdle) clients.health.check(network.isLinkedToOlder);
-    else clients.checkHealth(network.isLinkedToOlder);
+    if (isIdle) clients.health.check();
+    else clients.checkHealth();
     if (!clients.health.isSettled) healthTimer.wake();
   });
   healthTimer.start();
@@ -132,8 +128,6 @@ function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerLinks
   return {
     transport,
     raftPort: null,
-    knowsDigests: () => true,
-    isLinkedToOlder: () => false,
     link: (message) => {
       if (message.type === 'link') ports.link(message.peer, message.port, peers.tokenHash);
     },
@@ -150,26 +144,17 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
   const { peers } = options.clients.access;
-  const newerPeers = new Set<NodeId>();
-  // Old releases cannot exchange state machine hashes. If this node advertises no address, all its peers run in this
-  // process, and so are of this release.
-  const knowsDigests = (peer: NodeId) => !settings.advertised || newerPeers.has(peer);
   const handlers: TcpHandlers = {
     onMessage,
     maybeDefer: (frameBytes, decode) => maybeDefer(options, frameBytes, decode),
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
-    onPeerConnected: (peer, addresses, _claim, { ruleSetMax, tokenHash = null }) => {
-      peers.peerConnected(peer, tokenHash, ruleSetMax);
+    onPeerToken: (peer, tokenHash) => peers.peerConnected(peer, tokenHash),
+    onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
       links?.handlePeerConnected(peer, addresses);
-      if (ruleSetMax > firstRuleSet.number) newerPeers.add(peer);
-      else newerPeers.delete(peer);
       options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);
       telemetry.observe({ type: 'peerConnected', peer });
     },
-    onPeerDisconnected: (peer) => {
-      newerPeers.delete(peer);
-      options.onPeerHello(peer, null, null);
-    },
+    onPeerDisconnected: (peer) => options.onPeerHello(peer, null, null),
     onPeerUnreachable: (reason) => telemetry.warn(reason),
   };
   const ruleSet = () => replica.machine.keyspace.rules.number;
@@ -181,8 +166,6 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   return {
     transport,
     raftPort: tcp.port,
-    knowsDigests,
-    isLinkedToOlder: (peer) => !knowsDigests(peer) && tcp.isLinked(peer),
     link: (message) => {
       if (message.type === 'peerAddress' && message.raft) tcp.link(message.peer, message.raft);
     },

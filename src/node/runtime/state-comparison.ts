@@ -32,16 +32,14 @@ export class StateComparison {
   }
 
   /**
-   * Returns a message with this node's state digests for each peer that supports it; an older peer would disconnect.
+   * Returns a message with this node's state digests for each peer.
    * Until the cluster upgrades from its oldest command rules (`firstRuleSet`), they are empty and only show liveness.
    */
-  reports(knowsDigests: (peer: NodeId) => boolean): DigestReport[] {
+  reports(): DigestReport[] {
     const { raftState, machine } = this.#replica;
     const digests = machine.keyspace.rules === firstRuleSet ? noDigests : this.#replica.digests;
     const { id: from, currentTerm: term, configuration } = raftState;
-    return peersOf(configuration, from)
-      .filter(knowsDigests)
-      .map((to) => ({ type: 'Digests', from, to, term, digests }));
+    return peersOf(configuration, from).map((to) => ({ type: 'Digests', from, to, term, digests }));
   }
 
   /**

@@ -1,7 +1,7 @@
 /** Translates a node's settings into options for its Raft port over TCP. */
 
 import type { Address, NodePorts, NodeSettings } from '../../core/control/index.ts';
-import { allRuleSets, firstRuleSet } from '../../core/kv/index.ts';
+import { allRuleSets } from '../../core/kv/index.ts';
 import type { AdvertisedAddresses, TcpTransportOptions } from '../transport/index.ts';
 
 /** The ports for clients; null for a port that is not open. */
@@ -10,11 +10,17 @@ type ClientPorts = { readonly respPort: number | null } & Pick<NodePorts, 'httpP
 /** The ports of a node that does not serve clients yet. */
 export const noClientPorts: ClientPorts = { respPort: null, httpPort: null };
 
+/**
+ * The rule set of 0.7.0, the oldest release that may be a peer. 0.6.0 has the same protocol version, but could not log in
+ * to forward commands.
+ */
+const peerRuleSetMin = 7;
+
 export function toTcpOptions(
   settings: NodeSettings,
   ports: ClientPorts,
   historyClaim: TcpTransportOptions['historyClaim'],
-  currentRuleSet = () => firstRuleSet.number,
+  currentRuleSet = () => peerRuleSetMin,
 ): TcpTransportOptions {
   const { id, clusterId, raftHost: host, raftPort: port, portFlags } = settings;
   const advertisedAddresses = toAdvertisedAddresses(settings, ports);
@@ -25,7 +31,7 @@ export function toTcpOptions(
     port,
     advertisedAddresses,
     historyClaim,
-    currentRuleSet,
+    ruleSetMin: () => Math.max(peerRuleSetMin, currentRuleSet()),
     ruleSetMax: allRuleSets.length,
     flag: portFlags.raft,
     // Pass `settings` itself instead of a copy, so that the transport sees TLS certificates that are renewed later.

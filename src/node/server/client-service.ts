@@ -200,8 +200,8 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   }
 
   /** Updates which members count as down, and publishes the changes as Sentinel events. Call it periodically. */
-  checkHealth(isLinkedToOlder: (peer: NodeId) => boolean): void {
-    this.health.check(isLinkedToOlder);
+  checkHealth(): void {
+    this.health.check();
     this.#publishSentinelEvents();
   }
 

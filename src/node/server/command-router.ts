@@ -132,7 +132,7 @@ export class CommandRouter implements Router {
   }
 
   newRoutes(client: ClientState): LeaderRoutes {
-    const { settings, access, replica } = this.#node;
+    const { settings, access } = this.#node;
     return new LeaderRoutes({
       leaderAddress: () => this.#search.address(),
       memory: this.#node.clientMemory,
@@ -145,7 +145,6 @@ export class CommandRouter implements Router {
       onLoginRefused: (login) => access.peers.handleRefusal(login),
       access: {
         claims: () => access.peers.claimsOf(client.login),
-        hasSessionOwners: () => replica.machine.keyspace.rules.hasSessionOwners,
         catchUp: () => access.known.catchUp(),
       },
       get tls() {

@@ -2,9 +2,8 @@
  * The hello, which is the first frame on a TCP connection and comes from the dialling node. It
  * names the version, the cluster and both nodes. The proofs that follow are in tcp-proof.ts.
  *
- * For rolling upgrades, a node speaks the protocol of the previous release too. Its hello opens with that older
- * version, and what newer versions add comes at the end, which an older node does not read. A peer is accepted when
- * both nodes have a version in common.
+ * A hello opens with the oldest version that its sender speaks, and names the newest near its end. A later version may
+ * only append fields, so that a rolling upgrade works. A peer is accepted when both nodes have a version in common.
  */
 
 import { LetoError } from '../../core/base/index.ts';
@@ -48,18 +47,13 @@ export interface Hello extends HistoryClaim {
 export interface ReceivedHello extends Hello {
   /** True when the dialling node sent a nonce, so both ends must go on to prove that they know the shared secret. */
   readonly wantsProof: boolean;
-  /** The newest version of the protocol that the sender speaks. */
-  readonly versionMax: number;
 }
 
 const magic = 'leto-raft';
-/** The versions of the protocol that this node speaks: see docs/reference/formats.md. */
-const versionMin = 6;
-const versionMax = 9;
-/** The first version with the messages Ping and PingReply. */
-export const pingVersion = 8;
-/** The first version whose hello has `tokenHash`. */
-const tokenVersion = 9;
+/** The version of the protocol that this node speaks: see docs/reference/formats.md. */
+const version = 9;
+/** The first version with this layout of the hello. A node of 0.7.0 gives it as its oldest. */
+const layoutVersion = 6;
 export const helloBytesMax = 1024;
 /** Allows only characters that are safe in the RESP lines and HTTP headers in which hosts are sent to clients. */
 const hostPattern = /^[A-Za-z0-9._:-]+$/;
@@ -69,13 +63,13 @@ export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<Arra
   const { clusterId, from, to, advertisedAddresses, isBlank, isAwaitingClaim } = hello;
   const writer = new ByteWriter();
   writer.bytes(magic);
-  writer.varint(versionMin);
+  writer.varint(version);
   for (const text of [clusterId, from, to]) writer.bytes(text);
   writer.bytes(nonce?.toString('latin1') ?? '');
   const { raft = null, resp = null, http = null } = advertisedAddresses ?? {};
   for (const address of [raft, resp, http]) writeAddress(writer, address);
   for (const flag of [isBlank, isAwaitingClaim]) writer.varint(Number(flag));
-  writer.varint(versionMax);
+  writer.varint(version);
   writer.varint(hello.ruleSetMax);
   writer.bytes(hello.tokenHash ?? '');
   return writer.take();
@@ -97,12 +91,8 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
   if (reader.bytes() !== magic) {
     throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
   }
-  const peerVersion = reader.varint();
-  // A peer older than protocol 6 supports only the one version that it sends, so there is nothing to negotiate.
-  if (peerVersion < versionMin || peerVersion > versionMax) {
-    const spoken = `${versionMin} to ${versionMax}`;
-    throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${spoken}`);
-  }
+  const versionMin = reader.varint();
+  if (versionMin < layoutVersion || versionMin > version) throw otherVersion();
   const hello = {
     clusterId: reader.bytes(),
     from: nodeId(reader.bytes()),
@@ -111,21 +101,17 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     advertisedAddresses: readAdvertisedAddresses(reader),
     isBlank: reader.varint() === 1,
     isAwaitingClaim: reader.varint() === 1,
-    ...readLaterFields(reader),
   };
+  if (reader.isAtEnd || reader.varint() < version) throw otherVersion();
+  const ruleSetMax = reader.varint();
+  const tokenHash = reader.bytes() || undefined;
   if (hello.clusterId !== clusterId) throw new Refusal('cluster', 'a node of another cluster');
   if (hello.to !== self) throw new Refusal('node', `a node that looks for ${hello.to}`);
-  return hello;
+  return { ...hello, ruleSetMax, tokenHash };
 }
 
-/** Reads the fields that were added after protocol 6. */
-function readLaterFields(
-  reader: ByteReader,
-): Pick<ReceivedHello, 'versionMax' | 'ruleSetMax' | 'tokenHash'> {
-  if (reader.isAtEnd) return { versionMax: 6, ruleSetMax: 1 };
-  const newest = { versionMax: reader.varint(), ruleSetMax: reader.varint() };
-  const tokenHash = newest.versionMax >= tokenVersion ? reader.bytes() : '';
-  return tokenHash === '' ? newest : { ...newest, tokenHash };
+function otherVersion(): Refusal {
+  return new Refusal('version', `a node without protocol version ${version}`);
 }
 
 function readNonce(reader: ByteReader): boolean {

@@ -21,13 +21,15 @@ const pulseIntervalMs = 1000;
 interface LocalIdentity extends Pick<Protection, 'secret' | 'secretAlias'> {
   readonly id: NodeId;
   readonly clusterId: string;
-  /** Returns the rule set (version of the state machine's limits and costs) that this node currently applies. */
-  currentRuleSet(): number;
+  /** Returns the rule set (version of the state machine's limits and costs) that a peer must support. */
+  ruleSetMin(): number;
 }
 
 interface InboundHandlers {
   /** Called when the peer has sent a valid hello and, with a secret, proved that it knows it. */
   onAdmitted(hello: ReceivedHello): void;
+  /** Called when the peer is refused because it lacks the rule set. */
+  onTooOld(peer: NodeId): void;
   onMessage(message: PeerMessage): void;
   maybeDefer(frameBytes: number, decode: () => void): boolean;
 }
@@ -125,9 +127,11 @@ export class TcpInboundConnection {
   }
 
   /** Refuses a peer whose release is too old to apply this cluster's log, so that it cannot become a voter. */
-  #checkRuleSet({ ruleSetMax }: ReceivedHello): void {
-    const ruleSet = this.#local.currentRuleSet();
-    if (ruleSetMax < ruleSet) throw new Refusal('version', `a node without rule set ${ruleSet}`);
+  #checkRuleSet({ from, ruleSetMax }: ReceivedHello): void {
+    const ruleSet = this.#local.ruleSetMin();
+    if (ruleSetMax >= ruleSet) return;
+    this.#handlers.onTooOld(from);
+    throw new Refusal('version', `a node without rule set ${ruleSet}`);
   }
 
   /** Sends a keep-alive, unless earlier output is still buffered because the peer is not reading. */

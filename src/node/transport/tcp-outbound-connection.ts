@@ -30,7 +30,9 @@ interface OutboundHandlers {
 }
 
 export const refusals: Readonly<Record<RefusalReason, string>> = {
-  version: 'it speaks another protocol version; run the same program version on all nodes',
+  version:
+    'it speaks another protocol version; upgrade the older node, or from a release before 0.7.0, ' +
+    'stop all nodes and start them with the new one',
   cluster: 'it belongs to another cluster',
   node: 'another node listens at its address',
   secretMissing: 'it requires a secret; give this node the same -secret-file as the others',

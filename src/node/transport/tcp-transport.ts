@@ -12,15 +12,10 @@ import { ByteWriter } from '../codec/index.ts';
 import { listen } from '../platform/index.ts';
 import { withLeanReads } from './lean-reads.ts';
 import type { PeerMessage } from './peer-message.ts';
-import {
-  type AdvertisedAddresses,
-  type Hello,
-  type HistoryClaim,
-  pingVersion,
-  type ReceivedHello,
-} from './tcp-hello.ts';
+import type { AdvertisedAddresses, Hello, HistoryClaim, ReceivedHello } from './tcp-hello.ts';
 import { TcpInboundConnection } from './tcp-inbound-connection.ts';
 import { TcpLink } from './tcp-link.ts';
+import { refusals } from './tcp-outbound-connection.ts';
 import { PendingHandshakes } from './tcp-pending-handshakes.ts';
 import { createServer, type Protection, renewCertificates } from './tls.ts';
 import type { Transport, TransportHandlers } from './transport.ts';
@@ -41,8 +36,8 @@ export interface TcpTransportOptions extends Pick<Hello, 'tokenHash'> {
   historyClaim(peer: NodeId): HistoryClaim;
   /** The newest rule set (version of the state machine's limits and costs) that this node supports. */
   readonly ruleSetMax: number;
-  /** Returns the version of the command limits and costs in use. Peers too old to support it cannot connect. */
-  currentRuleSet(): number;
+  /** Returns the rule set that a peer must support in order to connect. */
+  ruleSetMin(): number;
 }
 
 export interface TcpHandlers extends TransportHandlers {
@@ -53,8 +48,10 @@ export interface TcpHandlers extends TransportHandlers {
     peer: NodeId,
     addresses: AdvertisedAddresses,
     claim: HistoryClaim,
-    announced: Pick<Hello, 'ruleSetMax' | 'tokenHash'>,
+    ruleSetMax: number,
   ): void;
+  /** Called when any peer has connected, with the hash of the token with which it logs in to the client port. */
+  onPeerToken?(peer: NodeId, tokenHash: string): void;
   /** Called when an inbound connection that `onPeerConnected` reported has closed. */
   onPeerDisconnected?(peer: NodeId): void;
   /** Called with the sentence "cannot connect to <peer>: <reason>". */
@@ -72,8 +69,8 @@ export class TcpTransport implements Transport {
   readonly #pendingHandshakes = new PendingHandshakes();
   /** Each peer's inbound connection, once its handshake has succeeded. */
   readonly #inboundSockets = new Map<NodeId, Socket>();
-  /** The connected peers whose release cannot decode a ping, and would close the connection. */
-  readonly #peersWithoutPings = new Set<NodeId>();
+  /** The peers that have been reported as too old since they were last admitted. */
+  readonly #tooOld = new Set<NodeId>();
   readonly #writer = new ByteWriter();
   #port = 0;
 
@@ -159,11 +156,7 @@ export class TcpTransport implements Transport {
 
   send(messages: readonly PeerMessage[]): void {
     for (const [peer, link] of this.#links) {
-      if (!link.hasRoom) continue;
-      const known = this.#peersWithoutPings.has(peer)
-        ? messages.filter(({ type }) => type !== 'Ping' && type !== 'PingReply')
-        : messages;
-      link.send(encodeFrames(this.#writer, known, peer));
+      if (link.hasRoom) link.send(encodeFrames(this.#writer, messages, peer));
     }
   }
 
@@ -177,39 +170,46 @@ export class TcpTransport implements Transport {
   }
 
   #accept(socket: Socket): void {
-    const { id, clusterId, protection, currentRuleSet } = this.#options;
+    const { id, clusterId, protection, ruleSetMin } = this.#options;
     const { secret, secretAlias = null } = protection;
     new TcpInboundConnection(
       socket,
-      { id, clusterId, secret, secretAlias, currentRuleSet },
+      { id, clusterId, secret, secretAlias, ruleSetMin },
       {
         onAdmitted: (hello) => this.#admit(socket, hello),
+        onTooOld: (peer) => this.#reportTooOld(peer),
         onMessage: (message) => this.#handlers.onMessage(message),
         maybeDefer: (bytes, decode) => this.#handlers.maybeDefer?.(bytes, decode) ?? false,
       },
     );
   }
 
+  /** Such a peer may accept this node's own connection, which then has no failure to report. */
+  #reportTooOld(peer: NodeId): void {
+    if (!this.#links.has(peer) || this.#tooOld.has(peer)) return;
+    this.#tooOld.add(peer);
+    this.#handlers.onPeerUnreachable?.(`cannot connect to ${peer}: ${refusals.version}`);
+  }
+
   /** Registers a peer's inbound connection, and closes any older connection, which the peer has abandoned. */
   #admit(socket: Socket, hello: ReceivedHello): void {
-    const { from, advertisedAddresses, isBlank, isAwaitingClaim } = hello;
+    const { from, advertisedAddresses, isBlank, isAwaitingClaim, tokenHash } = hello;
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);
-    if (hello.versionMax < pingVersion) this.#peersWithoutPings.add(from);
-    else this.#peersWithoutPings.delete(from);
+    this.#tooOld.delete(from);
     socket.once('close', () => {
       if (this.#inboundSockets.get(from) !== socket) return;
       this.#inboundSockets.delete(from);
-      this.#peersWithoutPings.delete(from);
       if (advertisedAddresses) this.#handlers.onPeerDisconnected?.(from);
     });
+    if (tokenHash) this.#handlers.onPeerToken?.(from, tokenHash);
     if (advertisedAddresses)
       this.#handlers.onPeerConnected?.(
         from,
         advertisedAddresses,
         { isBlank, isAwaitingClaim },
-        hello,
+        hello.ruleSetMax,
       );
   }
 }

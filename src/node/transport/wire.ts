@@ -232,8 +232,8 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
 };
 
 /**
- * The optional fields of a disk test travel in a prefix: a LongTurn of term 0, which earlier releases ignore. Returns
- * the number to send as its `forMs`, or 0 if the message needs no prefix.
+ * The optional fields of a disk test travel in a prefix: a LongTurn of term 0. Returns the number to send as its
+ * `forMs`, or 0 if the message needs no prefix.
  */
 function prefixOf(message: PeerMessage): number {
   if (message.type === 'AppendEntries') return message.diskTest ?? 0;

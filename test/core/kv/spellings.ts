@@ -40,8 +40,8 @@ const spellings = [
 
 /** The calls and spellings that are not compared. docs/reference/compatibility.md describes these differences. */
 const differences: readonly (readonly [calls: RegExp, spellings: Words])[] = [
-  // Redis refuses these, but earlier releases accepted them.
-  [/^(lcs|acl|lolwut|memory|config)/, padded],
+  // Redis refuses these, but logs may hold them.
+  [/^lcs/, padded],
   [/^sort.* (k|\*)$/, beyondDoubles],
   [/^lpos .* rank|block \?|^client pause|^wait 0|^xautoclaim .* count/, largeIntegers],
   [/^b[lrz].*(\?$|pop \?)/, [...largeDoubles, '9223372036854775807', ...longest]],

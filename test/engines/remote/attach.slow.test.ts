@@ -13,9 +13,7 @@ import { Authority } from '../../helpers/certificates.ts';
 import { LetoNodes, until } from '../../helpers/leto.ts';
 import { reservePorts } from '../../helpers/ports.ts';
 import { atEnd, endWithTest } from '../../helpers/resources.ts';
-import { retryUntil } from '../../helpers/retries.ts';
 import { missing } from '../../helpers/tools.ts';
-import { releaseBuild } from '../../product/releases/release-build.ts';
 
 const open: MemberAccess = { password: null, passwordAlias: null, tls: null };
 
@@ -32,10 +30,9 @@ async function attach(t: TestContext, port: number, access = open) {
   };
 }
 
-test('the view of a remote cluster updates as members join, fail and leave, even if one runs an earlier release', async (t) => {
-  const earlier = join(await releaseBuild('eeee35a'), 'bin', 'leto.js');
-  const nodes = await LetoNodes.create(t, { isSteady: false });
-  const first = nodes.runProgram(earlier, 1);
+test('the view of a remote cluster updates as members join, fail and leave', async (t) => {
+  const nodes = await LetoNodes.create(t);
+  const first = nodes.run(1);
   await nodes.leader(1);
   const { cluster, shows, reports } = await attach(t, nodes.respPort(1));
   await Promise.all([nodes.join(2, 1), nodes.join(3, 1)]);
@@ -44,10 +41,7 @@ test('the view of a remote cluster updates as members join, fail and leave, even
 
   await until(() => isReady(cluster.view()));
   const id2Leads = () => leaderOf(cluster.view())?.id === 'id2';
-  // A transfer must finish within an election timeout, which the earlier release cannot lengthen.
-  await retryUntil('a transfer failed', () =>
-    cluster.dispatch({ type: 'transfer', target: 'id2' }).then(() => true, id2Leads),
-  );
+  await cluster.dispatch({ type: 'transfer', target: 'id2' });
   await until(() => id2Leads() && isReady(cluster.view()));
   const { termStartIndex: from, term } = leaderOf(cluster.view())?.report ?? assert.fail();
   const { entries } = await cluster.ask({ type: 'log', node: 'id1', from, to: from });
@@ -62,9 +56,9 @@ test('the view of a remote cluster updates as members join, fail and leave, even
   await first.end('SIGKILL');
   await shows('id1 unreachable', 'id2 running', 'id3 running');
   await assert.rejects(cluster.dispatch({ type: 'snapshot', target: 'id1' }), /id1 is unreachable/);
-  nodes.runProgram(earlier, 1);
+  nodes.run(1);
   await reports(/^id1 has restarted$/);
-  await nodes.commandWithRetry(2, 'leave', 'id1');
+  await nodes.command(2, 'leave', 'id1');
   await shows('id2 running', 'id3 running');
   await reports(/^id1 has left the cluster$/);
 });

@@ -18,7 +18,7 @@ import { dataOptions, withData } from '../storage/fixtures.ts';
 import { copyVersion1Folder } from '../storage/version-1-data.ts';
 import { Changes } from '../transport/changes.ts';
 import { framed, frameOf, helloFrame, RawClient } from '../transport/raw-peer.ts';
-import { firstRuleSet, open } from '../transport/tcp-network.ts';
+import { open, ruleSets } from '../transport/tcp-network.ts';
 
 const host = '127.0.0.1';
 const resp = { host, port: 6379 };
@@ -50,7 +50,7 @@ async function threeMembers(t: TestContext) {
     const listening = TcpTransport.listen(
       {
         ...options,
-        ...firstRuleSet,
+        ...ruleSets,
         advertisedAddresses: { raft, resp, http: null },
         historyClaim: () => claim,
         protection: open,

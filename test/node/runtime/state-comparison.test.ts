@@ -20,7 +20,7 @@ function comparedCluster(peersRunSameVersion = true) {
     cluster.member(n1).send(connection(), line);
     cluster.advance(afterMs);
   };
-  const reportsOf = (id: NodeId, isOld = false) => comparisons.get(id)?.reports(() => !isOld) ?? [];
+  const reportsOf = (id: NodeId) => comparisons.get(id)?.reports() ?? [];
   /** Makes the nodes exchange checksums of their data, and returns the errors of the nodes that stop as a result. */
   const compare = (senders = [n1, n2, n3]) =>
     senders
@@ -107,10 +107,9 @@ test('a corrupted value causes no divergence error if it is overwritten before t
   assert.deepEqual(compare(), []);
 });
 
-test('a node sends no data checksums while its peers run an older release', () => {
+test('a node sends no data checksums under the first rule set', () => {
   const { reportsOf, write } = comparedCluster(false);
   write('set k v', 1500);
-  assert.deepEqual(reportsOf(n1, true), []);
   const sizes = reportsOf(n1).map(({ digests }) => digests.size);
   assert.deepEqual(sizes, [0, 0]);
 });

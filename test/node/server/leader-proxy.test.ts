@@ -132,7 +132,6 @@ test("a follower forwards a command to the leader together with the client's ses
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   for (const serial of [7, 8]) {
-    // The session is repeated without its owner until all members are known to accept one.
     const incr = forward('incr n', { id: 'c', serial, owner: 3 });
     await leader.received(serial - 6);
     leader.answer(`:${serial}\r\n`);
@@ -141,9 +140,7 @@ test("a follower forwards a command to the leader together with the client's ses
   assert.deepEqual(leader.greetings, [
     'raft follower error forwarder',
     'raft session c 7 3',
-    'raft session c 7',
     'raft session c 8 3',
-    'raft session c 8',
   ]);
 });
 

@@ -19,7 +19,7 @@ const moved = { settings: { follower: 'moved' } } as const;
  * Advances the clock of one node and runs its health checks, but not its Raft logic. The peers in `alive` keep sending
  * the periodic checksum messages that show that they are up.
  */
-function pass(node: TestNode, ms: number, alive: readonly NodeId[], linked?: readonly NodeId[]) {
+function pass(node: TestNode, ms: number, alive: readonly NodeId[]) {
   const { clock, service, replica, id: to } = node;
   const term = replica.raftState.currentTerm;
   clock.onAdvance = () => {};
@@ -28,7 +28,7 @@ function pass(node: TestNode, ms: number, alive: readonly NodeId[], linked?: rea
     clock.advance(healthCheckIntervalMs.busy);
     for (const from of alive)
       service.health.heard({ type: 'Digests', from, to, term, digests: new Map() });
-    service.checkHealth((peer) => linked?.includes(peer) ?? false);
+    service.checkHealth();
   }
 }
 
@@ -88,23 +88,12 @@ test('a node does not mark a peer down when the local clock jumps or the peer ha
   const { service, replica, clock } = follower;
   pass(follower, healthCheckIntervalMs.busy, [n1, n3]);
   clock.advance(60_000);
-  for (let count = 0; count < 1000; count += 1) service.checkHealth(() => false);
+  for (let count = 0; count < 1000; count += 1) service.checkHealth();
   assert.equal(service.health.isDown(n3), false);
   const term = replica.raftState.currentTerm;
   service.health.heard({ type: 'LongTurn', from: n1, to: n2, term, forMs: 5000 });
   pass(follower, 5000, []);
   assert.deepEqual([service.health.isDown(n1), service.health.isDown(n3)], [false, true]);
-});
-
-test('the health check treats a silent peer on an older release as up while it stays connected', async (t) => {
-  const [, follower] = (await startElected(t)).nodes;
-  const { health } = follower.service;
-  pass(follower, 2 * health.downAfterMs, [n1], [n1, n3]);
-  assert.equal(health.isDown(n3), false);
-  pass(follower, health.downAfterMs, [n1], [n1]);
-  assert.equal(health.isDown(n3), true);
-  pass(follower, healthCheckIntervalMs.busy, [n1], [n1, n3]);
-  assert.equal(health.isDown(n3), false);
 });
 
 test('an isolated leader lists no replicas in ROLE, but still lists all nodes in CLUSTER SLOTS', async (t) => {
@@ -215,7 +204,7 @@ test('an idle node checks peer health more often when a silent peer is close to 
   let silentMs = health.silentMs(n3);
   while (health.isSettled) {
     follower.clock.advance(healthCheckIntervalMs.idle);
-    health.check(() => false);
+    health.check();
     silentMs += healthCheckIntervalMs.idle;
     assert.equal(health.silentMs(n3), silentMs);
   }

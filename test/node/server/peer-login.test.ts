@@ -2,23 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { isMember, nodeId } from '../../../src/core/raft/index.ts';
+import { nodeId } from '../../../src/core/raft/index.ts';
 import { encodeRequest } from '../../../src/node/resp/index.ts';
 import { sha256 } from '../../../src/node/server/access/default-password.ts';
 import { removedLoginMsMax } from '../../../src/node/server/access/peer-login.ts';
-import { until } from '../../helpers/leto.ts';
 import { startElected } from './test-cluster.ts';
 import { settings, type TestNode } from './test-node.ts';
 
 const otherPassword = /^-NOAUTH the leader asks for a password that this node does not have/;
 
-function introduce(
-  node: TestNode,
-  peer: TestNode,
-  hash: string | null = peer.service.access.peers.tokenHash,
-  ruleSetMax?: number,
-) {
-  node.service.access.peers.peerConnected(peer.id, hash, ruleSetMax);
+function introduce(node: TestNode, peer: TestNode, hash = peer.service.access.peers.tokenHash) {
+  node.service.access.peers.peerConnected(peer.id, hash);
 }
 
 function reload(node: TestNode, password: string | null): void {
@@ -48,27 +42,6 @@ for (const first of ['leader', 'follower'] as const)
     await admin.check(['acl log', []]);
   });
 
-test('a follower logs in with the password while a member has no tokens, and says so if that fails', async (t) => {
-  const { leader, other, follower, logIn } = await setUp(t);
-  introduce(follower, other, null);
-  assert.deepEqual(follower.service.access.peers.words(), ['auth', 'old']);
-  await (await logIn('old')).check(['incr n', 1]);
-  reload(leader, 'new');
-  await (await logIn('old')).check(['incr n', otherPassword]);
-  introduce(follower, other);
-  await (await logIn('old')).check(['incr n', 2]);
-});
-
-test('a follower offers its token once the member without tokens has left', async (t) => {
-  const { leader, other, follower, logIn } = await setUp(t);
-  introduce(follower, other, null);
-  await (await logIn('old')).check(['incr n', 1]);
-  await (await logIn('old', leader)).check([`leave ${other.id}`, '+OK']);
-  await until(() => !isMember(follower.replica.raftState.configuration, other.id));
-  reload(leader, 'new');
-  await (await logIn('old')).check(['incr n', 2]);
-});
-
 test('a follower that logs in with its token is listed as the default user', async (t) => {
   const { leader, logIn } = await setUp(t);
   await (await logIn('old')).check(['incr n', 1]);
@@ -94,8 +67,7 @@ test("a follower without a password does not get its clients past the leader's, 
 });
 
 test('only the token of a member logs in as a node', async (t) => {
-  const { leader, other, follower } = await setUp(t);
-  introduce(leader, other, null, 5);
+  const { leader, follower } = await setUp(t);
   const { peers } = follower.service.access;
   const token = peers.words()?.at(-1) ?? '';
   leader.service.access.peers.peerConnected(nodeId('removed'), sha256('its token'));
@@ -130,32 +102,11 @@ async function setUpWithUser(t: TestContext) {
   return { ...nodes, client, secret, admits };
 }
 
-test('the secret in the log opens the client port only while a member of an earlier release needs it', async (t) => {
-  const { leader, other, client, secret, admits } = await setUpWithUser(t);
-  const { peers } = leader.service.access;
-  const { tokenHash } = other.service.access.peers;
+test('the secret in the log, which every backup holds, does not open the client port', async (t) => {
+  const { client, secret, admits } = await setUpWithUser(t);
   await client.check(['incr n', 1]);
   assert.match(secret, /^[0-9a-f]{64}$/);
   assert.equal(admits(secret), false);
-  peers.peerConnected(nodeId('stranger'), tokenHash, 6);
-  assert.equal(admits(secret), false);
-  for (const [hash, ruleSetMax, isNeeded] of [
-    [null, 5, true],
-    [tokenHash, 6, true],
-    [tokenHash, 7, false],
-  ] as const) {
-    peers.peerConnected(other.id, hash, ruleSetMax);
-    assert.equal(admits(secret), isNeeded);
-  }
-});
-
-test('with ACL users, a follower offers the secret only if a member has no tokens, and then its token too', async (t) => {
-  const { other, follower, logIn, secret } = await setUpWithUser(t);
-  const offered = () => follower.service.access.peers.words()?.at(-1);
-  assert.notEqual(offered(), secret);
-  introduce(follower, other, null);
-  assert.equal(offered(), secret);
-  await (await logIn('old')).check(['incr n', 1]);
 });
 
 for (const hasUsers of [false, true])

@@ -5,7 +5,7 @@ import { type Protection, TcpTransport } from '../../../src/node/transport/index
 import { Changes } from './changes.ts';
 import { Endpoint } from './endpoint.ts';
 import { receiver, sender } from './messages.ts';
-import { clusterId, firstRuleSet, hasHistory, host } from './tcp-network.ts';
+import { clusterId, hasHistory, host, ruleSets } from './tcp-network.ts';
 
 /** An endpoint that also records why its peer cannot be reached. */
 export class DialingEndpoint extends Endpoint {
@@ -29,7 +29,7 @@ export async function start(t: TestContext, endpoint: Endpoint, protection: Prot
   const transport = await TcpTransport.listen(
     {
       ...options,
-      ...firstRuleSet,
+      ...ruleSets,
       advertisedAddresses: null,
       protection,
       historyClaim: () => hasHistory,

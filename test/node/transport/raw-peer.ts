@@ -6,6 +6,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { TestContext } from 'node:test';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
 import type { AppendEntries, Entry, Message } from '../../../src/core/raft/index.ts';
 import { ByteWriter } from '../../../src/node/codec/index.ts';
 import { encodeFrame } from '../../../src/node/transport/tcp-frames.ts';
@@ -22,7 +23,7 @@ export function framed(payload: Uint8Array): Buffer {
 /** Returns a valid handshake frame from `sender` to `receiver`. Fields in `hello` override the defaults. */
 export function helloFrame(hello: Partial<Hello> = {}, nonce: Buffer | null = null): Buffer {
   const usual = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
-  return framed(encodeHello({ ...usual, ruleSetMax: 1, ...hello }, nonce));
+  return framed(encodeHello({ ...usual, ruleSetMax: allRuleSets.length, ...hello }, nonce));
 }
 
 /** Returns the payload of one message. `data`, if given, replaces the data of its entry. */

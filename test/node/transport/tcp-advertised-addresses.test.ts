@@ -20,7 +20,7 @@ import { Changes } from './changes.ts';
 import { Endpoint } from './endpoint.ts';
 import { receiver, sender, vote } from './messages.ts';
 import { framed, helloFrame, RawClient } from './raw-peer.ts';
-import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.ts';
+import { clusterId, hasHistory, host, open, ruleSets, TcpNetwork } from './tcp-network.ts';
 
 const addresses: AdvertisedAddresses = {
   raft: { host: 'raft.example', port: 15_379 },
@@ -60,7 +60,7 @@ async function startNode(
     flag: '-raftbind',
     protection: open,
     historyClaim,
-    ...firstRuleSet,
+    ...ruleSets,
   };
   return endWithTest(t, TcpTransport.listen({ ...options, advertisedAddresses: where }, endpoint));
 }
@@ -149,7 +149,7 @@ test('a handshake with a truncated address closes the connection', async (t) => 
   const { port } = await startNode(t, new Listener(receiver), null);
   const writer = new ByteWriter();
   writer.bytes('leto-raft');
-  writer.varint(3);
+  writer.varint(9);
   for (const text of [clusterId, sender, receiver, '']) writer.bytes(text);
   writer.varint(15_379);
   const caller = await RawClient.connect(t, port);

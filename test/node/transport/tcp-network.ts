@@ -1,6 +1,7 @@
 /** A network of nodes connected by TCP on loopback, for the shared transport tests in contract.ts and for other tests. */
 
 import type { TestContext } from 'node:test';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
 import type { NodeId } from '../../../src/core/raft/index.ts';
 import { type Protection, TcpTransport } from '../../../src/node/transport/index.ts';
 import type { Network } from './contract.ts';
@@ -11,7 +12,7 @@ export const host = '127.0.0.1';
 /** Connection settings with neither a shared secret nor TLS. */
 export const open: Protection = { secret: null, tls: null };
 /** Options for a node that supports and uses only version 1 of the rules by which log entries are applied. */
-export const firstRuleSet = { ruleSetMax: 1, currentRuleSet: () => 1 };
+export const ruleSets = { ruleSetMax: allRuleSets.length, ruleSetMin: () => 1 };
 
 /** The handshake fields by which a node says that it already has Raft state (a term or a log). */
 export const hasHistory = { isBlank: false, isAwaitingClaim: false };
@@ -39,7 +40,7 @@ export class TcpNetwork implements Network {
       advertisedAddresses: null,
       protection: this.#protection,
       historyClaim: () => hasHistory,
-      ...firstRuleSet,
+      ...ruleSets,
     };
     const transport = await TcpTransport.listen(options, endpoint);
     this.#transports.set(endpoint.id, transport);

@@ -15,7 +15,7 @@ import { Changes } from './changes.ts';
 import { Endpoint } from './endpoint.ts';
 import { append, mebibyte, receiver, sender, vote } from './messages.ts';
 import { DialingEndpoint } from './pair.ts';
-import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.ts';
+import { clusterId, hasHistory, host, open, ruleSets, TcpNetwork } from './tcp-network.ts';
 
 /** Starts a server that poses as a peer. Returns its port. */
 async function fakePeer(t: TestContext, welcome: (socket: Socket) => void) {
@@ -38,7 +38,7 @@ async function linkPair(t: TestContext, a: Endpoint, b: Endpoint) {
     advertisedAddresses: null,
     protection: open,
     historyClaim: () => hasHistory,
-    ...firstRuleSet,
+    ...ruleSets,
   };
   const fromA = await endWithTest(t, TcpTransport.listen({ ...options, id: sender }, a));
   const fromB = await endWithTest(t, TcpTransport.listen({ ...options, id: receiver }, b));

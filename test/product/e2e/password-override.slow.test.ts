@@ -140,14 +140,6 @@ test('leto warns that it ignores a nopass from release 0.4.0, also after a snaps
   assert.equal(await ask(1, 'get pub:k'), 'v');
 });
 
-test('configpass is refused with advice while a member runs release 0.4.0', async (t) => {
-  const { nodes, ask } = await setUp(t);
-  await nodes.run(1).waitForLog(/becameLeader/);
-  const program = join(await releaseBuild('1bd065a'), 'bin', 'leto.js');
-  await nodes.runProgram(program, 2, '-join', `:${nodes.respPort(1)}`).waitForLog(/has joined/);
-  assert.match(await ask(1, 'acl setuser default configpass'), /upgrade and start all members/);
-});
-
 test('startCluster and up -d repeat the warning of an override', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const start = () => endWithTest(t, startCluster({ nodes: 1, dataDir, password: 'sesame' }));

@@ -3,19 +3,20 @@
  */
 
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { encodeRequest } from '../../../src/node/resp/index.ts';
-import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.ts';
+import { LetoNodes, type LetoProcess } from '../../helpers/leto.ts';
 import { missingOn, WriteLoad } from '../../helpers/load.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { TestClient } from '../../node/server/test-client.ts';
 import { releaseBuild } from './release-build.ts';
 
 const numbers = [1, 2, 3];
-/** The releases before 0.3.0, whose `leto` has no -election-timeout. */
-const unsteadyReleases = ['7d4de23', 'eeee35a', 'e392ced'];
+/** The oldest release that this one accepts as a peer. */
+const release070 = 'e0aef39c';
+/** The first 0.1.0. Its data must be converted, and its `leto` has no -election-timeout. */
+const firstRelease = '7d4de23';
 
 /** Three nodes that start out running the program of an earlier release. */
 class MixedCluster {
@@ -32,7 +33,7 @@ class MixedCluster {
 
   static async start(t: TestContext, commit: string, ...flags: string[]): Promise<MixedCluster> {
     const oldProgram = join(await releaseBuild(commit), 'bin', 'leto.js');
-    const nodes = await LetoNodes.create(t, { isSteady: !unsteadyReleases.includes(commit) });
+    const nodes = await LetoNodes.create(t, { isSteady: commit !== firstRelease });
     const cluster = new MixedCluster(nodes, oldProgram, flags);
     await cluster.form();
     return cluster;
@@ -67,10 +68,8 @@ class MixedCluster {
 
   async lead(number: number): Promise<void> {
     const { nodes } = this;
-    const transfer = ['raft', 'transfer', `id${number}`] as const;
     await nodes.ready(...numbers);
-    if (nodes.isSteady) await nodes.command(number, ...transfer);
-    else await nodes.commandWithRetry(number, ...transfer);
+    await nodes.command(number, 'raft', 'transfer', `id${number}`);
     await nodes.ready(...numbers);
   }
 
@@ -83,63 +82,59 @@ class MixedCluster {
   }
 }
 
-for (const commit of [
-  'eeee35a',
-  'e392ced',
-  'f3c0a47',
-  '1bd065a',
-  '79c388d',
-  '351d965',
-  '03b5fc3',
-]) {
-  test(`a rolling upgrade from release ${commit} under load, with one rollback, loses no acknowledged write`, async (t) => {
-    const secret = join(temporaryFolder(t), 'secret');
-    writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
-    const cluster = await MixedCluster.start(t, commit, '-secret-file', secret);
-    const load = new WriteLoad(() => cluster.leaderPort(), 4);
-    t.after(() => load.stop());
-    const steps = [
-      () => cluster.replace(3, 'new'),
-      () => cluster.lead(3),
-      async () => assert.equal(await cluster.nodes.ask(3, 'snapshot'), 'OK'),
-      () => cluster.replace(3, 'old'),
-      ...[3, 2, 1].map((number) => () => cluster.replace(number, 'new')),
-    ];
-    for (const step of steps) {
-      await load.acknowledged(200);
-      await step();
-    }
+test('a rolling upgrade from 0.7.0 under load, with one rollback, loses no acknowledged write', async (t) => {
+  const secret = join(temporaryFolder(t), 'secret');
+  writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
+  const cluster = await MixedCluster.start(t, release070, '-secret-file', secret);
+  const load = new WriteLoad(() => cluster.leaderPort(), 4);
+  t.after(() => load.stop());
+  const steps = [
+    () => cluster.replace(3, 'new'),
+    () => cluster.lead(3),
+    async () => assert.equal(await cluster.nodes.ask(3, 'snapshot'), 'OK'),
+    () => cluster.replace(3, 'old'),
+    ...[3, 2, 1].map((number) => () => cluster.replace(number, 'new')),
+  ];
+  for (const step of steps) {
     await load.acknowledged(200);
-    const tally = await load.stop();
-    const { isSteady } = cluster.nodes;
-    await cluster.nodes.ready(...numbers);
-    for (const number of numbers)
-      assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally, { isSteady }), []);
-  });
-}
-
-test('SENTINEL CKQUORUM and SENTINEL FAILOVER work on an upgraded node whose peers still run release eeee35a', async (t) => {
-  const cluster = await MixedCluster.start(t, 'eeee35a');
-  const { nodes } = cluster;
-  await cluster.replace(2, 'new');
-  const usable = (count: number) =>
-    until(async () =>
-      String(await nodes.ask(2, 'sentinel', 'ckquorum', 'x').catch(String)).startsWith(
-        `OK ${count} `,
-      ),
-    );
-  await cluster.lead(1);
-  await cluster.stop(3);
-  await usable(2);
-  cluster.run(3, 'old');
-  await usable(3);
-  await cluster.lead(1);
-  assert.equal(await nodes.ask(2, 'sentinel', 'failover', 'mymaster'), 'OK');
-  assert.equal(await nodes.leader(2), 2);
+    await step();
+  }
+  await load.acknowledged(200);
+  const tally = await load.stop();
+  await cluster.nodes.ready(...numbers);
+  for (const number of numbers)
+    assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally), []);
 });
 
-test('a node upgraded from release 7d4de23 converts its data only once a majority runs the new version', async (t) => {
-  const cluster = await MixedCluster.start(t, '7d4de23');
+for (const [release, commit] of [
+  ['0.4.0', '1bd065a'],
+  ['0.6.0', '351d965'],
+] as const)
+  test(`a node refuses peers of ${release} and says why, and their cluster comes up with its data and users when all nodes are upgraded together`, async (t) => {
+    const cluster = await MixedCluster.start(t, commit, '-follower', 'proxy');
+    const { nodes } = cluster;
+    await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s', '~app:*', '+@all');
+    await nodes.command(1, 'set', 'app:n', '10');
+    await cluster.stop(3);
+    await cluster
+      .run(3, 'new')
+      .waitForLog(/cannot connect to id1: .* before 0\.7\.0, stop all nodes and start them/);
+
+    for (const number of numbers) await cluster.stop(number);
+    for (const number of numbers) cluster.run(number, 'new');
+    await nodes.ready(...numbers);
+    for (const number of numbers) {
+      const client = await TestClient.connect(t, nodes.respPort(number));
+      await client.check(
+        ['auth app s', '+OK'],
+        ['incr app:n', 10 + number],
+        ['incr other', /^-NOPERM/],
+      );
+    }
+  });
+
+test('a node upgraded from the first release converts its data only once a majority runs the new version', async (t) => {
+  const cluster = await MixedCluster.start(t, firstRelease);
   const { nodes } = cluster;
   await nodes.commandWithRetry(1, 'set', 'greeting', 'hello');
   await cluster.stop(3);
@@ -157,8 +152,8 @@ test('a node upgraded from release 7d4de23 converts its data only once a majorit
   await nodes.waitForReply(3, 'hello', 'get', 'greeting');
 });
 
-test('a node upgraded from release 7d4de23 rejoins even if all other voters were replaced while it was down', async (t) => {
-  const cluster = await MixedCluster.start(t, '7d4de23');
+test('a node upgraded from the first release rejoins even if all other voters were replaced while it was down', async (t) => {
+  const cluster = await MixedCluster.start(t, firstRelease);
   const { nodes } = cluster;
   await nodes.commandWithRetry(1, 'set', 'greeting', 'hello');
   for (const number of numbers) await cluster.stop(number);
@@ -172,8 +167,8 @@ test('a node upgraded from release 7d4de23 rejoins even if all other voters were
   await nodes.waitForReply(3, 'hello', 'get', 'greeting');
 });
 
-test("a user's forwarded write runs once at each step of an upgrade from release 1bd065a, wherever it is retried", async (t) => {
-  const cluster = await MixedCluster.start(t, '1bd065a', '-follower', 'proxy');
+test("a user's forwarded write runs once at each step of an upgrade from 0.7.0, wherever it is retried", async (t) => {
+  const cluster = await MixedCluster.start(t, release070, '-follower', 'proxy');
   const { nodes } = cluster;
   await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s', '~*', '+@all');
   for (const [at, upgraded] of [3, 2, 1].entries()) {
@@ -187,47 +182,38 @@ test("a user's forwarded write runs once at each step of an upgrade from release
   }
 });
 
-for (const commit of ['79c388d', '351d965'])
-  test(`users keep their permissions for forwarded writes at each step of an upgrade from release ${commit}, which retires the nodes' secret`, async (t) => {
-    const cluster = await MixedCluster.start(t, commit, '-follower', 'proxy');
-    const { nodes } = cluster;
-    await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s0', '~app:*', '+@all');
-    const backup = join(nodes.folder, 'backup.leto');
-    const flags = ['-backup', backup, '-join', `:${nodes.respPort(1)}`];
-    assert.equal(await nodes.runProgram(cluster.oldProgram, 4, ...flags).ended(), 0);
-    const [secret = ''] = readFileSync(backup, 'latin1').match(/[0-9a-f]{64}(?![0-9a-f])/) ?? [];
-    let count = 0;
-    const write = async (client: TestClient) => {
-      count += 1;
-      await client.check(
-        ['incr app:n', count],
-        ['incr other', /^-NOPERM/],
-        ["eval redis.call('incr','other') 0", /can't access/],
-      );
-    };
-    for (const [at, upgraded] of [3, 2, 1].entries()) {
-      await cluster.replace(upgraded, 'new');
-      // The first time, a new leader serves old followers. The second time, it is the other way round.
-      await cluster.lead(at === 0 ? 3 : 1);
-      const clients = await Promise.all(
-        numbers.map((number) => TestClient.connect(t, nodes.respPort(number))),
-      );
-      for (const client of clients) await client.check([`auth app s${at}`, '+OK']);
-      for (const client of clients) await write(client);
-      await nodes.command(1, 'acl', 'setuser', 'app', 'resetpass', `>s${at + 1}`);
-      await nodes.ready(...numbers);
-      for (const client of clients) await write(client);
-      for (const client of clients) {
-        client.write(encodeRequest(['auth', ' node', secret]));
-        assert.match(await client.line(), upgraded === 1 ? /^-WRONGPASS/ : /^\+OK/);
-      }
-    }
-  });
+test('users keep their permissions for forwarded writes at each step of an upgrade from 0.7.0', async (t) => {
+  const cluster = await MixedCluster.start(t, release070, '-follower', 'proxy');
+  const { nodes } = cluster;
+  await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s0', '~app:*', '+@all');
+  let count = 0;
+  const write = async (client: TestClient) => {
+    count += 1;
+    await client.check(
+      ['incr app:n', count],
+      ['incr other', /^-NOPERM/],
+      ["eval redis.call('incr','other') 0", /can't access/],
+    );
+  };
+  for (const [at, upgraded] of [3, 2, 1].entries()) {
+    await cluster.replace(upgraded, 'new');
+    // The first time, a new leader serves old followers. The second time, it is the other way round.
+    await cluster.lead(at === 0 ? 3 : 1);
+    const clients = await Promise.all(
+      numbers.map((number) => TestClient.connect(t, nodes.respPort(number))),
+    );
+    for (const client of clients) await client.check([`auth app s${at}`, '+OK']);
+    for (const client of clients) await write(client);
+    await nodes.command(1, 'acl', 'setuser', 'app', 'resetpass', `>s${at + 1}`);
+    await nodes.ready(...numbers);
+    for (const client of clients) await write(client);
+  }
+});
 
-test('followers forward writes during an upgrade from release 79c388d with a password, and while it is changed afterwards', async (t) => {
+test('followers forward writes during an upgrade from 0.7.0 with a password, and while it is changed afterwards', async (t) => {
   const file = join(temporaryFolder(t), 'password');
   writeFileSync(file, 'old', { mode: 0o600 });
-  const oldProgram = join(await releaseBuild('79c388d'), 'bin', 'leto.js');
+  const oldProgram = join(await releaseBuild(release070), 'bin', 'leto.js');
   const nodes = await LetoNodes.create(t, { client: { password: 'old' } });
   const cluster = new MixedCluster(nodes, oldProgram, [
     '-follower',

@@ -77,6 +77,21 @@ for (const [way, startAny] of Object.entries(starts)) {
     await client.check(['set a 2', /^-READONLY/]);
   });
 
+  test(`${way} makes followers forward the writes of ACL users over TCP`, async (t) => {
+    const cluster = await start(t, [
+      '--transport tcp --raft-port 0 --election-timeout 4-6s --follower proxy',
+      { transport: 'tcp', raftPort: 0, electionTimeoutMs: [4000, 6000], follower: 'proxy' },
+    ]);
+    for (const [at, url] of cluster.urls.entries()) {
+      const client = await TestClient.connect(t, Number(new URL(url).port));
+      await client.check(
+        ['acl setuser app on >s ~* +@all', '+OK'],
+        ['auth app s', '+OK'],
+        ['incr n', at + 1],
+      );
+    }
+  });
+
   test(`${way} sets the memory limit, the master's name, the follower and read modes, and hides values`, async (t) => {
     const cluster = await start(
       t,

@@ -21,7 +21,7 @@ export class Users {
   /** The versions that the latest changes have replaced, each with the log time of its end. Not replicated. */
   #replaced: readonly { name: ByteString; user: User | undefined; untilMs: number }[] = [];
   readonly #users = new Map<ByteString, User>();
-  /** The secret with which nodes of 0.6.0 and earlier log in to each other. Empty while there are no users. */
+  /** Disguises the password hashes that nodes send to each other. Empty while there are no users. */
   secret: ByteString;
   /** Incremented whenever a user is set or deleted. Not replicated. */
   version = 0;

@@ -34,7 +34,7 @@ export interface ForwardedClient {
   isRefused: boolean;
 }
 
-/** How claims spell the admissions that have no time. Earlier releases read these words as numbers. */
+/** How claims spell the admissions that have no time. */
 const timeWords = { inTime: '-Infinity', provisional: 'Infinity' };
 
 /** Users and logins are immutable, so what is derived from them can be cached. */
@@ -51,7 +51,7 @@ export function permissionsDigest(user: User): string {
   return digest;
 }
 
-/** MONITOR shows the claims on a leader of an earlier release, so the hash of a password is disguised with the nodes' secret. */
+/** Claims may travel unencrypted, so the hash of a password is disguised with the secret in the log. */
 function disguised(passwordHash: string, { secret }: Users): string {
   return sha256(secret + passwordHash);
 }

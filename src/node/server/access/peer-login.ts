@@ -2,9 +2,8 @@
  * How a node logs in to the leader to forward its clients' commands, and how the leader recognizes it.
  *
  * Each node draws a token at its start, and sends the hash to its peers along with Raft's messages. Whoever is admitted
- * there can act as a member anyway. Earlier releases log in with a secret from the log once ACL users exist. Every backup
- * holds that secret, so it counts only while a member runs such a release. Without ACL users, the clients' password is
- * the last resort; two nodes differ in it while it is being changed.
+ * there can act as a member anyway. Without ACL users, the clients' password is the last resort; two nodes differ in it
+ * while it is being changed.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -18,15 +17,13 @@ import { isSame, type Login, nodeUserName } from './login.ts';
 
 /** How long a removed member may still log in. A leader that removes itself forwards the writes that it had accepted. */
 export const removedLoginMsMax = 60_000;
-/** The latest rule set of the releases that log in with the secret. */
-const secretRuleSetMax = 6;
 
 /** An AUTH command, or null if none is needed. */
 type LoginWords = readonly ByteString[] | null;
 
 /** The AUTH commands to try in turn, and what they were built from. */
 interface Offers {
-  readonly secret: ByteString;
+  readonly hasUsers: boolean;
   readonly password: string | null;
   readonly all: readonly LoginWords[];
   at: number;
@@ -34,9 +31,7 @@ interface Offers {
 
 interface Peer {
   readonly id: NodeId;
-  /** Null for a release that has no tokens. */
-  readonly tokenHash: string | null;
-  readonly needsSecret: boolean;
+  readonly tokenHash: string;
   /** Until then it may log in even if it is no member. */
   trustedUntilMs: number;
 }
@@ -63,11 +58,9 @@ export class PeerLogin {
     this.#configuration = replica.raftState.configuration;
   }
 
-  /** Without `ruleSetMax`, the peer runs this release. */
-  peerConnected(id: NodeId, tokenHash: string | null, ruleSetMax?: number): void {
-    const needsSecret = ruleSetMax !== undefined && ruleSetMax <= secretRuleSetMax;
+  peerConnected(id: NodeId, tokenHash: string): void {
     const trustedUntilMs = this.#peers.get(id)?.trustedUntilMs ?? 0;
-    this.#peers.set(id, { id, tokenHash, needsSecret, trustedUntilMs });
+    this.#peers.set(id, { id, tokenHash, trustedUntilMs });
     this.#offers = null;
   }
 
@@ -83,25 +76,23 @@ export class PeerLogin {
     return [...this.#peers.values()].filter(({ id }) => isMember(this.#configuration, id));
   }
 
-  /** True if `password` is the token of a member, or the secret while a member needs it. */
+  /** True if `password` is the token of a member. */
   accepts(password: ByteString): boolean {
-    const { secret } = this.#known.users;
     const hash = sha256(password);
     // A follower that becomes the leader forwards its unanswered commands to itself.
     if (isSame(this.tokenHash, hash)) return true;
-    return [...this.#peers.values()].some(({ id, tokenHash, needsSecret, trustedUntilMs }) => {
+    return [...this.#peers.values()].some(({ id, tokenHash, trustedUntilMs }) => {
       if (!isMember(this.#configuration, id) && performance.now() >= trustedUntilMs) return false;
-      const hashes = [tokenHash, needsSecret && secret !== '' ? sha256(secret) : null];
-      return hashes.some((each) => each !== null && isSame(each, hash));
+      return isSame(tokenHash, hash);
     });
   }
 
   /** Returns the AUTH command for the leader. It stays the same array until there is a reason to log in anew. */
   words(): LoginWords {
-    const { secret } = this.#known.users;
+    const { hasUsers } = this.#known;
     const { password } = this.#configured;
-    if (this.#offers?.secret !== secret || this.#offers.password !== password)
-      this.#offers = { secret, password, all: this.#allWords(secret), at: 0 };
+    if (this.#offers?.hasUsers !== hasUsers || this.#offers.password !== password)
+      this.#offers = { hasUsers, password, all: this.#allWords(hasUsers), at: 0 };
     return this.#offers.all[this.#offers.at] ?? null;
   }
 
@@ -112,13 +103,11 @@ export class PeerLogin {
       : 'none';
   }
 
-  #allWords(secret: ByteString): LoginWords[] {
+  #allWords(hasUsers: boolean): LoginWords[] {
     const token = ['auth', nodeUserName, this.#token];
-    const members = this.#members;
-    const allKnowTokens = members.every(({ tokenHash }) => tokenHash !== null);
-    if (secret !== '') return allKnowTokens ? [token] : [['auth', nodeUserName, secret], token];
+    if (hasUsers) return [token];
     const passwords = readingsOf(this.#configured).map((reading) => ['auth', reading]);
-    const offersToken = passwords.length > 0 && members.length > 0 && allKnowTokens;
+    const offersToken = passwords.length > 0 && this.#members.length > 0;
     return offersToken ? [token, ...passwords] : passwords;
   }
 
@@ -128,7 +117,7 @@ export class PeerLogin {
     const at = offers?.all.indexOf(words) ?? -1;
     if (!offers || at < 0) return true;
     offers.at = (at + 1) % offers.all.length;
-    // The leader may be about to learn the secret or the token.
+    // The leader may be about to learn the token.
     return offers.at > 0 || isNodeLogin(offers.all[0] ?? null);
   }
 }

@@ -38,7 +38,7 @@ import { passwordRules, sha256, withBothReadings } from '../access/default-passw
 import { deleteUsersCommand, setUserCommand } from '../access/user-changes.ts';
 import { PendingCommand } from '../client/pending-command.ts';
 import { namesMax } from '../server-limits.ts';
-import { parsePaddedInteger } from './integers.ts';
+import { parseInteger } from './integers.ts';
 import type { Args, CommandContext, CommandTable, ServerCommand } from './server-command.ts';
 import { type Subcommand, withSubcommands } from './subcommands.ts';
 
@@ -189,7 +189,7 @@ function showCategory(commands: CommandTable, [category]: Args): Reply {
 }
 
 function makePassword(_context: CommandContext, [bits = '256']: Args): Reply {
-  const count = parsePaddedInteger(bits);
+  const count = parseInteger(bits);
   if (count === null) return notAnIntegerReply;
   if (count <= 0 || count > passwordBitsMax) return badBits;
   const digits = Math.ceil(count / 4);
@@ -208,7 +208,7 @@ function showLog(
     access.log.clear();
     return okReply;
   }
-  const countMax = parsePaddedInteger(count);
+  const countMax = parseInteger(count);
   return countMax === null ? notAnIntegerReply : access.log.toReply(Math.max(0, countMax));
 }
 

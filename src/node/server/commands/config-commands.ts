@@ -12,6 +12,7 @@ import { hasOnlyEventLetters, keyspaceEventLetters, size } from '../../../core/c
 import { databaseCount, matchesGlob, wrongArity } from '../../../core/kv/index.ts';
 import type { NodeContext } from '../node-context.ts';
 import { namesMax } from '../server-limits.ts';
+import { parseInteger } from './integers.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 import { withSubcommands } from './subcommands.ts';
 
@@ -44,8 +45,8 @@ function numeric<Field extends string>(
   return {
     read: ({ statistics }) => ownerIn(statistics)[field],
     parse: (text) => {
-      if (!/^-?[0-9]{1,16}$/.test(text)) return "argument couldn't be parsed into an integer";
-      const value = Number(text);
+      const value = parseInteger(text);
+      if (value === null) return "argument couldn't be parsed into an integer";
       if (value < min || value > max) return `argument must be between ${min} and ${max} inclusive`;
       return ({ statistics }) => {
         ownerIn(statistics)[field] = value;

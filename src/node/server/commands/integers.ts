@@ -8,8 +8,3 @@ export function parseInteger(text: ByteString): number | null {
   const value = parseInt64(text);
   return value === null ? null : Number(value);
 }
-
-/** Also accepts leading zeros and `-0`, for the arguments in which earlier releases did. */
-export function parsePaddedInteger(text: ByteString): number | null {
-  return /^-?[0-9]{1,15}$/.test(text) ? Number(text) : parseInteger(text);
-}

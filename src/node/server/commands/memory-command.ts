@@ -13,7 +13,7 @@ import { fieldsReply, findCommand, keyAfterSubcommand } from '../../../core/kv/i
 import { noDatabaseReply } from '../client/client-state.ts';
 import { PendingCommand } from '../client/pending-command.ts';
 import { memoryOf } from './info.ts';
-import { parsePaddedInteger } from './integers.ts';
+import { parseInteger } from './integers.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 import { withSubcommands } from './subcommands.ts';
 
@@ -26,7 +26,7 @@ function showUsage(
 ): Reply | null {
   if (word !== undefined) {
     if (word.toLowerCase() !== 'samples' || count === undefined) return syntaxErrorReply;
-    const samples = parsePaddedInteger(count);
+    const samples = parseInteger(count);
     if (samples === null) return notAnIntegerReply;
     if (samples < 0) return syntaxErrorReply;
   }

@@ -10,7 +10,7 @@ import {
 import { timeReply } from '../../../core/kv/index.ts';
 import { PendingReply } from '../client/pending-command.ts';
 import { redisVersion } from './info.ts';
-import { parsePaddedInteger } from './integers.ts';
+import { parseInteger } from './integers.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 import { withSubcommands } from './subcommands.ts';
 
@@ -36,8 +36,7 @@ const raft = [
 ];
 
 function lolwut(_context: CommandContext, [word = '', version = '0']: Args): Reply {
-  if (word.toLowerCase() === 'version' && parsePaddedInteger(version) === null)
-    return notAnIntegerReply;
+  if (word.toLowerCase() === 'version' && parseInteger(version) === null) return notAnIntegerReply;
   return bulkReply(`${raft.join('\n')}\n\nRedis ver. ${redisVersion}\n`);
 }
 

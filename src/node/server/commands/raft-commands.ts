@@ -247,7 +247,7 @@ function setReads({ connection }: CommandContext, [word = '']: Args): Reply {
 /**
  * RAFT FOLLOWER mode [forwarder claims...]: sets how a follower answers this connection's writes. A node that forwards writes
  * adds `forwarder` to keep them in order: once one is rejected, so are all later ones, until it repeats this command.
- * It also describes its client (see `claimsOf`). Older releases ignore those words.
+ * It also describes its client (see `claimsOf`).
  */
 function setFollower(
   { connection: { client }, node }: CommandContext,
@@ -267,7 +267,8 @@ const serialPattern = /^[0-9]{1,15}$/;
 
 /**
  * RAFT SESSION id serial: makes the next command of this connection, if a write, exactly-once. A node that forwards the
- * write adds the creation number of its client's user, and may then repeat the command without it, for older releases.
+ * write adds the creation number of its client's user. Before rule set 5, a node of 0.7.0 then repeats the command
+ * without that number, which must not reset it.
  */
 function setSession({ connection, session }: CommandContext, args: Args): Reply {
   const { name, birth } = connection.client.login;

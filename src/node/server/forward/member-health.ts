@@ -31,7 +31,6 @@ interface PeerHealth {
   heardAtMs: number;
   /** True from a disconnect until the next health check. Meanwhile, late messages do not count as signs of life. */
   isLost: boolean;
-  wasLinked: boolean;
 }
 
 type Timeouts = Pick<NodeSettings, 'electionTimeoutMsMin' | 'electionTimeoutMsMax'>;
@@ -115,24 +114,18 @@ export class MemberHealth {
   /**
    * Updates how long each peer has been silent. Each call adds at most `healthCheckIntervalMs`, so that a local stall
    * or a clock jump does not make peers look down. Nothing is added while virtual time is stopped.
-   * @param isLinkedToOlder True for a connected peer on an older release, which sends nothing to other followers.
-   * Followers count it as up.
    */
-  check(isLinkedToOlder: (peer: NodeId) => boolean): void {
+  check(): void {
     const { nowMs } = this.#clock;
     const { busy, idle } = healthCheckIntervalMs;
     const passedMs = Math.min(nowMs - this.#checkedAtMs, this.isSettled ? idle : busy);
     this.#checkedAtMs = nowMs;
-    const { configuration, id: self, leaderId, leadership } = this.#raft;
+    const { configuration, id: self, leaderId } = this.#raft;
     if (leaderId === null) this.#leaderlessMs += passedMs;
     for (const id of this.#peers.keys()) if (!isMember(configuration, id)) this.#peers.delete(id);
     for (const id of peersOf(configuration, self)) {
       const peer = this.#peerOf(id);
-      const hasLink = isLinkedToOlder(id);
-      const unheardMs = Math.min(passedMs, Math.max(busy, nowMs - peer.heardAtMs));
-      if (leadership || !hasLink) peer.silentMs += unheardMs;
-      else if (!peer.wasLinked) peer.silentMs = 0;
-      peer.wasLinked = hasLink && !peer.isLost;
+      peer.silentMs += Math.min(passedMs, Math.max(busy, nowMs - peer.heardAtMs));
       peer.isLost = false;
     }
   }
@@ -141,7 +134,7 @@ export class MemberHealth {
   #peerOf(id: NodeId): PeerHealth {
     let peer = this.#peers.get(id);
     if (!peer) {
-      peer = { silentMs: 0, heardAtMs: this.#clock.nowMs, isLost: false, wasLinked: false };
+      peer = { silentMs: 0, heardAtMs: this.#clock.nowMs, isLost: false };
       this.#peers.set(id, peer);
     }
     return peer;

@@ -45,7 +45,6 @@ export type Login = readonly ByteString[] | null;
 interface ForwardingAccess {
   /** Describes the client's login and permissions, which the leader checks. See `claimsOf`. */
   claims(): string;
-  hasSessionOwners(): boolean;
   catchUp(): void;
 }
 
@@ -99,7 +98,6 @@ export class Upstream implements TurnTaker {
   /** True if the leader has not admitted this connection. Its errors would then blame the client, or a setup command. */
   #isShutOut = false;
   readonly #greeting: readonly ByteString[];
-  readonly #hasSessionOwners: boolean;
   /** `ForwardingAccess.claims` when this connection was opened. Changed claims need a new connection. */
   readonly claims: string | undefined;
   isOpen = false;
@@ -120,7 +118,6 @@ export class Upstream implements TurnTaker {
     this.#runLong = context.runLong;
     this.#onLoginRefused = context.onLoginRefused;
     this.claims = context.access?.claims();
-    this.#hasSessionOwners = context.access?.hasSessionOwners() ?? false;
     this.#greeting = [...forwarderGreeting, ...(this.claims?.split(' ') ?? [])];
     const greetings = login ? [login, this.#greeting] : [this.#greeting];
     this.#expected = greetings.map(() => false);
@@ -163,10 +160,7 @@ export class Upstream implements TurnTaker {
 
   #writeSession({ id, serial, owner }: SessionSerial): void {
     const words = ['raft', 'session', id, `${serial}`];
-    if (owner !== undefined) this.#write([...words, `${owner}`], false);
-    // Before rule set 5, the leader may run a release that refuses the owner, so the session is repeated without it.
-    // A newer leader keeps the owner, which it needs if this very write switches the rule set.
-    if (owner === undefined || !this.#hasSessionOwners) this.#write(words, false);
+    this.#write(owner === undefined ? words : [...words, `${owner}`], false);
   }
 
   /** Makes the leader accept writes on this connection again after rejecting one. Call with no command in flight. */

@@ -47,7 +47,7 @@ function readLcs(words: Args, rules: RuleSet) {
     withmatchlen: true,
     minmatchlen: (next) => {
       const digits = next();
-      // Redis refuses leading zeros here, but programs written for earlier releases may send them.
+      // Redis refuses leading zeros here, but a logged script or transaction with them must replay as it ran.
       if (/^-?[0-9]{1,15}$/.test(digits)) return Number(digits);
       return rules.readsNumbersAsC ? numberOf(digits) : refuseCommand(notAnInteger);
     },
