@@ -5,7 +5,6 @@
 
 import { spawnSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';
-import { hasBenchFlag, runBenchVerb } from './bench-verb.ts';
 import { failoverSection, startSection, testSection } from './fresh-sections.ts';
 import { jobSection } from './job-section.ts';
 import { labSection } from './lab-section.ts';
@@ -68,9 +67,7 @@ async function printFigures(settings: PeerSettings): Promise<void> {
 }
 
 try {
-  const args = process.argv.slice(2);
-  if (hasBenchFlag(args)) process.exitCode = await runBenchVerb(args);
-  else await printFigures(readPeerSettings(Object.keys(sections)));
+  await printFigures(readPeerSettings(Object.keys(sections)));
 } catch (error) {
   process.stderr.write(`bench:peers: ${(error as Error).message}\n`);
   process.exit(1);

@@ -138,11 +138,6 @@ export class Api {
     );
     const project = await app.convert();
     if (!project) throw new Error('typedoc cannot read the library; run npm run tool -- site');
-    // Omit deprecated names. Editors already show their replacements, and new users do not need
-    // them.
-    for (const each of project.getReflectionsByKind(ReflectionKind.All)) {
-      if (each.isDeprecated()) project.removeReflection(each);
-    }
     for (const parameter of project.getReflectionsByKind(ReflectionKind.Parameter)) {
       if (parameter.name === '__namedParameters') parameter.name = 'options';
     }

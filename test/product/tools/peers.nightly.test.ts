@@ -96,15 +96,3 @@ test('the BullMQ benchmark deletes its jobs from an external server, and prints 
   // that accepts writes.
   assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':1' }]);
 });
-
-test('the bench:peers script still accepts --json and --save, but warns that they are deprecated', {
-  skip,
-}, async (t) => {
-  const folder = temporaryFolder(t);
-  const options = { env: { ...process.env, TMPDIR: folder }, signal: t.signal };
-  const flags = ['--rounds', '1', '--seconds', '0.1', '--json', '--save', join(folder, 'saved')];
-  const run = await promisify(execFile)(process.execPath, [script, ...flags], options);
-  assert.match(run.stderr, /deprecated/);
-  assert.ok(JSON.parse(run.stdout).against, run.stdout);
-  assert.deepEqual(readdirSync(folder), ['saved']);
-});
