@@ -15,14 +15,11 @@ let cluster: LocalCluster;
 let server: ControlServer;
 before(async () => {
   server = await ControlServer.claim(name, () => {});
-  cluster = await LocalCluster.start({ ...steadyTiming, port: 0, name });
+  cluster = await endWithTest(ending, LocalCluster.start({ ...steadyTiming, port: 0, name }));
   await server.serve(cluster);
   await cluster.waitForReady(waitTimeoutMs);
 });
-atEnd(ending, async () => {
-  await cluster.close();
-  await server.release(false);
-});
+atEnd(ending, () => server.release(false));
 
 test("a client's view follows that of the cluster", async (t) => {
   const client = await endWithTest(t, ControlClient.connect(name));

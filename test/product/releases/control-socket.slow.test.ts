@@ -102,7 +102,7 @@ test('a cluster of 0.7.0 is listed and keeps its data locked, but must be restar
     assert.match(stderr, advice, line);
   }
   await assert.rejects(connectCluster(), { code: 'LETO_DATA_FOREIGN', message: advice });
-  await assert.rejects(startCluster({ dataDir }), { code: 'LETO_DATA_LOCKED' });
+  await assert.rejects(endWithTest(t, startCluster({ dataDir })), { code: 'LETO_DATA_LOCKED' });
   const { code, stdout, stderr } = await run('ps');
   assert.equal(code, 0);
   assert.match(stdout, /default +running .*data\n/);

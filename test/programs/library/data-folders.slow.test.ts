@@ -8,13 +8,13 @@ import { leaderOf } from '../../../src/core/control/index.ts';
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { waitTimeoutMs } from '../../engines/cluster/fault-cluster.ts';
 import { connectTo } from '../../helpers/load.ts';
-import { fileScope, temporaryFolder } from '../../helpers/resources.ts';
+import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 
 const folder = temporaryFolder(fileScope());
 
-test('close() may be called several times, also concurrently', async () => {
-  const cluster = await startCluster({ nodes: 1, port: 0 });
+test('close() may be called several times, also concurrently', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1, port: 0 }));
   await Promise.all([cluster.close(), cluster.close(), cluster.close({ force: true })]);
   await cluster.close();
 });
@@ -44,25 +44,27 @@ test('an impossible kill or restart is rejected with a code and the reason', asy
   await assert.rejects(cluster.restart('all'), { code: 'LETO_CLUSTER_GONE' });
 });
 
-test('the error for a data folder that cannot be created names the path', async () => {
+test('the error for a data folder that cannot be created names the path', async (t) => {
   const file = join(folder, 'a-file');
   await writeFile(file, '');
-  const start = startCluster({ port: 0, dataDir: join(file, 'below') });
+  const start = endWithTest(t, startCluster({ port: 0, dataDir: join(file, 'below') }));
   await assert.rejects(start, { code: 'LETO_DATA_UNWRITABLE', message: /a-file/ });
 });
 
-test('a folder that holds other files is refused, and left unchanged', async () => {
+test('a folder that holds other files is refused, and left unchanged', async (t) => {
   const dataDir = join(folder, 'other');
   await mkdir(dataDir);
   await writeFile(join(dataDir, 'precious'), '');
-  await assert.rejects(startCluster({ port: 0, dataDir }), { code: 'LETO_DATA_FOREIGN' });
+  await assert.rejects(endWithTest(t, startCluster({ port: 0, dataDir })), {
+    code: 'LETO_DATA_FOREIGN',
+  });
   assert.deepEqual(await readdir(dataDir), ['precious']);
 });
 
-test('the data of three nodes cannot be opened with `nodes: 5`', async () => {
+test('the data of three nodes cannot be opened with `nodes: 5`', async (t) => {
   const dataDir = join(folder, 'three');
-  await (await startCluster({ port: 0, dataDir })).close();
-  const start = startCluster({ nodes: 5, port: 0, dataDir });
+  await (await endWithTest(t, startCluster({ port: 0, dataDir }))).close();
+  const start = endWithTest(t, startCluster({ nodes: 5, port: 0, dataDir }));
   await assert.rejects(start, { code: 'LETO_BAD_OPTION', message: /start it without `nodes`/ });
 });
 
@@ -73,9 +75,9 @@ const losses = [
 ];
 
 for (const { what, path } of losses) {
-  test(`a node that lost ${what} stays down and says so, and comes back with it`, async () => {
+  test(`a node that lost ${what} stays down and says so, and comes back with it`, async (t) => {
     const dataDir = join(folder, what.replaceAll(' ', '-'));
-    await (await startCluster({ port: 0, dataDir })).close();
+    await (await endWithTest(t, startCluster({ port: 0, dataDir }))).close();
     const lost = join(dataDir, ...path);
     await rename(lost, `${lost}.aside`);
     await using cluster = await startCluster({ ...steadyTiming, port: 0, dataDir });

@@ -1,7 +1,7 @@
 /** What watch(), ask() and onLines() report of real nodes. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { leaderOf, linesKeptMax, type Telemetry } from '../../../src/core/control/index.ts';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
 import {
@@ -10,17 +10,18 @@ import {
   withClient,
   write,
 } from '../../engines/cluster/fault-cluster.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 import { leaderAfter } from './faults.ts';
 
-async function startReady(nodes = 3): Promise<Cluster> {
-  const cluster = await startCluster({ ...steadyTiming, nodes, port: 0 });
+async function startReady(t: TestContext, nodes = 3): Promise<Cluster> {
+  const cluster = await endWithTest(t, startCluster({ ...steadyTiming, nodes, port: 0 }));
   await cluster.waitForReady(waitTimeoutMs);
   return cluster;
 }
 
-test('messages are reported only while somebody watches, also by a node that restarts meanwhile', async () => {
-  await using cluster = await startReady();
+test('messages are reported only while somebody watches, also by a node that restarts meanwhile', async (t) => {
+  const cluster = await startReady(t);
   assert.deepEqual([cluster.view().notes, cluster.view().rates], [[], []]);
   const seen: Telemetry['type'][] = [];
   const stop = cluster.watch(({ type }) => seen.push(type));
@@ -50,8 +51,8 @@ test('messages are reported only while somebody watches, also by a node that res
   assert.equal(seen.length, before);
 });
 
-test('messages on a cut link are reported as lost', async () => {
-  await using cluster = await startReady();
+test('messages on a cut link are reported as lost', async (t) => {
+  const cluster = await startReady(t);
   const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
   const stop = cluster.watch(() => {});
@@ -62,8 +63,8 @@ test('messages on a cut link are reported as lost', async () => {
   stop();
 });
 
-test('messages are reported until the last watcher has left', async () => {
-  await using cluster = await startReady(1);
+test('messages are reported until the last watcher has left', async (t) => {
+  const cluster = await startReady(t, 1);
   const [first, second] = [cluster.watch(() => {}), cluster.watch(() => {})];
   first();
   await cluster.add({ learner: true });
@@ -73,8 +74,8 @@ test('messages are reported until the last watcher has left', async () => {
   assert.ok(!speaks());
 });
 
-test('a node reports its disk, and those who watch see its election timer', async () => {
-  await using cluster = await startReady();
+test('a node reports its disk, and those who watch see its election timer', async (t) => {
+  const cluster = await startReady(t);
   const stop = cluster.watch(() => {});
   const shows = () =>
     cluster.view().nodes.every(({ id, report }) => {
@@ -85,8 +86,8 @@ test('a node reports its disk, and those who watch see its election timer', asyn
   stop();
 });
 
-test('a node answers for itself, without Raft', async () => {
-  await using cluster = await startReady();
+test('a node answers for itself, without Raft', async (t) => {
+  const cluster = await startReady(t);
   const leader = await leaderAfter(cluster, null);
   await write(cluster, leader, 'city', 'Bern');
   const [other = ''] = othersThan(cluster, leader);
@@ -102,8 +103,8 @@ test('a node answers for itself, without Raft', async () => {
   assert.deepEqual(keys, { pairs: [{ key: 'city', value: 'Basel' }], count: 1 });
 });
 
-test('a question that cannot be answered is rejected with advice', async () => {
-  await using cluster = await startReady();
+test('a question that cannot be answered is rejected with advice', async (t) => {
+  const cluster = await startReady(t);
   const log = (node: string, from: number | null = null) =>
     cluster.ask({ type: 'log', node, from, to: 1 });
   await assert.rejects(log('n9'), { code: 'LETO_NO_SUCH_NODE' });
@@ -116,8 +117,8 @@ test('a question that cannot be answered is rejected with advice', async () => {
   await assert.rejects(log('n1'), { code: 'LETO_CLUSTER_GONE' });
 });
 
-test("a node's log lines show its events and its clients, and survive a restart", async () => {
-  await using cluster = await startReady();
+test("a node's log lines show its events and its clients, and survive a restart", async (t) => {
+  const cluster = await startReady(t);
   const heard: string[] = [];
   const stop = cluster.onLines('n2', (lines) => heard.push(...lines));
   await withClient(cluster, 'n2', (client) => client.ping());

@@ -6,6 +6,7 @@ import { leaderOf } from '../../../src/core/control/index.ts';
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { waitTimeoutMs } from '../../engines/cluster/fault-cluster.ts';
 import { holdPort, reservePorts } from '../../helpers/ports.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 import { ask } from '../../node/server/http-node.ts';
 
@@ -53,7 +54,7 @@ test("a node's GET /status agrees with cluster.status()", async () => {
 test('an HTTP port that is taken is named, with the option that chooses another', async (t) => {
   const port = await holdPort(t, (await reservePorts(2)) + 1);
   const message = `port ${port} is in use by another program; choose another \`httpPort\``;
-  const start = startCluster({ nodes: 2, port: 0, httpPort: port - 1 });
+  const start = endWithTest(t, startCluster({ nodes: 2, port: 0, httpPort: port - 1 }));
   await assert.rejects(start, { code: 'LETO_PORT_TAKEN', message });
 });
 

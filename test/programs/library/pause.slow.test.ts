@@ -10,6 +10,7 @@ import {
   withClient,
   write,
 } from '../../engines/cluster/fault-cluster.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 import { steadyTimeouts } from '../../helpers/timing.ts';
 import { leaderAfter } from './faults.ts';
 
@@ -101,16 +102,16 @@ test('concurrent pauses and resumes leave the cluster healthy', async () => {
   await assertEqualLogs(cluster);
 });
 
-test('close() resumes a paused node, and then stops it', async () => {
-  const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
+test('close() resumes a paused node, and then stops it', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ ...steadyTimeouts, port: 0 }));
   await cluster.waitForReady();
   await cluster.pause('n2');
   await cluster.close();
   assert.deepEqual(eventsOf(cluster, 'n2').slice(-3), ['paused', 'resumed', 'stopped']);
 });
 
-test('close() with `force` kills a paused node', async () => {
-  const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
+test('close() with `force` kills a paused node', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ ...steadyTimeouts, port: 0 }));
   await cluster.waitForReady();
   await cluster.pause('n2');
   await cluster.close({ force: true });

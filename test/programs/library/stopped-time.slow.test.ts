@@ -1,7 +1,7 @@
 /** Real nodes whose time is stopped and stepped through. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { type ClusterEvent, leaderOf } from '../../../src/core/control/index.ts';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
 import {
@@ -10,13 +10,14 @@ import {
   waitTimeoutMs,
   withClient,
 } from '../../engines/cluster/fault-cluster.ts';
+import { endWithTest } from '../../helpers/resources.ts';
 import { leaderAfter } from './faults.ts';
 
 /** More than any of these tests needs. */
 const stepsMax = 200;
 
-async function readyCluster(): Promise<Cluster> {
-  const cluster = await startCluster();
+async function readyCluster(t: TestContext): Promise<Cluster> {
+  const cluster = await endWithTest(t, startCluster());
   await cluster.waitForReady();
   return cluster;
 }
@@ -54,8 +55,8 @@ function assertSplit(cluster: Cluster, count: number): void {
   assert.ok(since('becameLeader').every(({ term }) => term !== first?.term));
 }
 
-test('while time stands still the timers run out at once, and the steps split the vote', async () => {
-  await using cluster = await readyCluster();
+test('while time stands still the timers run out at once, and the steps split the vote', async (t) => {
+  const cluster = await readyCluster(t);
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0);
   await cluster.kill('leader');
@@ -68,8 +69,8 @@ test('while time stands still the timers run out at once, and the steps split th
   assertSplit(cluster, 2);
 });
 
-test('a pending `align` ends when another node takes over', async () => {
-  await using cluster = await readyCluster();
+test('a pending `align` ends when another node takes over', async (t) => {
+  const cluster = await readyCluster(t);
   const old = await leaderAfter(cluster, null);
   await cluster.align();
   const [next = ''] = othersThan(cluster, old);
@@ -84,8 +85,8 @@ test('a pending `align` ends when another node takes over', async () => {
   assert.equal(leaderOf(cluster.view())?.id, next);
 });
 
-test('a node that starts while time is stopped holds its messages until they are stepped through', async () => {
-  await using cluster = await readyCluster();
+test('a node that starts while time is stopped holds its messages until they are stepped through', async (t) => {
+  const cluster = await readyCluster(t);
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0);
   const [other = ''] = othersThan(cluster, old);
@@ -103,8 +104,8 @@ test('a node that starts while time is stopped holds its messages until they are
   await assertEqualLogs(cluster);
 });
 
-test('a message on a slow link is a timer of its sender', async () => {
-  await using cluster = await readyCluster();
+test('a message on a slow link is a timer of its sender', async (t) => {
+  const cluster = await readyCluster(t);
   const leader = await leaderAfter(cluster, null);
   const [a = ''] = othersThan(cluster, leader);
   await cluster.speed(0);
@@ -118,8 +119,8 @@ test('a message on a slow link is a timer of its sender', async () => {
   assert.equal(nextOf(cluster), `${a} <- AppendEntries`);
 });
 
-test('a cluster whose time stands still is closed in spite of a client that waits', async () => {
-  const cluster = await readyCluster();
+test('a cluster whose time stands still is closed in spite of a client that waits', async (t) => {
+  const cluster = await readyCluster(t);
   const leader = await leaderAfter(cluster, null);
   await cluster.speed(0);
   await withClient(cluster, leader, async (client) => {
