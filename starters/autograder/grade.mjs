@@ -71,8 +71,8 @@ const asStudent = [
   'env',
 ];
 
-/** Windows PowerShell writes UTF-16, and Notepad offers both byte orders. Digits are digits in only one of these. */
-const seedEncodings = ['utf-8', 'utf-16le', 'utf-16be'];
+/** Windows PowerShell writes UTF-16, and Notepad offers both byte orders. The byte order mark's first byte tells which. */
+const markedEncodings = { 255: 'utf-16le', 254: 'utf-16be' };
 /** Matches seed.txt, an editor's backup of it, and what editors save instead, such as seed.txt.txt. */
 const seedNames = /^seed(\.(txt|rtf|doc).*)?$/i;
 
@@ -116,10 +116,9 @@ function readSeed() {
     );
   }
   const bytes = readFileSync(seedFile);
-  const digits = seedEncodings
-    .map((encoding) => new TextDecoder(encoding).decode(bytes).trim())
-    .find((text) => /^\d+$/.test(text));
-  if (!digits) throw new Error(`seed.txt does not hold just one number. ${advice}`);
+  const digits = new TextDecoder(markedEncodings[bytes[0]] ?? 'utf-8').decode(bytes).trim();
+  if (!/^\d+$/.test(digits))
+    throw new Error(`seed.txt does not hold just one number. ${advice} Save it as UTF-8.`);
   const seed = Number(digits);
   if (seed >= seedMin && seed <= seedMax) return seed;
   throw new Error(`The number in seed.txt is too ${seed < seedMin ? 'small' : 'large'}. ${advice}`);

@@ -11,8 +11,6 @@ export function textEncodings(text: string): ReadonlyMap<string, Buffer> {
     ['UTF-8 with a mark', Buffer.from(`\ufeff${crlf}`)],
     ['UTF-16 LE with a mark', utf16(`\ufeff${crlf}`)],
     ['UTF-16 BE with a mark', utf16(`\ufeff${text}`).swap16()],
-    ['UTF-16 LE', utf16(text)],
-    ['UTF-16 BE', utf16(crlf).swap16()],
     ['CRLF', Buffer.from(crlf)],
     ['CR', Buffer.from(text.replaceAll('\n', '\r'))],
     ['blank lines at the end', Buffer.from(`${crlf}\r\n \r\n\r\n`)],

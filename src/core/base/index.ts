@@ -50,14 +50,6 @@ export {
   withVisibleControls,
 } from './shown-text.ts';
 export { splitWords } from './split-words.ts';
-export {
-  decodeAs,
-  decodeText,
-  describeConversion,
-  lineEndAdvice,
-  type TextEncoding,
-  textFormOf,
-  textHeadBytes,
-} from './text-encoding.ts';
+export { conversionAdvice, decodeText, encodingOf, notTextProblem } from './text-encoding.ts';
 export { unreachable } from './unreachable.ts';
 export { fromUtf8, toUtf8 } from './utf8.ts';

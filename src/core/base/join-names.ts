@@ -1,8 +1,8 @@
-/** Created on first use, because Intl takes about 10 ms to load its data. British English has no comma before "and". */
-let lists: Intl.ListFormat | undefined;
-
-/** Joins names for a sentence: `n1, n2 and n3`. */
+/**
+ * Joins names for a sentence: `n1, n2 and n3`. The first election of every cluster needs this, and Intl.ListFormat would
+ * delay it by 15 ms or more to load its data.
+ */
 export function joinNames(names: readonly string[]): string {
-  lists ??= new Intl.ListFormat('en-GB');
-  return lists.format(names) || 'none';
+  const last = names.at(-1) ?? 'none';
+  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
 }

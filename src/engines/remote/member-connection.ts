@@ -20,26 +20,18 @@ export interface MemberAccess extends Credentials {
 /** The server answered, but rejected us or is not a member of this cluster. A retry is unlikely to help. */
 export class MemberRefusal extends Error {}
 
-/** Connects and logs in. The result tells which password worked: `access.password` or its fallback `passwordAlias`. */
 export async function connectToMember(
   address: Address,
   access: MemberAccess,
   replyMsMax: number,
   signal?: AbortSignal,
-): Promise<{ readonly connection: ClientConnection; readonly password: string | null }> {
+): Promise<ClientConnection> {
   const endpoint = { ...address, tls: access.tls };
   const connection = await ClientConnection.open(endpoint, replyMsMax, signal);
   try {
-    let attempts = 0;
-    const reply = await logIn(access, (words) => {
-      attempts += 1;
-      return connection.ask(words);
-    });
+    const reply = await logIn(access, (words) => connection.ask(words));
     if (reply?.type === 'error') throw refusalOfReply(reply.text, access);
-    return {
-      connection,
-      password: attempts > 1 ? (access.passwordAlias ?? null) : access.password,
-    };
+    return connection;
   } catch (error) {
     connection.close();
     throw error;

@@ -60,7 +60,7 @@ export class MemberProbe {
     const { access, clusterId, onUpdate } = this.#options;
     let connection: ClientConnection | undefined;
     try {
-      ({ connection } = await connectToMember(this.address, access, memberSilenceMsMax, signal));
+      connection = await connectToMember(this.address, access, memberSilenceMsMax, signal);
       let runs: readonly TermRun[] = [];
       for (;;) {
         const reading = await readMember(connection, access);

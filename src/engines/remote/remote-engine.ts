@@ -47,31 +47,28 @@ const supports: readonly Capability[] = [
 const adminReplyMsMax = 75_000;
 
 /**
- * Connects to the member at `address`. Resolves with the engine and the password that the member accepted.
+ * Connects to the member at `address`.
  * @throws {LetoError} LETO_NODE_STATE, which says what to check
  */
 export async function attachToMembers(
   address: Address,
   access: MemberAccess,
-): Promise<{ readonly engine: ClusterEngine; readonly password: string | null }> {
-  const { first, password } = await firstContact(address, access).catch((error) => {
+): Promise<ClusterEngine> {
+  const first = await firstContact(address, access).catch((error) => {
     const why = describeFailure(error, access, false);
     throw stateError(`can't attach to ${formatAddress(address)}: ${why}`);
   });
-  return {
-    engine: new RemoteEngine(address, { ...access, password, passwordAlias: null }, first),
-    password,
-  };
+  return new RemoteEngine(address, access, first);
 }
 
 async function firstContact(address: Address, access: MemberAccess) {
-  const { connection, password } = await connectToMember(address, access, memberSilenceMsMax);
+  const connection = await connectToMember(address, access, memberSilenceMsMax);
   try {
     const first = await readMember(connection, access);
     if (first.report.voters.length === 0) throw new MemberRefusal('it is not in a cluster yet');
     // Later polls read the log too. Report now if the user may not.
     if (access.user) await poll(connection, access, [['raft', 'log', '0', '0']]);
-    return { first, password };
+    return first;
   } finally {
     connection.close();
   }
@@ -150,7 +147,7 @@ class RemoteEngine implements ClusterEngine {
     if (state !== 'running' || !port)
       throw stateError(`${id} is unreachable: ${error ?? 'it has not answered yet'}`);
     try {
-      const { connection } = await connectToMember(
+      const connection = await connectToMember(
         { host, port },
         this.#access,
         replyMsMax,

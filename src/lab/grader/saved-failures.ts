@@ -5,7 +5,7 @@
 
 import { mkdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeText, LetoError } from '../../core/base/index.ts';
+import { decodeText, LetoError, notTextProblem } from '../../core/base/index.ts';
 import { codeOrMessageOf, deleteFile, isMissing, writeWhole } from '../../node/platform/index.ts';
 import type { LabFailure, LabStage, LabTrace, ReportContext } from '../harness/index.ts';
 
@@ -33,8 +33,9 @@ export class SavedFailures {
       const html =
         stats.isFile() && stats.size <= fileBytesMax ? decodeText(await readFile(file)) : '';
       const { traceOfFailureDocument } = await import('../page/index.ts');
-      const trace = traceOfFailureDocument(html, file);
-      if (!trace)
+      const trace = html === null ? null : traceOfFailureDocument(html, file);
+      if (html === null) this.#refuse(stage, `${file} ${notTextProblem}, or delete it`);
+      else if (!trace)
         this.#refuse(
           stage,
           `${file} is damaged or not a saved failure, and was not replayed; move or delete it`,

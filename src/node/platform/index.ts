@@ -48,7 +48,6 @@ export {
   unwritableError,
 } from './system-errors.ts';
 export {
-  encodeAs,
   type FileKind,
   fileError,
   openUserFile,
@@ -67,12 +66,5 @@ export {
   runsRedis,
   shellWord,
 } from './typed-commands.ts';
-export {
-  choosePath,
-  expandHome,
-  homeOfUser,
-  keepIfInUse,
-  type PathCare,
-  userPath,
-} from './user-path.ts';
+export { expandHome, homeOfUser, userPath } from './user-path.ts';
 export { writeWhole } from './write-whole.ts';

@@ -4,13 +4,7 @@
  */
 
 import { closeSync, existsSync, fstatSync, openSync, readSync, type Stats } from 'node:fs';
-import {
-  decodeText,
-  type ErrorCode,
-  LetoError,
-  type TextEncoding,
-  textFormOf,
-} from '../../core/base/index.ts';
+import { decodeText, type ErrorCode, LetoError, notTextProblem } from '../../core/base/index.ts';
 import { codeOf } from './system.ts';
 
 /** The size limit for a kind of file, and how to report errors about it. */
@@ -20,6 +14,8 @@ export interface FileKind {
   readonly bytesMax: number;
   /** The LetoError code to use when the file is unreadable or invalid. */
   readonly code: ErrorCode;
+  /** True if a crash of the program that wrote the file may have cut its end. */
+  readonly mayBeCut?: boolean;
 }
 
 /** The size limit for hand-written files: settings, passwords, secrets, tutorial lessons and cluster.json. */
@@ -37,9 +33,9 @@ export function readTextFile(path: string, kind: FileKind): string {
 
 /** @throws {LetoError} when the bytes are not plain text */
 export function textOfFile(bytes: Uint8Array, path: string, kind: FileKind): string {
-  const { problem } = textFormOf(bytes);
-  if (problem !== null) throw fileError(path, kind, problem);
-  return decodeText(bytes);
+  const text = decodeText(bytes, kind);
+  if (text === null) throw fileError(path, kind, notTextProblem);
+  return text;
 }
 
 /** @throws {LetoError} when the file cannot be read, or is too large */
@@ -87,13 +83,6 @@ export function readToEnd(descriptor: number, path: string, kind: FileKind): Buf
     total += count;
   }
   throw tooLargeError(path, kind);
-}
-
-/** Returns the bytes that a text has in a file of this encoding. */
-export function encodeAs(text: string, encoding: TextEncoding): Buffer {
-  return encoding === 'utf-16be'
-    ? Buffer.from(text, 'utf16le').swap16()
-    : Buffer.from(text, encoding);
 }
 
 /** Returns an error with the message "<label> <path> <problem>". */

@@ -37,7 +37,7 @@ export interface Identity {
 export async function readIdentity(folder: string): Promise<Identity | null> {
   const path = identityPath(folder);
   try {
-    return parseIdentity(path, decodeText(await readFile(path)));
+    return parseIdentity(path, decodeText(await readFile(path)) ?? '');
   } catch (error) {
     if (isMissing(error)) return null;
     throw toDataError(path, error);

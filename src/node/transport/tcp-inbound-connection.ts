@@ -18,7 +18,7 @@ import { readMessages } from './wire.ts';
 /** The interval between keep-alive frames, which let the peer detect a dead connection. */
 const pulseIntervalMs = 1000;
 
-interface LocalIdentity extends Pick<Protection, 'secret' | 'secretAlias'> {
+interface LocalIdentity extends Pick<Protection, 'secret'> {
   readonly id: NodeId;
   readonly clusterId: string;
   /** Returns the rule set (version of the state machine's limits and costs) that a peer must support. */
@@ -83,7 +83,7 @@ export class TcpInboundConnection {
   }
 
   #handleHello(frame: Buffer): void {
-    const { clusterId, id, secret, secretAlias } = this.#local;
+    const { clusterId, id, secret } = this.#local;
     const hello = decodeHello(frame, clusterId, id);
     this.#checkRuleSet(hello);
     if (secret === null) {
@@ -94,18 +94,12 @@ export class TcpInboundConnection {
     if (!hello.wantsProof) throw new Refusal('secretMissing', 'a node without the secret');
     const transcript = { hello: Uint8Array.from(frame), nonce: makeNonce() };
     this.#sendAnswer({ type: 'nonce', bytes: transcript.nonce });
-    const secrets = secretAlias ? [secret, secretAlias] : [secret];
-    this.#handleFrame = (proof) => this.#handleProof(proof, secrets, hello, transcript);
+    this.#handleFrame = (proof) => this.#handleProof(proof, secret, hello, transcript);
   }
 
-  #handleProof(
-    proof: Buffer,
-    secrets: string[],
-    hello: ReceivedHello,
-    transcript: Transcript,
-  ): void {
-    const secret = secrets.find((own) => isSameDigest(proof, makeProof(own, 'caller', transcript)));
-    if (secret === undefined) throw new Refusal('secretMismatch', 'a node with another secret');
+  #handleProof(proof: Buffer, secret: string, hello: ReceivedHello, transcript: Transcript): void {
+    if (!isSameDigest(proof, makeProof(secret, 'caller', transcript)))
+      throw new Refusal('secretMismatch', 'a node with another secret');
     this.#sendAnswer({ type: 'proof', bytes: makeProof(secret, 'called', transcript) });
     this.#admit(hello, new FrameSeal(secret, transcript));
   }

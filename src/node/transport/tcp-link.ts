@@ -6,7 +6,7 @@
 import type { ByteString } from '../../core/base/index.ts';
 import { type Address, formatAddress } from '../../core/control/index.ts';
 import type { Hello } from './tcp-hello.ts';
-import { refusals, TcpOutboundConnection } from './tcp-outbound-connection.ts';
+import { TcpOutboundConnection } from './tcp-outbound-connection.ts';
 import type { Protection } from './tls.ts';
 
 const backoffMsMin = 20;
@@ -33,7 +33,6 @@ export class TcpLink {
   #backoffMs = backoffMsMin;
   #lastReason: string | null = null;
   #reportedReason: string | null = null;
-  #offersAlias = false;
   #isClosed = false;
   #isRedialStopped = false;
 
@@ -104,12 +103,11 @@ export class TcpLink {
     if (!address) return;
     this.#attempts += 1;
     this.#dialledAddress = address;
-    const { secret, secretAlias, tls } = this.#protection;
     const isCurrent = (): boolean => this.#connection === connection && !this.#isClosed;
     const connection: TcpOutboundConnection = new TcpOutboundConnection(
       this.#hello,
       address,
-      { secret: (this.#offersAlias && secretAlias) || secret, tls },
+      this.#protection,
       {
         onLost: (lastedMs) => isCurrent() && this.#handleLost(lastedMs),
         onClose: (reason) => isCurrent() && this.#handleClosed(reason),
@@ -130,12 +128,6 @@ export class TcpLink {
 
   #handleClosed(reason: string | null): void {
     this.#connection = null;
-    if (reason === refusals.secretMismatch && this.#protection.secretAlias) {
-      this.#offersAlias = !this.#offersAlias;
-      // The peer rejected the secret, but may decode the secret file differently (by its BOM, or as UTF-16). Offer that
-      // decoding to the same address before moving on to the next address.
-      if (this.#offersAlias) this.#attempts = Math.max(0, this.#attempts - 1);
-    }
     this.#maybeReportUnreachable(reason);
     if (!this.#isRedialStopped) this.#dialLater();
   }

@@ -171,10 +171,10 @@ export class TcpTransport implements Transport {
 
   #accept(socket: Socket): void {
     const { id, clusterId, protection, ruleSetMin } = this.#options;
-    const { secret, secretAlias = null } = protection;
+    const { secret } = protection;
     new TcpInboundConnection(
       socket,
-      { id, clusterId, secret, secretAlias, ruleSetMin },
+      { id, clusterId, secret, ruleSetMin },
       {
         onAdmitted: (hello) => this.#admit(socket, hello),
         onTooOld: (peer) => this.#reportTooOld(peer),

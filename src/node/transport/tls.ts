@@ -27,11 +27,6 @@ import { handshakeMsMax, paceHandshakes } from './paced-handshakes.ts';
 export interface Protection {
   /** The secret that each peer must prove it knows; null when there is none. */
   readonly secret: string | null;
-  /**
-   * The secret as an editor shows it, if its file has a BOM or is in UTF-16; `secret` is the file read as raw UTF-8.
-   * Peers may use either, and this one is tried when a peer rejects `secret`.
-   */
-  readonly secretAlias?: string | null;
   readonly tls: TlsSettings | null;
 }
 

@@ -3,12 +3,10 @@
 import { type FileHandle, open, stat } from 'node:fs/promises';
 import {
   checkFormatVersion,
+  conversionAdvice,
   crc32cOfString,
-  decodeText,
-  describeConversion,
   jsonFields,
   LetoError,
-  lineEndAdvice,
 } from '../../core/base/index.ts';
 import { orUnreadable, readPart } from '../../node/platform/index.ts';
 import { encodeRequest, RequestDecoder, requestLimits } from '../../node/resp/index.ts';
@@ -100,19 +98,16 @@ export class ExportReader implements CopySource {
     const { format, formatVersion } = jsonFields(json);
     if (name === 'ECHO' && format === exportFormatName)
       return checkFormatVersion(this.label, formatVersion, exportFormatVersion);
-    if (decodeText(start).includes(`{"format":"${exportFormatName}"`)) {
-      const conversion = describeConversion(start, '\r\n');
-      if (conversion === null) throw this.#damaged('its start is broken');
-      throw new LetoError('LETO_DATA_DAMAGED', `can't import ${this.label}: ${conversion}`);
-    }
+    if (start.includes(`{"format":"${exportFormatName}"`))
+      throw this.#damaged('its start is broken');
     const what =
       (await describeDataFile(this.label)) ??
-      'not an export; give a file that leto-cluster export wrote';
+      `not an export; give a file that leto-cluster export wrote; ${conversionAdvice}`;
     throw new LetoError('LETO_DATA_FOREIGN', `${this.label} is ${what}`);
   }
 
   #damaged(what: string): LetoError {
-    const message = `${this.label} is damaged: ${what}; use another copy, or export again; ${lineEndAdvice}`;
+    const message = `${this.label} is damaged: ${what}; use another copy, or export again; ${conversionAdvice}`;
     return new LetoError('LETO_DATA_DAMAGED', message);
   }
 }

@@ -1,7 +1,6 @@
 /** Detects easily confused data files (RDB, backup, export, raw RESP), and names the command that loads each. */
 
 import { open } from 'node:fs/promises';
-import { decodeText } from '../../core/base/index.ts';
 import { readPart } from '../../node/platform/index.ts';
 
 const headBytes = 256;
@@ -14,10 +13,10 @@ const kinds = [
     'an RDB file; start a redis-server on it, and run leto-cluster import redis://host:port',
   ],
   ['backup', /^\{"format":"leto-backup"/, 'a backup; use leto-cluster restore'],
-  ['export', /^\*2\n[^{]*\{"format":"leto-export"/, 'an export; use leto-cluster import'],
+  ['export', /^\*2\r?\n[^{]*\{"format":"leto-export"/, 'an export; use leto-cluster import'],
   [
     'commands',
-    /^\*\d+\n/,
+    /^\*\d+\r?\n/,
     'a list of commands that leto-cluster export did not write; use redis-cli --pipe',
   ],
 ] as const;
@@ -26,7 +25,7 @@ const kinds = [
 export async function describeDataFile(path: string, expected?: 'backup'): Promise<string | null> {
   try {
     const file = await open(path, 'r');
-    const head = decodeText(await readPart(path, file, 0, headBytes).finally(() => file.close()));
+    const head = String(await readPart(path, file, 0, headBytes).finally(() => file.close()));
     const [kind, , description = null] = kinds.find(([, start]) => start.test(head)) ?? [];
     return kind === expected ? null : description;
   } catch {

@@ -25,7 +25,7 @@ export async function withConnection<T>(
     return reply;
   };
   try {
-    await logIn({ password: password ?? null, passwordAlias: null }, (words) => ask(...words));
+    await logIn({ password: password ?? null }, (words) => ask(...words));
     return await use(ask);
   } finally {
     connection.close();

@@ -69,7 +69,7 @@ const checks = {
   hideValues: flag,
   record: text,
   signal: abortSignalOption,
-} satisfies Record<Exclude<keyof StartOptions, 'passwordAlias' | LessonOption>, v.GenericSchema>;
+} satisfies Record<Exclude<keyof StartOptions, LessonOption>, v.GenericSchema>;
 
 const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]), 'an object');
 

@@ -55,9 +55,8 @@ export const engines = {
   async remote(t: TestContext) {
     const { nodes } = await LetoNodes.three(t);
     const address = { host: '127.0.0.1', port: nodes.respPort(1) };
-    const { engine } = await attachToMembers(address, {
+    const engine = await attachToMembers(address, {
       password: null,
-      passwordAlias: null,
       tls: null,
     });
     return inRealTime(endWithTest(t, new LocalCluster(engine)));

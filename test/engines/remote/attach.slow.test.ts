@@ -15,10 +15,10 @@ import { reservePorts } from '../../helpers/ports.ts';
 import { atEnd, endWithTest } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
 
-const open: MemberAccess = { password: null, passwordAlias: null, tls: null };
+const open: MemberAccess = { password: null, tls: null };
 
 async function attach(t: TestContext, port: number, access = open) {
-  const { engine } = await attachToMembers({ host: '127.0.0.1', port }, access);
+  const engine = await attachToMembers({ host: '127.0.0.1', port }, access);
   const cluster = new LocalCluster(engine);
   atEnd(t, () => cluster.close());
   const states = () => cluster.view().nodes.map(({ id, state }) => `${id} ${state}`);

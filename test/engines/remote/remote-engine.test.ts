@@ -11,7 +11,7 @@ import { nodeView } from '../../core/control/fixtures.ts';
 import { endWithTest } from '../../helpers/resources.ts';
 import { eventually, fakeRedis, n1, n2, n3, reporting, skipPauses } from '../cluster/fakes.ts';
 
-const access = { password: null, passwordAlias: null, tls: null };
+const access = { password: null, tls: null };
 const position = {
   term: 2,
   lastLogIndex: 9,
@@ -52,7 +52,7 @@ async function attached(t: TestContext) {
   const peers = [{ id: 'n2', mode: 'probe', nextIndex: 6, matchIndex: 4, unhealthy: 'behind' }];
   Object.assign(leader.status, { peers, unhealthy: 'slowDisk' });
   const pausesMs = skipPauses(t);
-  const { engine } = await attachToMembers(follower, access);
+  const engine = await attachToMembers(follower, access);
   const cluster = endWithTest(t, new LocalCluster(engine));
   await eventually(() => cluster.view().nodes.every((node) => node.report?.logTerms.length));
   const told = (text: string) =>
@@ -135,21 +135,9 @@ test('a transfer is sent to the leader, and a question about a log to its node',
   });
 });
 
-test('attaching uses the reading of the password that works, and explains a refusal', async (t) => {
+test('attaching explains a refusal', async (t) => {
   const one = await member(t, 'n1');
-  Object.assign(one.replies, { 'auth wrong': new Error('WRONGPASS'), 'auth right': 'OK' });
-  for (const [first, passwordAlias] of [
-    ['wrong', 'right'],
-    ['right', 'wrong'],
-  ] as const) {
-    const { engine, password } = await attachToMembers(one, {
-      ...access,
-      password: first,
-      passwordAlias,
-    });
-    await engine.close(true);
-    assert.equal(password, 'right');
-  }
+  Object.assign(one.replies, { 'auth wrong': new Error('WRONGPASS') });
   await assert.rejects(
     attachToMembers(one, { ...access, password: 'wrong' }),
     /WRONGPASS; the user "default" was refused/,

@@ -71,22 +71,14 @@ test('a connection collects the replies to a pipeline, and closes after an extra
   await assert.rejects((await open()).ask(['four']), { foreignStart: 'HTTP/1.1 400 Bad' });
 });
 
-test('a login tries the second reading of a password file only after WRONGPASS', async () => {
-  const wrong = errorReply('WRONGPASS invalid');
-  for (const [password, passwordAlias, reply, expected] of [
-    [null, null, okReply, []],
-    ['ä', 'b', okReply, ['auth \xc3\xa4']],
-    ['a', 'b', wrong, ['auth a', 'auth b']],
-    ['a', null, wrong, ['auth a']],
-    ['a', 'b', errorReply('LOADING'), ['auth a']],
-  ] as const) {
-    const sent: string[] = [];
-    await logIn({ password, passwordAlias }, async (words) => {
+test('a login sends the user and the password in UTF-8, and nothing if there is neither', async () => {
+  const sent: string[] = [];
+  for (const credentials of [{ password: null }, { password: 'ä' }, { user: 'ö', password: null }])
+    await logIn(credentials, async (words) => {
       sent.push(words.join(' '));
-      return reply;
+      return okReply;
     });
-    assert.deepEqual(sent, expected);
-  }
+  assert.deepEqual(sent, ['auth \xc3\xa4', 'auth \xc3\xb6 ']);
 });
 
 test('a reply that is missing or of another type reads as empty', () => {

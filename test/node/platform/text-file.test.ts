@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { gzipSync } from 'node:zlib';
 import { readTextFile } from '../../../src/node/platform/index.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { textEncodings } from '../../helpers/text-encodings.ts';
@@ -21,29 +20,14 @@ test('readTextFile returns the same text for every supported encoding and line e
   const text = '# Wahl für 5 €\n\n- say: 選挙 😀 \ufffd\n';
   for (const [form, bytes] of textEncodings(text))
     assert.equal(readTextFile(fileWith(t, bytes), kind).trimEnd(), text.trimEnd(), form);
-  for (const same of ['', '# a stray\0 byte'])
-    assert.equal(readTextFile(fileWith(t, same), kind), same);
+  assert.equal(readTextFile(fileWith(t, ''), kind), '');
   assert.equal(readTextFile(fileWith(t, '\ufeffa\r\r\n\ufeffb'), kind), 'a\nb');
 });
 
-test('a line with invalid UTF-8 is decoded as Windows-1252, and the other lines as UTF-8', (t) => {
-  const bytes = Buffer.concat([
-    Buffer.from('für\n'),
-    Buffer.from('\x93f\xfcr\x94 \x80\x9f', 'latin1'),
-  ]);
-  assert.equal(readTextFile(fileWith(t, bytes), kind), 'für\n“für” €Ÿ');
-});
-
-test('a file that is not plain text is rejected with an error that names its format', (t) => {
-  for (const [content, message] of [
-    ['{\\rtf1\\ansi hello}', /^the lesson .*file is rich text \(RTF\); save it as plain text/],
-    ['PK\x03\x04\0', /is a ZIP archive or a word processor document/],
-    [gzipSync('hello'), /is compressed with gzip/],
-    [Buffer.alloc(100), /is a binary file/],
-    [Buffer.from('a line in UTF-8, and then\ni\0d\0\n\0'), /mixes encodings/],
-  ] as const) {
-    assert.throws(() => readTextFile(fileWith(t, content), kind), { code: kind.code, message });
-  }
+test('a file in another encoding is rejected with the advice to save it as UTF-8', (t) => {
+  const file = fileWith(t, Buffer.from('caf\xe9', 'latin1'));
+  const message = `the lesson ${file} is not plain text in UTF-8; save it as UTF-8`;
+  assert.throws(() => readTextFile(file, kind), { code: kind.code, message });
 });
 
 test('readTextFile reads a file of exactly the size limit, and rejects a larger one', (t) => {

@@ -6,9 +6,9 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { test } from 'node:test';
-import { choosePath, userPath } from '../../../src/node/platform/index.ts';
+import { userPath } from '../../../src/node/platform/index.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 
 test('userPath expands only a leading ~, $HOME or Windows equivalent to the home folder', () => {
@@ -21,20 +21,14 @@ test('userPath expands only a leading ~, $HOME or Windows equivalent to the home
     assert.equal(userPath(path), path);
 });
 
-test("~ in a path is not expanded if a folder literally named ~ already holds a node's data", (t) => {
-  const folder = temporaryFolder(t);
-  const [literal, intended] = [join(folder, '~'), join(folder, 'home')];
-  const warnings: string[] = [];
-  const choose = () => choosePath(literal, intended, { warn: (text) => warnings.push(text) });
-  for (const path of [literal, intended]) mkdirSync(path);
-  assert.equal(choose(), intended);
-  assert.equal(warnings.length, 0);
-  writeFileSync(join(literal, 'node.json'), '');
-  assert.equal(choose(), resolve(literal));
-  assert.match(warnings.join(), /^using ".*~", which already exists; move it to ".*home"/);
-  writeFileSync(join(intended, 'node.json'), '');
-  assert.throws(choose, {
-    code: 'LETO_BAD_OPTION',
-    message: /^both ".*~" and ".*home" are in use/,
-  });
+test('a path with ~ is refused if a folder literally named ~ holds data there', (t) => {
+  const before = process.cwd();
+  t.after(() => process.chdir(before));
+  process.chdir(temporaryFolder(t));
+  mkdirSync('~/data', { recursive: true });
+  assert.equal(userPath('~/data'), join(homedir(), 'data'));
+  writeFileSync('~/data/node.json', '');
+  const message = /^~\/data means ".*data", but ".*~.data" exists; write the full path/;
+  assert.throws(() => userPath('~/data'), { code: 'LETO_BAD_OPTION', message });
+  assert.equal(userPath('./~/data'), './~/data');
 });

@@ -222,14 +222,6 @@ test('unread forwarded replies count against the client memory limit of the foll
   assert.ok(clientMemory.bytes < 1025 * bytes, 'the client is closed');
 });
 
-test('a follower logs in to the leader with the second reading of its password file if the first is refused', async (t) => {
-  const [, follower] = (
-    await startElected(t, { settings: { follower: 'proxy', password: 'decoded' } })
-  ).nodes;
-  Object.assign(follower.service.settings, { password: 'raw', passwordAlias: 'decoded' });
-  await (await follower.connect(t)).check(['auth raw', '+OK'], ['incr n', 1], ['incr n', 2]);
-});
-
 test('a leader whose write times out reports UNCERTAIN, and does not forward the write to itself', async (t) => {
   const cluster = await startElected(t, {
     settings: { follower: 'proxy' },

@@ -279,26 +279,22 @@ test('ACL LOG groups only denials that agree in reason, context, object and user
 });
 
 test('only an ACL rule about passwords overrides the configured password, and restoring the default user makes it work again', async (t) => {
-  // A password file with a byte order mark has two readings.
-  const node = await startLeader(t, { settings: { password: 'raw', passwordAlias: 'decoded' } });
+  const node = await startLeader(t, { settings: { password: 'raw' } });
   const { access } = node.service;
   const admin = await node.connect(t);
   await admin.check(['auth raw', '+OK']);
   const accepted = () =>
-    ['raw', 'decoded', 'new', 'any']
-      .filter((text) => access.logins.logIn('default', text))
-      .join(' ');
+    ['raw', 'new', 'any'].filter((text) => access.logins.logIn('default', text)).join(' ');
   for (const [rules, passwords, override] of [
-    ['-get', 'raw decoded', null],
+    ['-get', 'raw', null],
     ['off', '', null],
-    ['>new', 'raw decoded new', 'otherPasswords'],
+    ['>new', 'raw new', 'otherPasswords'],
     ['resetpass >new', 'new', 'otherPasswords'],
-    ['>new <decoded', 'new', 'otherPasswords'],
-    ['<raw >decoded', 'decoded', 'otherPasswords'],
+    ['>new <raw', 'new', 'otherPasswords'],
     ['<raw', '', 'locked'],
     ['resetpass', '', 'locked'],
-    ['nopass', 'raw decoded new any', 'open'],
-    ['nopass configpass', 'raw decoded', null],
+    ['nopass', 'raw new any', 'open'],
+    ['nopass configpass', 'raw', null],
   ] as const) {
     await admin.check([`acl setuser default ${rules}`, '+OK']);
     assert.deepEqual(
@@ -306,7 +302,7 @@ test('only an ACL rule about passwords overrides the configured password, and re
       [rules, passwords, override, override === 'open'],
     );
     assert.equal(await restoreDefaultUser(node.service), true);
-    assert.equal(accepted(), rules === '>new' ? passwords : 'raw decoded');
+    assert.equal(accepted(), rules === '>new' ? passwords : 'raw');
     await admin.check(['get a', null]);
   }
 });

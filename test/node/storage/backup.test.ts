@@ -136,7 +136,11 @@ test('reading a backup gives distinct error codes for a wrong file type, a damag
     ['REDIS0009\xfa\n', 'LETO_DATA_FOREIGN', /is not a backup/],
     ['{"some":"json"}\n', 'LETO_DATA_FOREIGN', /is not a backup/],
     [encodeHeader(header).replace('"index":7', '"index":8'), 'LETO_DATA_DAMAGED', /first line/],
-    [`\xef\xbb\xbf${encodeHeader(header)}`, 'LETO_DATA_DAMAGED', /added a byte order mark/],
+    [
+      `\xef\xbb\xbf${encodeHeader(header)}`,
+      'LETO_DATA_DAMAGED',
+      /first line was changed.*an editor converted it/,
+    ],
   ];
   for (const [text, code, message] of refusals) {
     writeFileSync(path, text, 'latin1');

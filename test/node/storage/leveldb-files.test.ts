@@ -78,7 +78,7 @@ test('an error about CURRENT or the MANIFEST says what has happened to the file'
   for (const [text, message] of [
     ['MANIFEST-000002\n', /MANIFEST-000002 is damaged: it has lost the list of the files/],
     ['MANIFEST-000003\n', /MANIFEST-000003 is missing, or CURRENT, which names it, is wrong/],
-    ['MANIFEST-000002\r\n', /CURRENT is damaged: git or an editor changed its line ends/],
+    ['MANIFEST-000002\r\n', /CURRENT is damaged: .*an editor converted it/],
     ['something else\r\n', /CURRENT is damaged: it names no MANIFEST/],
   ] as const) {
     writeFileSync(join(folder, 'CURRENT'), text);

@@ -9,7 +9,6 @@ import { probePort } from '../../../src/node/transport/index.ts';
 import { encodeHelloAnswer, readHelloAnswer } from '../../../src/node/transport/tcp-answers.ts';
 import { FrameDecoder, frameBytesMax } from '../../../src/node/transport/tcp-frames.ts';
 import { makeNonce } from '../../../src/node/transport/tcp-proof.ts';
-import { until } from '../../helpers/leto.ts';
 import { endWithTest } from '../../helpers/resources.ts';
 import { watchTimers } from '../runtime/stopped-time.ts';
 import { Changes } from './changes.ts';
@@ -197,19 +196,6 @@ test('a fake server that skips authentication receives no Raft messages from a n
     await new Promise((resolve) => setImmediate(resolve));
   }
   assert.ok(heard.every((frame) => frame.includes('leto-raft')));
-});
-
-test('two nodes connect if either one has the secret as the second reading of its file', async (t) => {
-  const withAlias = { ...withSecret('with a byte order mark'), secretAlias: secret };
-  for (const [caller, called] of [
-    [withAlias, protection],
-    [protection, withAlias],
-  ] as const) {
-    const { a, fromA, call } = await callingPair(t, caller, called);
-    call();
-    await until(() => fromA.isLinked(receiver));
-    assert.deepEqual(a.reasons, []);
-  }
 });
 
 test('with TLS, both ends need a certificate that the other trusts', async (t) => {

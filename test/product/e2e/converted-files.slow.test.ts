@@ -1,6 +1,6 @@
 /**
  * Converts the line endings or the encoding of every kind of file that the programs read, as git or
- * an editor might. The file must still be readable, or the error must name the conversion.
+ * an editor might. The file must still be readable, or the error must suggest a conversion as the cause.
  */
 
 import assert from 'node:assert/strict';
@@ -20,16 +20,13 @@ import { reservePorts } from '../../helpers/ports.ts';
 import { Program } from '../../helpers/program.ts';
 import { fixtureBytes } from '../releases/format-fixtures.ts';
 
-/** Each conversion (on bytes held as a Latin-1 string), and the text expected in its error. */
-const conversions: [(bytes: string) => string, RegExp][] = [
-  [(bytes) => bytes.replaceAll('\r\n', '\n'), /line ends/],
-  [(bytes) => bytes.replace(/\r?\n/g, '\r\n'), /line ends/],
-  [(bytes) => bytes.replace(/\r?\n/g, '\r'), /line ends/],
-  [(bytes) => `\xef\xbb\xbf${bytes}`, /byte order mark/],
-  [
-    (bytes) => Buffer.from(`\ufeff${Buffer.from(bytes, 'latin1')}`, 'utf16le').toString('latin1'),
-    /UTF-16/,
-  ],
+/** Each conversion (on bytes held as a Latin-1 string). */
+const conversions: ((bytes: string) => string)[] = [
+  (bytes) => bytes.replaceAll('\r\n', '\n'),
+  (bytes) => bytes.replace(/\r?\n/g, '\r\n'),
+  (bytes) => bytes.replace(/\r?\n/g, '\r'),
+  (bytes) => `\xef\xbb\xbf${bytes}`,
+  (bytes) => Buffer.from(`\ufeff${Buffer.from(bytes, 'latin1')}`, 'utf16le').toString('latin1'),
 ];
 const binaryFile = /^(export|backup)$|CURRENT$/;
 
@@ -47,7 +44,6 @@ type Run = (...words: string[]) => Promise<string>;
 
 function readersIn(folder: string, run: Run): Record<string, (file: string) => unknown> {
   const data = join(folder, 'data');
-  const typed = ({ value, alias }: ReturnType<typeof readSecret>) => alias ?? value;
   return {
     export: async (file) => {
       const reader = await ExportReader.open(file);
@@ -68,8 +64,8 @@ function readersIn(folder: string, run: Run): Record<string, (file: string) => u
     settings: (file) => withConfigFile(new Map([['config', file]])),
     'lesson.md': (file) => JSON.stringify(findLesson(file)),
     'election.html': () => new SavedFailures(folder, assert.fail).read('election'),
-    password: (file) => typed(readPassword(file, 'flag')),
-    secret: (file) => typed(readSecret(file, 'flag')),
+    password: (file) => readPassword(file, 'flag'),
+    secret: (file) => readSecret(file, 'flag'),
     pem: (file) => readPem(file, 'flag'),
     'home/default/home.json': () => run('ps', '--json'),
     'data/cluster.json': () => readFields(data),
@@ -101,10 +97,10 @@ test('input files with converted line endings or encoding still load if they are
         const read = async () => reader(at(name));
         const [original, expected] = [readFileSync(at(name), 'latin1'), await read()];
         assert.ok(expected);
-        for (const [convert, cause] of conversions) {
+        for (const convert of conversions) {
           writeFileSync(at(name), convert(original), 'latin1');
           if (binaryFile.test(name) && convert(original) !== original)
-            await assert.rejects(read, cause);
+            await assert.rejects(read, /an editor converted it, use the original/);
           else assert.deepEqual(await read(), expected, `${convert}`);
         }
         writeFileSync(at(name), original, 'latin1');

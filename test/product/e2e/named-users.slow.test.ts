@@ -128,7 +128,7 @@ test('leto -backup and attach --join work as users with the listed rules', async
   assertHas(denied.log, needs('letoBackup'));
   const attach = async (user: string) => {
     const access = { user, password: 'öwn', tls: null };
-    const { engine } = await attachToMembers({ host, port: nodes.respPort(2) }, access);
+    const engine = await attachToMembers({ host, port: nodes.respPort(2) }, access);
     const cluster = endWithTest(t, new LocalCluster(engine));
     const hasTerms = () => cluster.view().nodes.filter(({ report }) => report?.logTerms.length);
     await until(() => hasTerms().length === 2);

@@ -38,8 +38,8 @@ test("/readyz on a lagging follower succeeds only after it has installed the lea
 test("the cluster's status, /readyz and a remote monitor all report a follower as unhealthy while its disk hangs", async (t) => {
   await using cluster = await ledByN1();
   const address = { host: '127.0.0.1', port: cluster.status().nodes[0]?.respPort ?? 0 };
-  const access = { password: null, passwordAlias: null, tls: null };
-  const attached = new LocalCluster((await attachToMembers(address, access)).engine);
+  const access = { password: null, tls: null };
+  const attached = new LocalCluster(await attachToMembers(address, access));
   atEnd(t, () => attached.close());
 
   await cluster.disk('n3', { type: 'slow', delayMs: 60_000 });

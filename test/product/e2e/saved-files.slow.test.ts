@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from 
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.ts';
+import { LetoNodes, LetoProcess } from '../../helpers/leto.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { reservePorts } from '../../helpers/ports.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
@@ -33,44 +33,22 @@ test('nodes whose password and secret files use different encodings form a worki
   await second.waitForLog(/has joined/);
   const third = await nodes.join(3, 2, ...filesIn(t, 'UTF-8 with a mark'));
   for (const number of [2, 3]) assert.equal(await nodes.ask(number, 'set', 'a', `${number}`), 'OK');
-  assert.equal(await nodes.ask(3, 'auth', `\ufeff${password}`), 'OK');
-  assert.match(`${await nodes.ask(1, 'auth', `\ufeff${password}`)}`, /WRONGPASS/);
+  assert.match(`${await nodes.ask(3, 'auth', `\ufeff${password}`)}`, /WRONGPASS/);
   for (const { log } of [first, second, third]) assert.doesNotMatch(log, /sesame|secret differs/);
 });
 
-test('ACL SETUSER can remove a password that was read from a file with a byte order mark', async (t) => {
-  const raw = `\ufeff${password}`;
-  for (const [rules, accepted] of [
-    [['>new', `<${password}`], ['new']],
-    [[`<${raw}`, '>new'], ['new']],
-    [[`>${password}`, `<${raw}`], [password]],
-  ] as const) {
-    const flags = filesIn(t, 'UTF-8 with a mark');
-    const nodes = await LetoNodes.create(t, { flags, client: { password } });
-    nodes.run(1);
-    await nodes.leader(1);
-    const client = connectTo(t, nodes.respPort(1), { password });
-    await client.connect();
-    await client.call('acl', 'setuser', 'default', ...rules);
-    const working: string[] = [];
-    for (const each of [password, raw, 'new'])
-      if ((await client.call('auth', each).catch(String)) === 'OK') working.push(each);
-    assert.deepEqual(working, accepted);
-  }
-});
-
-test('a node can join a cluster on an earlier release even if the shared secret file is encoded as UTF-16', async (t) => {
-  const flags = [...filesIn(t, 'UTF-8 with a mark').slice(0, 2), ...filesIn(t, utf16).slice(2)];
-  const client = { password: `\ufeff${password}` };
-  const nodes = await LetoNodes.create(t, { flags, client, isSteady: false });
-  nodes.runProgram(join(await releaseBuild('eeee35a'), 'bin', 'leto.js'), 1);
+test('a node works with one of release 0.7.0 that has the same password and secret files in UTF-16', async (t) => {
+  const flags = [...filesIn(t, utf16), '-follower', 'proxy'];
+  const nodes = await LetoNodes.create(t, { flags, client: { password } });
+  const program = join(await releaseBuild('e0aef39c'), 'bin', 'leto.js');
+  nodes.runProgram(program, 1);
   await nodes.leader(1);
   await nodes.join(2, 1);
-  await nodes.commandWithRetry(1, 'set', 'a', '1');
-  await until(async () => (await nodes.leader(2)) > 0);
+  await nodes.ready(1, 2);
+  assert.equal(await nodes.ask(2, 'set', 'a', '1'), 'OK');
 });
 
-test('leto still finds the data that release 0.1.0 stored in a wrongly named folder', async (t) => {
+test('leto names the wrongly named folder in which release 0.1.0 stored its data, and opens it once it is quoted', async (t) => {
   const nodes = await LetoNodes.create(t);
   const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
   writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);
@@ -79,8 +57,13 @@ test('leto still finds the data that release 0.1.0 stored in a wrongly named fol
   const old = new LetoProcess(t, args, { cwd, program });
   await nodes.command(1, 'set', 'a', 'kept');
   await old.end('SIGTERM');
+  const { stderr } = shell(cwd, 'leto -config leto.conf');
+  assert.match(
+    stderr,
+    /leto\.conf:4: a node's data is in ".* # my keys"; write that path in single/,
+  );
+  writeFileSync(join(cwd, 'leto.conf'), `id id1\n${ports}\nraftdir '. # my keys'\n`);
   const node = new LetoProcess(t, args, { cwd });
-  await node.waitForLog(/WARNING: leto\.conf:4: using .* # my keys.*, which already exists/);
   await nodes.waitForReply(1, 'kept', 'get', 'a');
   await node.end('SIGTERM');
 });
@@ -106,7 +89,7 @@ test('an oversized input file, /dev/zero and an endless pipe are rejected with a
     ['leto -id a -password-file <(yes)', /-password-file \S+ is larger than 1 MiB/],
     ['leto -id a -tls-cert /dev/zero -tls-key huge -tls-ca huge', /zero is larger than 4 MiB/],
     ['leto-cluster lesson /dev/zero --auto', /the lesson \/dev\/zero is larger than 1 MiB/],
-    ['leto-cluster replay huge --json', /the recording huge is a binary file/],
+    ['leto-cluster replay huge --json', /the recording huge is larger than 256 MiB/],
     ['leto-cluster report /dev/zero --out -', /zero is larger than 256 MiB/],
     ['leto-cluster bench --save huge', /--save huge is larger than 64 MiB/],
   ] as const) {
@@ -131,11 +114,9 @@ test('`up` accepts paths that start with ~ and a password file that starts with 
   try {
     const { status, stderr } = shell(folder, `leto-cluster up -d ${flags}`);
     assert.equal(status, 0, stderr);
-    for (const each of [password, `\ufeff${password}`]) {
-      const client = connectTo(t, port, { password: each });
-      await client.connect();
-      assert.equal(await client.ping(), 'PONG');
-    }
+    const client = connectTo(t, port, { password });
+    await client.connect();
+    assert.equal(await client.ping(), 'PONG');
   } finally {
     shell(folder, 'leto-cluster down');
   }

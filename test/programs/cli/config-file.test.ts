@@ -1,7 +1,7 @@
 /** The settings file of `leto -config`: its syntax and its error messages. */
 
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { type TestContext, test } from 'node:test';
@@ -23,10 +23,7 @@ function read(
   const flags = parseFlags(['-config', file, ...line.split(' ').filter((word) => word !== '')]);
   assert.ok(flags);
   const { config, ...settings } = Object.fromEntries(
-    withConfigFile(flags, {
-      warn: (text) => warnings.push(text),
-      isInUse: (folder) => existsSync(join(folder, 'node.json')),
-    }),
+    withConfigFile(flags, (text) => warnings.push(text)),
   );
   assert.equal(config, file);
   return settings;
@@ -128,14 +125,13 @@ function putFile(path: string): void {
   writeFileSync(path, '');
 }
 
-test('the settings file treats quotes and # in a path literally if a data folder with that exact name already exists', (t) => {
+test('a settings file is refused while node data lies in a folder named after the whole rest of its line', (t) => {
   workIn(t);
   const values = [
     'data # keys',
     '= data',
     "'data'",
     '“data”',
-    '~/no such data',
     '#data',
     '$DATA',
     // Windows allows no double quote in a name.
@@ -143,27 +139,19 @@ test('the settings file treats quotes and # in a path literally if a data folder
   ];
   for (const value of values) {
     putFile(join(value, 'node.json'));
-    const warnings: string[] = [];
-    assert.deepEqual(read(t, `raftdir ${value}`, '', warnings), { raftdir: resolve(value) });
-    assert.match(warnings.join(), /leto\.conf:1: using ".*", which already exists; /);
+    const message = `a node's data is in "${resolve(value)}"; write that path in single quotes`;
+    assert.throws(
+      () => read(t, `raftdir ${value}`),
+      (error: Error) => error.message.includes(message),
+    );
+    assert.deepEqual(read(t, `raftdir '${resolve(value)}'`), { raftdir: resolve(value) });
     assert.deepEqual(read(t, `raftdir ${value}`, '-raftdir other'), { raftdir: 'other' });
   }
   putFile('B\ufffdcher/node.json');
-  assert.equal(read(t, Buffer.from('raftdir B\xfccher', 'latin1')).raftdir, resolve('B\ufffdcher'));
+  assert.throws(() => read(t, 'raftdir Bücher'), /a node's data is in ".*B\ufffdcher"/);
   putFile('~/kept/node.json');
-  assert.deepEqual(read(t, '', '-raftdir=~/kept'), { raftdir: resolve('~/kept') });
-  putFile('pw #1');
-  assert.equal(read(t, 'password-file pw #1')['password-file'], resolve('pw #1'));
-});
-
-test('the setting `raftdir data # keys` is rejected as ambiguous if the folders "data" and "data # keys" both hold node data', (t) => {
-  workIn(t);
-  putFile('data # keys/notes.txt');
-  putFile('data/node.json');
-  assert.deepEqual(read(t, 'raftdir data # keys'), { raftdir: 'data' });
-  putFile('data # keys/node.json');
-  const message = /:1: both ".*data # keys" and ".*data" are in use; write the full path/;
-  assert.throws(() => read(t, 'raftdir data # keys'), { code: 'LETO_BAD_OPTION', message });
-  for (const raftdir of [resolve('data'), resolve('data # keys')])
-    assert.deepEqual(read(t, `raftdir "${raftdir}"`), { raftdir });
+  assert.throws(() => read(t, 'raftdir ~/kept'), /~.kept" exists/);
+  assert.throws(() => read(t, '', '-raftdir=~/kept'), /~.kept" exists/);
+  putFile('data # notes/notes.txt');
+  assert.deepEqual(read(t, 'raftdir data # notes'), { raftdir: 'data' });
 });

@@ -354,7 +354,6 @@ describe("the autograder's seed", { skip }, () => {
   for (const [form, content] of [
     ['UTF-16, as Windows PowerShell writes it', utf16(`\ufeff${seed}\r\n`)],
     ['big-endian UTF-16', utf16(`\ufeff${seed}\r\n`).swap16()],
-    ['UTF-16 without a byte order mark', utf16(seed)],
     ['UTF-8 with a byte order mark', `\ufeff${seed}`],
     ['a padded number among spaces and empty lines', `\n\t00${seed}\u00a0 \r\n\r\n`],
   ] as const) {

@@ -40,9 +40,7 @@ for (const line of spellings) {
       join: null,
       protection: {
         password: null,
-        passwordAlias: null,
         secret: null,
-        secretAlias: null,
         tls: null,
       },
       follower: 'error',
@@ -156,9 +154,7 @@ test('non-loopback addresses are allowed once both a client password and a peer 
   const text = 'a secret of this test';
   assert.deepEqual(protection, {
     password: text,
-    passwordAlias: null,
     secret: text,
-    secretAlias: null,
     tls: null,
   });
   assert.deepEqual(warnings, []);

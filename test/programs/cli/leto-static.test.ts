@@ -32,7 +32,7 @@ test('--node, --cluster and --http configure a static member with its data folde
       httpHost: '127.0.0.1',
     },
     join: null,
-    protection: { password: null, passwordAlias: null, secret: null, secretAlias: null, tls: null },
+    protection: { password: null, secret: null, tls: null },
     follower: 'error',
     level: 'quiet',
     timing: { electionTimeoutMs: [300, 600], heartbeatMs: 50 },

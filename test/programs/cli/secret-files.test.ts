@@ -24,7 +24,7 @@ const secret = 'sixteen letters.';
 for (const text of [secret, `${secret}\n`, `\n  ${secret}\r\n\n`]) {
   test(`a secret file that contains ${JSON.stringify(text)} is read without surrounding whitespace`, async (t) => {
     for (const mode of [0o600, 0o400]) {
-      assert.equal(readSecret(await fileWith(t, text, mode), '-secret-file').value, secret);
+      assert.equal(readSecret(await fileWith(t, text, mode), '-secret-file'), secret);
     }
   });
 }
@@ -45,8 +45,7 @@ for (const [what, text, mode, message] of refusals) {
   test(`a secret file that ${what} is rejected without revealing the secret`, async (t) => {
     const file = await fileWith(t, text, mode);
     // Windows has no modes, so it must not refuse a file because of one.
-    if (isWindows && mode !== 0o600)
-      return assert.equal(readSecret(file, '-secret-file').value, secret);
+    if (isWindows && mode !== 0o600) return assert.equal(readSecret(file, '-secret-file'), secret);
     assert.throws(
       () => readSecret(file, '-secret-file'),
       (error: Error) => {
@@ -71,7 +70,7 @@ test("a missing secret file, or a folder in its place, is reported with the flag
 test('the password is the untrimmed first line of the password file, and must not be empty', async (t) => {
   assert.equal(readPassword(await fileWith(t, ' päss \r\nmore'), '-password-file').value, ' päss ');
   const empty = await fileWith(t, '\nmore');
-  const message = `-password-file ${empty} has no password on its first line`;
+  const message = `-password-file ${empty} has no password on its first line; write it there as plain text`;
   assert.throws(() => readPassword(empty, '-password-file'), { code: 'LETO_BAD_OPTION', message });
 });
 
@@ -103,38 +102,34 @@ test('the permission check for secret files accepts an anonymous pipe, even a gr
   assert.ok(!isOpenToOthers({ mode: 0o010660, uid: 501, nlink: 0 }, 501));
 });
 
-test("a non-UTF-8 secret or password file yields two values: one decoded as UTF-8, one in the file's own encoding", async (t) => {
-  for (const [form, bytes] of textEncodings(`${secret}\n`)) {
+test('a secret or password is the text that an editor shows, however the file was saved', async (t) => {
+  for (const [form, bytes] of textEncodings(`${secret}ä\n`)) {
     const file = await fileWith(t, bytes);
-    const literal = bytes.toString('utf8');
-    for (const [read, value] of [
-      [readPassword(file, '-password-file'), literal.split(/\r?\n/)[0]],
-      [readSecret(file, '-secret-file'), literal.trim()],
-    ] as const) {
-      const alias = value === secret ? null : secret;
-      assert.deepEqual(read, { value, alias, warnings: [] }, form);
-    }
+    assert.equal(readSecret(file, 'flag'), `${secret}ä`, form);
+    assert.deepEqual(readPassword(file, 'flag'), { value: `${secret}ä`, warnings: [] }, form);
   }
 });
 
-const suspiciousPasswords: readonly [
-  bytes: Buffer,
-  value: string,
-  alias: string | null,
-  cause: RegExp,
-][] = [
-  [Buffer.from('horse \r\n'), 'horse ', null, /a space or an invisible character/],
-  [Buffer.from('horse\u200b'), 'horse\u200b', null, /a space or an invisible character/],
-  [Buffer.from('"horse"'), '"horse"', null, /quotes around it/],
-  [Buffer.from('horse # mine'), 'horse # mine', null, /a comment/],
-  [Buffer.from('horse\xe4\x80', 'latin1'), 'horse\ufffd', 'horseä€', /read as Windows-1252/],
-  [Buffer.from('h\rorse\0\0\x01'), 'h\rorse\0\0\x01', null, /is a binary file/],
-];
+test('a secret or password file that is binary or in another encoding is rejected', async (t) => {
+  for (const bytes of [Buffer.from(`${secret}\xe4`, 'latin1'), Buffer.from(secret, 'utf16le')]) {
+    const file = await fileWith(t, bytes);
+    const message = `flag ${file} is not plain text in UTF-8; save it as UTF-8`;
+    for (const read of [readSecret, readPassword])
+      assert.throws(() => read(file, 'flag'), { message });
+  }
+});
+
+const suspiciousPasswords = [
+  ['horse ', /a space or an invisible character/],
+  ['horse\u200b', /a space or an invisible character/],
+  ['"horse"', /quotes around it/],
+  ['horse # mine', /a comment/],
+] as const;
 
 test('quotes, comments and invisible characters in a password file count as part of the password, and cause a warning', async (t) => {
-  for (const [bytes, value, alias, cause] of suspiciousPasswords) {
-    const { warnings, ...read } = readPassword(await fileWith(t, bytes), '-password-file');
-    assert.deepEqual(read, { value, alias });
+  for (const [value, cause] of suspiciousPasswords) {
+    const { warnings, ...read } = readPassword(await fileWith(t, `${value}\r\n`), '-password-file');
+    assert.deepEqual(read, { value });
     assert.match(warnings.join(), cause);
     assert.doesNotMatch(warnings.join(), /orse/);
   }
@@ -142,17 +137,10 @@ test('quotes, comments and invisible characters in a password file count as part
 
 test('a password file in RTF, or with only a byte order mark, is rejected', async (t) => {
   for (const [text, message] of [
-    ['{\\rtf1\\ansi\nhorse}', /is rich text/],
+    ['{\\rtf1\\ansi\nhorse}', /has no password/],
     ['\ufeff\r\n', /has no password/],
   ] as const) {
     const file = await fileWith(t, text);
     assert.throws(() => readPassword(file, '-password-file'), { message });
   }
-});
-
-test('a secret that is too short when decoded as UTF-16 causes a warning, and only its UTF-8 decoding is used', async (t) => {
-  const bytes = Buffer.from('\ufeffonly nine', 'utf16le');
-  const { warnings, ...read } = readSecret(await fileWith(t, bytes), '-secret-file');
-  assert.deepEqual(read, { value: bytes.toString('utf8'), alias: null });
-  assert.match(warnings.join(), /fewer than 16 characters/);
 });

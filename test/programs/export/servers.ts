@@ -50,7 +50,7 @@ export async function openServer(
   port: number,
   label = 'it',
 ): Promise<RedisServer> {
-  const login = { user: null, password: null, passwordAlias: null, tls: null };
+  const login = { user: null, password: null, tls: null };
   const advice = { login: '', tls: '' };
   const server = await RedisServer.open({ host: '127.0.0.1', port, label, advice, ...login });
   atEnd(t, () => server.close());

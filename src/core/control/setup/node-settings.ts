@@ -63,11 +63,6 @@ export interface NodeSettings {
   readonly campaignsFirst: boolean;
   readonly maxMemoryBytes: number;
   readonly password: string | null;
-  /**
-   * The password as a text editor shows it, if a BOM or UTF-16 in the password file makes that differ from `password`.
-   * The node accepts both forms, and tries this one when a peer rejects `password`.
-   */
-  readonly passwordAlias?: string | null;
   /** @internal True for a new member of a cluster that has ACL users. It admits no client until it knows them. */
   readonly joinsClusterWithUsers?: boolean;
   /** @internal The memory of `ConnectionMarks`, if the cluster has the option `keepConnections`. */
@@ -76,8 +71,6 @@ export interface NodeSettings {
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */
   readonly secret: string | null;
-  /** The secret as a text editor shows it, if its file has a BOM or is UTF-16. Peers may use either form. */
-  readonly secretAlias?: string | null;
   readonly tls: TlsSettings | null;
   readonly prngSeed: number;
   /** The node's data folder. The node only reports it; its disk thread uses it. */

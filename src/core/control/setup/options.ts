@@ -89,8 +89,6 @@ export interface ClusterOptions {
   readonly speed?: number;
   /** The password that clients must give with AUTH or HELLO. */
   readonly password?: string;
-  /** @internal A second accepted password, for a `--password-file` that has two decodings (a BOM, or UTF-16). */
-  readonly passwordAlias?: string;
   /** Turns on TLS on all ports of the nodes. Clients need a certificate of the CA. */
   readonly tls?: TlsSettings;
   /** Shows the keys of commands without their values, wherever the log is shown. */
@@ -192,7 +190,6 @@ export function planCluster(options: ClusterOptions) {
     maxMemoryBytes: checkWholeNumber('max memory', all.maxMemoryBytes, 1, 2 ** 50),
     speed: all.speed,
     password: all.password,
-    passwordAlias: options.passwordAlias ?? null,
     tls: all.tls,
     hideValues: all.hideValues,
     record: all.record,

@@ -49,8 +49,8 @@ export async function readFields(path: string): Promise<Partial<ClusterRecord> |
   const file = join(path, recordName);
   if (!pathExists(file)) return null;
   // Accept smart quotes: users may write this file by hand (see `repairAdvice`), and TextEdit inserts them.
-  const text = decodeText(readUserFile(file, recordKind).bytes).replace(/[\u201c-\u201e]/g, '"');
-  return jsonFields(text);
+  const text = decodeText(readUserFile(file, recordKind).bytes) ?? '';
+  return jsonFields(text.replace(/[\u201c-\u201e]/g, '"'));
 }
 
 /** @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for a newer version */

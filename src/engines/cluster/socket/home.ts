@@ -215,7 +215,7 @@ type Fields = Partial<HomeRecord & { formatVersion: number }>;
 async function readFields(name: string): Promise<Fields> {
   const file = join(clusterHome(name), recordName);
   try {
-    return jsonFields(decodeText(await readFile(file)));
+    return jsonFields(decodeText(await readFile(file)) ?? '');
   } catch (error) {
     if (isMissing(error)) return {};
     throw unusableError(file, 'read', error);

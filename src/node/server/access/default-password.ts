@@ -13,7 +13,7 @@ import {
   usesConfiguredPassword,
 } from '../../../core/kv/index.ts';
 
-export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
+export type Passwords = Pick<NodeSettings, 'password'>;
 
 export function sha256(bytes: ByteString): string {
   return createHash('sha256').update(bytes, 'latin1').digest('hex');
@@ -23,7 +23,7 @@ export function sha256(bytes: ByteString): string {
 export function withPassword(stored: User | undefined, configured: Passwords): User {
   const user = stored ?? initialDefaultUser;
   if (configured.password === null || !usesConfiguredPassword(user)) return user;
-  return { ...user, isOpen: false, passwords: readingsOf(configured).map(sha256) };
+  return { ...user, isOpen: false, passwords: [sha256(toUtf8(configured.password))] };
 }
 
 /** Like `withPassword`, for any user. */
@@ -43,36 +43,6 @@ export function overrideOf(
 }
 
 /** Describes the configured password in ACL rules. */
-export function passwordRules(configured: Passwords): string {
-  const rules = readingsOf(configured).map((reading) => `#${sha256(reading)}`);
-  return rules.join(' ') || 'nopass';
-}
-
-/**
- * The accepted passwords. There are two if the password file has a BOM or is in UTF-16: its bytes read as plain UTF-8
- * (`password`), and its properly decoded text (`passwordAlias`).
- */
-export function readingsOf({ password, passwordAlias }: Passwords): ByteString[] {
-  if (password === null) return [];
-  return (passwordAlias ? [password, passwordAlias] : [password]).map(toUtf8);
-}
-
-/**
- * Extends ACL SETUSER `rules` that remove the default user's configured password. A password file with a BOM or in
- * UTF-16 gives two passwords, raw and decoded, so removing one must remove both. Rules that name both are kept as is.
- */
-export function withBothReadings(
-  rules: readonly ByteString[],
-  configured: Passwords,
-): readonly ByteString[] {
-  const readings = readingsOf(configured);
-  const isNamed = (reading: ByteString) =>
-    rules.some(
-      (rule) => /^[<>#!]/.test(rule) && [reading, sha256(reading)].includes(rule.slice(1)),
-    );
-  const other = readings.find((reading) => !isNamed(reading));
-  if (other === undefined) return rules;
-  const isRemoval = (rule: ByteString) => readings.some((reading) => rule === `<${reading}`);
-  // Removing a password that the user lacks is an error, so add `other` (`>`) before removing it (`<`).
-  return rules.flatMap((rule) => (isRemoval(rule) ? [rule, `>${other}`, `<${other}`] : [rule]));
+export function passwordRules({ password }: Passwords): string {
+  return password === null ? 'nopass' : `#${sha256(toUtf8(password))}`;
 }

@@ -7,10 +7,10 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import type { ByteString } from '../../../core/base/index.ts';
+import { type ByteString, toUtf8 } from '../../../core/base/index.ts';
 import { type Configuration, isMember, type NodeId } from '../../../core/raft/index.ts';
 import type { Replica } from '../../../core/replica/index.ts';
-import { type Passwords, readingsOf, sha256 } from './default-password.ts';
+import { type Passwords, sha256 } from './default-password.ts';
 import { claimsOf } from './forwarded-client.ts';
 import type { KnownUsers } from './known-users.ts';
 import { isSame, type Login, nodeUserName } from './login.ts';
@@ -106,9 +106,10 @@ export class PeerLogin {
   #allWords(hasUsers: boolean): LoginWords[] {
     const token = ['auth', nodeUserName, this.#token];
     if (hasUsers) return [token];
-    const passwords = readingsOf(this.#configured).map((reading) => ['auth', reading]);
-    const offersToken = passwords.length > 0 && this.#members.length > 0;
-    return offersToken ? [token, ...passwords] : passwords;
+    const { password } = this.#configured;
+    if (password === null) return [];
+    const asClient = ['auth', toUtf8(password)];
+    return this.#members.length > 0 ? [token, asClient] : [asClient];
   }
 
   /** Call when the leader rejects `words`. Returns true if another attempt may succeed. */

@@ -34,7 +34,7 @@ import {
   wrongArity,
 } from '../../../core/kv/index.ts';
 import type { AccessControl } from '../access/access-control.ts';
-import { passwordRules, sha256, withBothReadings } from '../access/default-password.ts';
+import { passwordRules, sha256 } from '../access/default-password.ts';
 import { deleteUsersCommand, setUserCommand } from '../access/user-changes.ts';
 import { PendingCommand } from '../client/pending-command.ts';
 import { namesMax } from '../server-limits.ts';
@@ -128,14 +128,13 @@ function setUser(
     const problem = commandRuleProblem(rule, commands.find);
     if (problem) return errorReply(`ERR Error in ACL SETUSER modifier '${rule}': ${problem}`);
   }
-  const plain = name === defaultUserName ? withBothReadings(joined, settings) : joined;
-  const rules = plain.map(hashed);
+  const rules = joined.map(hashed);
   // The entry may switch the cluster to the latest rule set. Under an older one, applying it may still refuse it.
   const latest = replica.machine.ruleSets.at(-1);
   const refusal = refusalIn(() =>
     access.known.users.preview(name, rules, passwordRules(settings), latest),
   );
-  if (refusal) return withPlainRule(refusal, plain, rules);
+  if (refusal) return withPlainRule(refusal, joined, rules);
   return change(context, setUserCommand(name, rules, settings));
 }
 

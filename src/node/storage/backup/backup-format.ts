@@ -3,14 +3,7 @@
  * running checksum of the snapshot through that chunk, and a flag byte that is 1 for the last chunk.
  */
 
-import {
-  crc32c,
-  decodeText,
-  describeConversion,
-  jsonFields,
-  LetoError,
-  lineEndAdvice,
-} from '../../../core/base/index.ts';
+import { conversionAdvice, crc32c, jsonFields, LetoError } from '../../../core/base/index.ts';
 import type { LogIndex, Term } from '../../../core/raft/index.ts';
 
 /** The version of the backup file format. The snapshot inside is versioned separately. */
@@ -50,11 +43,8 @@ export function encodeHeader(header: BackupHeader): string {
 export function decodeHeader(path: string, start: Buffer): BackupHeader {
   const { checksum, ...content } = jsonFields(start.toString('utf8', 0, start.indexOf('\n')));
   if (content.format !== formatName) {
-    const isBackup = decodeText(start).startsWith(`{"format":"${formatName}"`);
-    const conversion = isBackup && describeConversion(start, '\n');
-    throw conversion
-      ? new LetoError('LETO_DATA_DAMAGED', `can't restore ${path}: ${conversion}`)
-      : notBackup(path);
+    const isBackup = start.includes(`{"format":"${formatName}"`);
+    throw isBackup ? damagedBackup(path, 'its first line was changed') : notBackup(path);
   }
   if (checksum !== checksumOf(content)) throw damagedBackup(path, 'its first line was changed');
   const { formatVersion: found } = content;
@@ -87,11 +77,11 @@ export function decodeChunkHead(head: Buffer): ChunkHead | null {
 }
 
 function notBackup(path: string): LetoError {
-  const message = `${path} is not a backup; give a file that leto -backup or leto-cluster backup wrote`;
+  const message = `${path} is not a backup; give a file that leto -backup or leto-cluster backup wrote; ${conversionAdvice}`;
   return new LetoError('LETO_DATA_FOREIGN', message);
 }
 
 export function damagedBackup(path: string, what: string): LetoError {
-  const message = `${path} is damaged: ${what}; nothing was restored; use another copy or an older backup; ${lineEndAdvice}`;
+  const message = `${path} is damaged: ${what}; nothing was restored; use another copy or an older backup; ${conversionAdvice}`;
   return new LetoError('LETO_DATA_DAMAGED', message);
 }

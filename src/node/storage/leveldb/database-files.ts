@@ -9,7 +9,7 @@
 import { readdirSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type ByteString, decodeText, describeConversion } from '../../../core/base/index.ts';
+import { type ByteString, conversionAdvice } from '../../../core/base/index.ts';
 import { damaged, toBuffer, toByteString } from '../../codec/index.ts';
 import { dataDamaged, toReadError } from '../data-errors.ts';
 import { checkFileVersion } from '../files/file-version.ts';
@@ -100,8 +100,7 @@ class LatestRecords {
 function readCurrent(file: Buffer): string {
   const [, name] = /^(MANIFEST-\d+)\n$/.exec(toByteString(file)) ?? [];
   if (name !== undefined) return name;
-  const isConverted = /^MANIFEST-\d+\n$/.test(decodeText(file));
-  throw damaged((isConverted && describeConversion(file, '\n')) || 'it names no MANIFEST');
+  throw damaged(`it names no MANIFEST; ${conversionAdvice}`);
 }
 
 function fileName(number: number, ending: string): string {

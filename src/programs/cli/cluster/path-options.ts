@@ -2,18 +2,13 @@
 
 import type { Command } from 'commander';
 import { userPath } from '../../../node/platform/index.ts';
-import { printError } from '../shell/output.ts';
 
 /** Placeholder names, as in `--out <page>`, that mark an option or argument as a possible path. */
 const pathNames = ['file', 'folder', 'dir', 'page', 'lesson'];
 
-export function readPath(text: string): string {
-  return userPath(text, { warn: printError });
-}
-
 export function expandPaths({ options, registeredArguments }: Command): void {
   for (const option of options)
-    if (pathNames.some((name) => option.flags.endsWith(`<${name}>`))) option.argParser(readPath);
+    if (pathNames.some((name) => option.flags.endsWith(`<${name}>`))) option.argParser(userPath);
   for (const argument of registeredArguments)
-    if (pathNames.includes(argument.name())) argument.argParser(readPath);
+    if (pathNames.includes(argument.name())) argument.argParser(userPath);
 }

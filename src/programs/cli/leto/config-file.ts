@@ -11,15 +11,12 @@
 
 import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.ts';
 import { nearestWord } from '../../../core/control/index.ts';
-import {
-  type PathCare,
-  readUserFile,
-  textOfFile,
-  typedFileBytesMax,
-} from '../../../node/platform/index.ts';
-import { literalValues, parseSettingLine, type SettingLine } from './config-syntax.ts';
-import { isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.ts';
+import { readTextFile, typedFileBytesMax } from '../../../node/platform/index.ts';
+import { parseSettingLine, type SettingLine } from './config-syntax.ts';
+import { checkLiteralFolder, isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.ts';
 import { type Flag, type FlagValues, flagNames, flags, parseSetting } from './flags.ts';
+
+type PlacedLine = SettingLine & { readonly place: string; readonly written: string };
 
 const configKind = {
   label: '-config',
@@ -38,48 +35,53 @@ const switchWords = new Map([
 ]);
 
 /**
- * Adds the settings from the -config file to the command-line flags, which take precedence. Expands `~` in all paths,
- * unless `care.isInUse` says that the unexpanded path already holds data.
+ * Adds the settings from the -config file to the command-line flags, which take precedence. Expands `~` in all paths.
  * @throws {LetoError} LETO_BAD_OPTION, with the line of the file; LETO_DATA_FOREIGN when the file is for a newer build
  */
-export function withConfigFile(typed: FlagValues, care: PathCare = {}): FlagValues {
-  const given = withUserPaths(typed, care);
+export function withConfigFile(
+  typed: FlagValues,
+  warn: (warning: string) => void = () => {},
+): FlagValues {
+  const given = withUserPaths(typed);
   const file = given.get('config');
   if (file === undefined) return given;
-  const { bytes } = readUserFile(file, configKind);
-  const lines = settingLines(file, textOfFile(bytes, file, configKind));
+  const lines = settingLines(file, readTextFile(file, configKind));
   for (const { name, value } of lines) {
     if (name === 'version' && versionForm.test(value))
       checkFormatVersion(file, Number(value), configVersion);
   }
-  const literals = literalValues(bytes.toString('utf8'));
   const settings = new Map<string, string>();
-  const add = (line: SettingLine, careHere: PathCare) => {
+  const add = (line: PlacedLine) => {
     const { name } = line;
     if (name === 'config') throw badOption('a file of settings cannot name another one');
     if (name === 'init') throw badOption('init is for the command line, so that it runs only once');
     if (settings.has(name)) throw badOption(`${name} is set twice`);
+    if (name === 'raftdir' && !given.has(name)) checkLiteralFolder(line.written, line);
     if (name === 'version') checkVersion(line.value);
     else if (!isPathFlag(name)) settings.set(name, settingOf(line));
-    else settings.set(name, given.get(name) ?? pathOfSetting(line, literals.get(name), careHere));
+    else
+      settings.set(
+        name,
+        given.get(name) ?? pathOfSetting(line, (text) => warn(`${line.place}: ${text}`)),
+      );
   };
-  for (const { place, ...line } of lines) {
+  for (const line of lines) {
     try {
-      add(line, { ...care, warn: (warning) => care.warn?.(`${place}: ${warning}`) });
+      add(line);
     } catch (error) {
-      throw error instanceof LetoError ? badOption(`${place}: ${error.message}`) : error;
+      throw error instanceof LetoError ? badOption(`${line.place}: ${error.message}`) : error;
     }
   }
   return new Map([...settings, ...given]);
 }
 
-function settingLines(file: string, text: string): (SettingLine & { readonly place: string })[] {
+function settingLines(file: string, text: string): PlacedLine[] {
   return text.split('\n').flatMap((written, at) => {
     const place = `${file}:${at + 1}`;
     if (written.length > configLineCharsMax && !written.startsWith('#'))
       throw badOption(`${place}: the line is longer than ${configLineCharsMax} characters`);
     const line = parseSettingLine(written);
-    return line ? [{ ...line, name: knownName(line.name), place }] : [];
+    return line ? [{ ...line, name: knownName(line.name), place, written }] : [];
   });
 }
 

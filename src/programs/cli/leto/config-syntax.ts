@@ -56,15 +56,3 @@ function parseValue(text: string, isList: boolean): Omit<SettingLine, 'name'> {
   const mistake = 'the value begins with a quote but does not end with one; quote the whole value';
   return { value: text, quotes, mistake };
 }
-
-/**
- * Parses a settings file as earlier releases did: whitespace separates name and value, and only double quotes are
- * special. This finds the folders that those releases created, with names such as `data # my keys`.
- */
-export function literalValues(text: string): ReadonlyMap<string, string> {
-  const pairs = text.split('\n').map((line) => {
-    const [, name = '', , value = ''] = /^(\S+)(?:\s+(?=\S)("?)(.*)\2)?$/.exec(line.trim()) ?? [];
-    return [name, value] as const;
-  });
-  return new Map(pairs);
-}

@@ -1,14 +1,9 @@
 /** Resolves the paths in the flags of `leto`, whether given on the command line or in a settings file. */
 
-import { sep } from 'node:path';
+import { resolve, sep } from 'node:path';
 import { badOption } from '../../../core/base/index.ts';
-import {
-  choosePath,
-  expandHome,
-  keepIfInUse,
-  type PathCare,
-  userPath,
-} from '../../../node/platform/index.ts';
+import { expandHome, userPath } from '../../../node/platform/index.ts';
+import { holdsNodeData } from '../../../node/runtime/index.ts';
 import type { SettingLine } from './config-syntax.ts';
 import { type FlagValues, findFlag, flagNames } from './flags.ts';
 
@@ -20,34 +15,40 @@ export function isPathFlag(name: string): boolean {
  * Expands `~` in the flags of the command line.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function withUserPaths(given: FlagValues, care: PathCare): FlagValues {
-  const expanded = (name: string, value: string) =>
-    isPathFlag(name) ? userPath(value, careFor(name, care)) : value;
-  return new Map([...given].map(([name, value]) => [name, expanded(name, value)]));
+export function withUserPaths(given: FlagValues): FlagValues {
+  return new Map(
+    [...given].map(([name, value]) => [name, isPathFlag(name) ? userPath(value) : value]),
+  );
 }
 
 /**
- * Resolves the path in a line of a settings file. `literal` is the path as earlier releases parsed that line; if data
- * exists there, it stays in use. Otherwise a malformed line is rejected, so that a typo never creates a folder.
+ * Resolves the path in a line of a settings file. A malformed line is rejected, so that a typo never creates a folder.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function pathOfSetting(
-  line: SettingLine,
-  literal: string | undefined,
-  given: PathCare,
-): string {
-  const { name, value } = line;
-  const care = careFor(name, given);
+export function pathOfSetting(line: SettingLine, warn: (warning: string) => void): string {
   const mistake = line.mistake ?? likelyMistakeIn(line);
-  if (mistake !== null) {
-    const kept = literal ? keepIfInUse(literal, mistake, care) : null;
-    if (kept === null) throw badOption(mistake);
-    return kept;
-  }
-  const path = userPath(value, care);
+  if (mistake !== null) throw badOption(mistake);
+  const path = userPath(line.value);
   if (sep !== '\\' && path.includes('\\'))
-    care.warn?.(`"${path}" has a backslash, which does not separate folders on this system`);
-  return !literal || literal === value ? path : choosePath(literal, path, care);
+    warn(`"${path}" has a backslash, which does not separate folders on this system`);
+  return path;
+}
+
+/**
+ * Keeps a node from starting empty beside its data. Release 0.1.0 took the whole rest of the line for the folder, as in
+ * `data # my keys`, with U+FFFD for each letter that was not saved in UTF-8.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkLiteralFolder(written: string, line: SettingLine): void {
+  const meant = (line.mistake ?? likelyMistakeIn(line)) === null ? resolve(line.value) : null;
+  const [, , literal = line.value] = /^raftdir\s+("?)(.*)\1$/.exec(written.trim()) ?? [];
+  const folder = [literal, literal.replace(/\P{ASCII}/gu, '\ufffd')].find(
+    (path) => resolve(path) !== meant && holdsNodeData(path),
+  );
+  if (folder !== undefined)
+    throw badOption(
+      `a node's data is in "${resolve(folder)}"; write that path in single quotes, or move the folder`,
+    );
 }
 
 /** Returns an error message if the value is a legal path but probably a mistake, such as an unexpanded `$HOME`. */
@@ -65,10 +66,4 @@ function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   );
   if (flag !== undefined) return `${flag} needs a separate line`;
   return /^[=:[{<]|["'”’]$/.test(value) ? `"${value}" does not look like a path; ${advice}` : null;
-}
-
-/** Returns `care`, minus `isInUse` if the flag takes a file: that callback only finds node data in folders. */
-function careFor(name: string, care: PathCare): PathCare {
-  const { isInUse: _, ...forFiles } = care;
-  return findFlag(name)?.argument === 'folder' ? care : forFiles;
 }

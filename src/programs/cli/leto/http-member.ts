@@ -42,10 +42,6 @@ export async function askForRespPort(
       `${address} is an HTTP port, where the name of a user cannot have a colon; give -join the -listen address`,
     );
   const { status, body } = await getStatus(member, signal);
-  if (status === 401 && member.passwordAlias) {
-    const other = { ...member, password: member.passwordAlias, passwordAlias: null };
-    return { ...member, port: (await askForRespPort(other, tool, signal)).port };
-  }
   if (status === 401) {
     const message = `${address} answered with HTTP status 401; ${loginAdvice(member, tool)}`;
     throw new LetoError('LETO_NODE_STATE', message);

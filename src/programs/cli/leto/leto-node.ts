@@ -111,16 +111,16 @@ export class LetoNode implements Closable {
 
   /** Switches to a new password, -user and certificates. The peer secret, and whether TLS is on, cannot change. */
   protect(reloaded: LetoProtection): void {
-    const { secret, secretAlias, tls } = this.#plan.protection;
-    const next = { ...reloaded, secret, secretAlias, tls: tls && (reloaded.tls ?? tls) };
+    const { secret, tls } = this.#plan.protection;
+    const next = { ...reloaded, secret, tls: tls && (reloaded.tls ?? tls) };
     this.#plan = { ...this.#plan, protection: next };
     this.#passOnProtection();
   }
 
   /** Gives the node what protects its own ports, which leaves out the login of -user. */
   #passOnProtection(): void {
-    const { password, passwordAlias, tls } = this.#plan.protection;
-    this.#node?.protect({ password, passwordAlias, tls });
+    const { password, tls } = this.#plan.protection;
+    this.#node?.protect({ password, tls });
   }
 
   /** True if the client ports would be unprotected under these settings. Until the data is read, only the settings count. */

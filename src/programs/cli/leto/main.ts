@@ -1,7 +1,7 @@
 /** The program `leto`: one node as a process. leto-node.ts runs the node itself. */
 
 import { endingSignals, reloadSignal } from '../../../node/platform/index.ts';
-import { describeData, holdsNodeData } from '../../../node/runtime/index.ts';
+import { describeData } from '../../../node/runtime/index.ts';
 import { exitCodeOf, exitCodes } from '../shell/exit-codes.ts';
 import { ignoreLostErrors, onOutputLost, print, printError, reportError } from '../shell/output.ts';
 import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.ts';
@@ -51,10 +51,7 @@ async function chooseAction(args: readonly string[]): Promise<() => Promise<void
   const given = parseFlags(args);
   if (!given) return async () => print(usage());
   const warnings: string[] = [];
-  const flags = withConfigFile(given, {
-    warn: (text) => warnings.push(text),
-    isInUse: holdsNodeData,
-  });
+  const flags = withConfigFile(given, (text) => warnings.push(text));
   checkBeforeIndex(flags);
   checkInit(flags);
   const backupFile = flags.get('backup');

@@ -26,7 +26,6 @@ import {
 } from '../../../core/control/index.ts';
 import { userPath } from '../../../node/platform/index.ts';
 import { holdsNodeData, nodeIdIn } from '../../../node/runtime/index.ts';
-import { printError } from '../shell/output.ts';
 import { defaultValueOf, type FlagName, type FlagValues } from './flags.ts';
 import type { MemberEndpoint } from './join.ts';
 import { type LogLevel, logLevels } from './log.ts';
@@ -83,7 +82,7 @@ const seedMax = 2 ** 48 - 1;
  */
 export async function readStoredId(flags: FlagValues): Promise<string | null> {
   if (!isRaftdStyle(flags) || flags.has('id') || flags.has('node')) return null;
-  return nodeIdIn(folderOf(withRaftdFlags(flags, null), null, () => {}));
+  return nodeIdIn(folderOf(withRaftdFlags(flags, null), null));
 }
 
 /**
@@ -103,10 +102,9 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
   const knownHost = (address: Address) => (isWildcard(address) ? raft.host : address.host);
   const { protection, warnings } = readProtection(flags);
   const isInsecure = Boolean(flags.get('insecure'));
-  const notes = [...warnings];
-  const folder = folderOf(flags, id, (text) => notes.push(text));
+  const folder = folderOf(flags, id);
   const readsUsers = !flags.get('init') && !flags.has('restore') && holdsNodeData(folder);
-  notes.push(...checkPorts({ listen, http, protection, raftBind }, isInsecure, readsUsers));
+  const exposures = checkPorts({ listen, http, protection, raftBind }, isInsecure, readsUsers);
   return {
     id,
     folder,
@@ -125,7 +123,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     ...keyspaceEventsOf(flags),
     timing: timingOf(flags),
     level: [...logLevels].reverse().find((level) => flags.get(level)) ?? 'quiet',
-    warnings: notes,
+    warnings: [...warnings, ...exposures],
   };
 }
 
@@ -209,13 +207,9 @@ function clusterIdOf(flags: FlagValues): Pick<LetoPlan, 'clusterId'> {
   return { clusterId };
 }
 
-function folderOf(
-  flags: FlagValues,
-  id: NodeId | null,
-  warn = (text: string): unknown => printError(text, 'leto'),
-): string {
+function folderOf(flags: FlagValues, id: NodeId | null): string {
   const initial = id !== null && flags.has('node') ? `node-${id}` : defaultValueOf('raftdir');
-  return resolve(userPath(flags.get('raftdir') ?? initial, { warn }));
+  return resolve(userPath(flags.get('raftdir') ?? initial));
 }
 
 /** Parses -join, which is host:port or a URL. The URL's scheme neither selects the protocol nor turns TLS off. */

@@ -12,7 +12,7 @@ import {
   type TlsSettings,
 } from '../../../core/control/index.ts';
 import type { Credentials } from '../../../node/client/index.ts';
-import { checkUserName, passwordsOf, readPassword, readSecret } from '../shell/secret-files.ts';
+import { checkUserName, readPassword, readSecret } from '../shell/secret-files.ts';
 import { readTls } from '../shell/tls-files.ts';
 import type { FlagName, FlagValues } from './flags.ts';
 import type { MemberEndpoint } from './http-member.ts';
@@ -20,9 +20,7 @@ import type { MemberEndpoint } from './http-member.ts';
 /** The contents of the password, peer secret and TLS files. Each is null if its flag was not given. */
 export interface LetoProtection {
   readonly password: string | null;
-  readonly passwordAlias: string | null;
   readonly secret: string | null;
-  readonly secretAlias: string | null;
   readonly tls: TlsSettings | null;
   /** From -user: how to log in to other members. It has no effect on who may log in to this node. */
   readonly login?: Credentials;
@@ -50,23 +48,22 @@ export function readProtection(flags: FlagValues): ReadProtection {
     throw badOption('-user-password-file needs -user, which names the user');
   const own = userFile === undefined ? null : readPassword(userFile, '-user-password-file');
   const protection = {
-    ...passwordsOf(password),
-    secret: secret?.value ?? null,
-    secretAlias: secret?.alias ?? null,
+    password: password?.value ?? null,
+    secret,
     tls: encryption?.tls ?? null,
     ...(user !== undefined && {
-      login: { user: checkUserName(user, '-user'), ...passwordsOf(own ?? password) },
+      login: { user: checkUserName(user, '-user'), password: (own ?? password)?.value ?? null },
     }),
   };
-  const warnings = [encryption, password, own, secret].flatMap((read) => read?.warnings ?? []);
+  const warnings = [encryption, password, own].flatMap((read) => read?.warnings ?? []);
   if (encryption !== null && secret === null) warnings.push(unnamedWarning);
   return { protection, warnings };
 }
 
 /** Returns how to reach the member at `address`. Without -user, it is taken to have this node's password. */
 export function memberAt(address: Address, protection: LetoProtection): MemberEndpoint {
-  const { password, passwordAlias, tls, login } = protection;
-  return { ...address, password, passwordAlias, tls, ...login };
+  const { password, tls, login } = protection;
+  return { ...address, password, tls, ...login };
 }
 
 const unnamedWarning =

@@ -3,7 +3,6 @@
 import { statSync } from 'node:fs';
 import { badOption, toErrorData } from '../../../core/base/index.ts';
 import { formatAddress, isLoopback } from '../../../core/control/index.ts';
-import { holdsNodeData } from '../../../node/runtime/index.ts';
 import { withConfigFile } from './config-file.ts';
 import type { FlagValues } from './flags.ts';
 import type { LetoNode } from './leto-node.ts';
@@ -51,7 +50,7 @@ export function readAgain(
 
 /** Reads the -config file again. A pipe is empty once it has been read, so its settings from the start still apply. */
 function currentFlags(started: StartSettings, warn: (warning: string) => void): FlagValues {
-  const flags = withConfigFile(started.given, { warn, isInUse: holdsNodeData });
+  const flags = withConfigFile(started.given, warn);
   const file = flags.get('config');
   const addsNothing = flags.size === started.given.size;
   return file !== undefined && addsNothing && statSync(file).isFIFO() ? started.flags : flags;

@@ -9,10 +9,10 @@ import {
   readTextFile,
   textOfFile,
   typedFileBytesMax,
+  userPath,
 } from '../../../../node/platform/index.ts';
 import { wrapIndented } from '../../../../screens/picture/index.ts';
 import { print, printJson } from '../../shell/output.ts';
-import { readPath } from '../path-options.ts';
 import { addDocumentOptions, type DocumentFlags, preparedFile } from '../show/document-options.ts';
 import { serveDocument } from '../show/serve-document.ts';
 import { writePage } from '../show/write-page.ts';
@@ -61,7 +61,7 @@ async function textOf(words: readonly string[], wantsPage: boolean): Promise<str
   if (word === '-') return standardInput();
   // A table has several rows, so anything else is a path, even if there is no such file.
   const isTable = /[;\n]|\]\s*,|:.*,.*:/.test(word) || /^[^/\\.]*\d[ ,]+\d[^/\\.]*$/.test(word);
-  return isTable && !existsSync(word) ? word : readTextFile(readPath(word), tableFile);
+  return isTable && !existsSync(word) ? word : readTextFile(userPath(word), tableFile);
 }
 
 /** The page needs no table, so it does not wait for a socket that the parent process merely left open. */

@@ -6,12 +6,11 @@
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import {
   checkFormatVersion,
+  encodingOf,
   jsonFields,
   LetoError,
-  type TextEncoding,
-  textFormOf,
 } from '../../../../core/base/index.ts';
-import { encodeAs, readUserFile, textOfFile } from '../../../../node/platform/index.ts';
+import { readUserFile, textOfFile } from '../../../../node/platform/index.ts';
 import type { BenchReport } from './bench-report.ts';
 
 /** The format version of the `bench --save` file. A line with no version field is in version 1. */
@@ -25,7 +24,7 @@ export class SavedFigures {
   readonly #file: string;
   readonly #handle: FileHandle;
   /** Appended lines must use the file's encoding, which may be UTF-16 if PowerShell wrote it. */
-  readonly #encoding: TextEncoding;
+  readonly #encoding: ReturnType<typeof encodingOf>;
   #lacksLineEnd: boolean;
   /** The last benchmark report in the file when it was opened. Null if the file was new. */
   readonly latest: BenchReport | null;
@@ -35,7 +34,7 @@ export class SavedFigures {
     const text = textOfFile(bytes, file, kind);
     this.#file = file;
     this.#handle = handle;
-    this.#encoding = textFormOf(bytes).encoding;
+    this.#encoding = encodingOf(bytes);
     this.#lacksLineEnd = text !== '' && !text.endsWith('\n');
     this.latest = readLatest(file, text);
   }
@@ -60,7 +59,8 @@ export class SavedFigures {
 
   async append(report: BenchReport): Promise<void> {
     const line = `${this.#lacksLineEnd ? '\n' : ''}${JSON.stringify(report)}\n`;
-    await this.#handle.write(encodeAs(line, this.#encoding));
+    const bytes = Buffer.from(line, this.#encoding === 'utf-8' ? 'utf8' : 'utf16le');
+    await this.#handle.write(this.#encoding === 'utf-16be' ? bytes.swap16() : bytes);
     this.#lacksLineEnd = false;
   }
 
@@ -73,7 +73,7 @@ export class SavedFigures {
 }
 
 function readLatest(file: string, text: string): BenchReport | null {
-  const line = text.trimEnd().split('\n').at(-1);
+  const line = text.trimEnd().split('\n').at(-1)?.trim();
   if (!line) return null;
   const { formatVersion: version, ...report } = jsonFields(line);
   checkFormatVersion(

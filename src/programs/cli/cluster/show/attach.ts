@@ -91,9 +91,8 @@ async function attachToProcesses(
     readAccess(flags),
     import('../../../../engines/remote/index.ts'),
   ]);
-  const { engine, password } = await attachToMembers(address, access);
-  const cluster = new LocalCluster(engine);
-  const backend = withClient(cluster, lineAccessOf({ ...access, password }));
+  const cluster = new LocalCluster(await attachToMembers(address, access));
+  const backend = withClient(cluster, lineAccessOf(access));
   try {
     if (wantsPage(flags)) await servePage(backend, flags, globals, new Promise(() => {}));
     else await showTui(flags, globals, asGuest(backend, flags));
@@ -103,8 +102,8 @@ async function attachToProcesses(
 }
 
 function lineAccessOf(access: Awaited<ReturnType<typeof readAccess>>): LineAccess {
-  const { user, password, passwordAlias, certificates: tls } = access;
-  return { user, passwordAlias, ...(password !== null && { password }), ...(tls && { tls }) };
+  const { user, password, certificates: tls } = access;
+  return { user, ...(password !== null && { password }), ...(tls && { tls }) };
 }
 
 function asGuest(backend: PageBackend, { watch = false }: AttachFlags) {

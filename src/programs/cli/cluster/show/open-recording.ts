@@ -1,15 +1,13 @@
 /** Opens the file of a recorded cluster run. Its content is parsed in src/engines/recording. */
 
 import { closeSync, readSync } from 'node:fs';
-import { decodeAs, textFormOf, textHeadBytes } from '../../../../core/base/index.ts';
+import { encodingOf } from '../../../../core/base/index.ts';
 import {
-  type LineSource,
   linesOfText,
   Recording,
   recordingInMemoryBytesMax,
 } from '../../../../engines/recording/index.ts';
 import {
-  fileError,
   openUserFile,
   readToEnd,
   textOfFile,
@@ -21,7 +19,11 @@ const kind = {
   label: 'the recording',
   bytesMax: recordingInMemoryBytesMax,
   code: 'LETO_FILE_UNREADABLE',
+  mayBeCut: true,
 } as const;
+
+/** Enough for the first line of a recording. */
+const headBytes = 8192;
 
 /**
  * Opens and indexes a recording; `close` it afterwards. Reads up to the current end of the file.
@@ -30,9 +32,13 @@ const kind = {
 export function openRecording(path: string): Recording {
   const { descriptor, stats } = openUserFile(path, kind);
   try {
-    const source = stats.isFile()
-      ? linesOfFile(path, descriptor, stats.size)
-      : linesOfText(path, textOfFile(readToEnd(descriptor, path, kind), path, kind));
+    const decode = (bytes: Uint8Array) => textOfFile(bytes, path, kind);
+    const lines = (from: number, to: number) => readLines(descriptor, decode, from, to);
+    // A pipe can be read only once, so it is buffered.
+    const source =
+      stats.isFile() && hasUtf8Lines(descriptor)
+        ? { name: path, end: stats.size, lines }
+        : linesOfText(path, decode(readToEnd(descriptor, path, kind)));
     return new Recording({ ...source, close: () => closeSync(descriptor) });
   } catch (error) {
     closeSync(descriptor);
@@ -40,17 +46,9 @@ export function openRecording(path: string): Recording {
   }
 }
 
-/** Streams the lines of a regular file of any size. (A pipe can be read only once, so the caller buffers it.) */
-function linesOfFile(path: string, descriptor: number, end: number): Omit<LineSource, 'close'> {
-  const buffer = Buffer.alloc(textHeadBytes);
-  const head = buffer.subarray(0, readSync(descriptor, buffer, 0, buffer.length, 0));
-  const { encoding, problem } = textFormOf(head);
-  if (problem !== null) throw fileError(path, kind, problem);
-  const start = decodeAs(head, encoding);
-  const lineEnd = start.includes('\r') && !start.includes('\n') ? '\r' : '\n';
-  return {
-    name: path,
-    end,
-    lines: (from, to) => readLines({ descriptor, encoding, lineEnd }, from, to),
-  };
+/** True if the file can be split at its line feeds before it is decoded, so that it may have any size. */
+function hasUtf8Lines(descriptor: number): boolean {
+  const head = Buffer.alloc(headBytes);
+  readSync(descriptor, head, 0, headBytes, 0);
+  return encodingOf(head) === 'utf-8' && head.includes('\n');
 }

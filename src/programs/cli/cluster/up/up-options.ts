@@ -219,10 +219,7 @@ export const flagsByOption = {
   hideValues: 'hideValues',
   record: 'record',
 } as const satisfies Record<
-  Exclude<
-    keyof ClusterOptions,
-    'name' | 'password' | 'passwordAlias' | LessonOption | 'tls' | 'appendfsync'
-  >,
+  Exclude<keyof ClusterOptions, 'name' | 'password' | LessonOption | 'tls' | 'appendfsync'>,
   string
 >;
 
@@ -248,7 +245,6 @@ export function readClusterOptions(flags: UpFlags, name: string): ReadOptions {
     ...Object.fromEntries(unchanged),
     maxMemoryBytes: maxMemory?.bytes,
     password: password?.value,
-    passwordAlias: password?.alias ?? undefined,
     tls: tls?.tls,
   };
   const given = Object.entries(options).filter(([, value]) => value !== undefined);

@@ -51,7 +51,6 @@ export function urlAccess(url: RedisUrl, flags: CopyFlags): ServerAccess {
     user: url.user,
     label: `${url.usesTls ? 'rediss' : 'redis'}://${formatAddress(url)}`,
     password: password?.value ?? (process.env.REDISCLI_AUTH || null),
-    passwordAlias: password?.alias ?? null,
     tls: tlsOf(url, flags),
     advice: {
       login: `the user "${url.user ?? 'default'}" comes from the URL, and its password from --redis-password-file or REDISCLI_AUTH`,

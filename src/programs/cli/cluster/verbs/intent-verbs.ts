@@ -13,8 +13,8 @@ import {
   mayLeaveNodesOpen,
   verbLineOf,
 } from '../../../../core/control/index.ts';
+import { userPath } from '../../../../node/platform/index.ts';
 import { print, printJson } from '../../shell/output.ts';
-import { readPath } from '../path-options.ts';
 import { type GlobalOptions, helpOf, optionOf, withCluster } from './verb.ts';
 
 /** Lists a subcommand's arguments and options in its help, without having commander parse them. */
@@ -52,5 +52,5 @@ export async function carryOut(typed: Intent, { name, json }: GlobalOptions): Pr
 /** Makes the path of a `record` intent absolute, because the cluster's process may have another working folder. */
 function withAbsolutePath(intent: Intent): Intent {
   if (intent.type !== 'record' || intent.file === undefined) return intent;
-  return { ...intent, file: resolve(readPath(intent.file)) };
+  return { ...intent, file: resolve(userPath(intent.file)) };
 }

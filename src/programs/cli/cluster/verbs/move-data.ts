@@ -2,6 +2,7 @@
 
 import { badOption } from '../../../../core/base/index.ts';
 import { tools } from '../../../../node/client/index.ts';
+import { userPath } from '../../../../node/platform/index.ts';
 import { FrozenState } from '../../../../node/runtime/index.ts';
 import {
   type CopyResult,
@@ -21,7 +22,6 @@ import { backupMember } from '../../shell/backup-member.ts';
 import { print, printError, printJson } from '../../shell/output.ts';
 import { exitAtSignals } from '../../shell/process-shutdown.ts';
 import { ProgressBar } from '../measure/progress-bar.ts';
-import { readPath } from '../path-options.ts';
 import { type CopyFlags, clusterAccess, urlAccess } from './export-access.ts';
 import type { GlobalOptions } from './verb.ts';
 
@@ -38,7 +38,7 @@ export async function moveData(
   { name, json }: GlobalOptions,
 ): Promise<void> {
   const url = readUrlOrFile(text);
-  const place = url ? urlAccess(url, flags) : readPath(text);
+  const place = url ? urlAccess(url, flags) : userPath(text);
   const move = new Move(await clusterAccess(name, flags, tools[direction]), flags);
   exitAtSignals(() => move.reportInterruption());
   const result = await move.run(direction, place).finally(() => move.close());

@@ -11,7 +11,7 @@ import {
   unsupportedText,
 } from '../../../../core/control/index.ts';
 import { printError } from '../../shell/output.ts';
-import { checkUserName, passwordsOf, readPassword } from '../../shell/secret-files.ts';
+import { checkUserName, readPassword } from '../../shell/secret-files.ts';
 import { readTls } from '../../shell/tls-files.ts';
 import { withCluster } from './verb.ts';
 
@@ -52,7 +52,7 @@ export async function readAccess({
   const tls =
     certificates &&
     (await import('../../../../node/runtime/index.ts')).toTlsDialOptions(certificates);
-  return { user, ...passwordsOf(password), tls, certificates };
+  return { user, password: password?.value ?? null, tls, certificates };
 }
 
 /**

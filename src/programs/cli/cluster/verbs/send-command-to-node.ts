@@ -20,7 +20,7 @@ const silenceMsMax = 24 * 3_600_000;
 
 type Viewed = { view(): ClusterView };
 
-export type LineAccess = ClientAccess & Pick<Credentials, 'user' | 'passwordAlias'>;
+export type LineAccess = ClientAccess & Pick<Credentials, 'user'>;
 
 /** Sends a typed command line to its node, and returns the replies formatted for display. */
 export async function sendCommandToNode(

@@ -1,7 +1,7 @@
 /** Replays a recording in place of the live cluster, when the user drops a file on the page or rewinds time. */
 
 import { useCallback, useEffect, useState } from 'react';
-import { decodeText, textFormOf, thrownMessage } from '../../../../core/base/index.ts';
+import { decodeText, notTextProblem, thrownMessage } from '../../../../core/base/index.ts';
 import { recordingInMemoryBytesMax } from '../../../../engines/recording/index.ts';
 import { RecordedCluster } from './recorded-cluster.ts';
 
@@ -53,8 +53,7 @@ async function droppedText(file: Blob): Promise<string> {
   const buffer = await file.arrayBuffer().catch(() => {
     throw new Error("can't be read; drop the file of a recording, not a folder");
   });
-  const bytes = new Uint8Array(buffer);
-  const { problem } = textFormOf(bytes);
-  if (problem !== null) throw new Error(problem);
-  return decodeText(bytes);
+  const text = decodeText(new Uint8Array(buffer), { mayBeCut: true });
+  if (text === null) throw new Error(notTextProblem);
+  return text;
 }
