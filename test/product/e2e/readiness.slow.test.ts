@@ -1,7 +1,7 @@
 /** The health that real nodes report in `/readyz`, in the status and to `attach --join`. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { isReady, serviceOf, toStatus } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { attachToMembers } from '../../../src/engines/remote/index.ts';
@@ -11,8 +11,8 @@ import { until } from '../../helpers/leto.ts';
 import { atEnd } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 
-async function ledByN1(): Promise<Cluster> {
-  const cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
+async function ledByN1(t: TestContext): Promise<Cluster> {
+  const cluster = await endWithTest(t, startCluster({ ...steadyTiming, port: 0, httpPort: 0 }));
   await cluster.transfer('n1');
   await cluster.waitForReady();
   return cluster;
@@ -23,8 +23,8 @@ async function askN3(cluster: Cluster, path: string): Promise<string> {
   return response.text();
 }
 
-test("/readyz on a lagging follower succeeds only after it has installed the leader's snapshot", async () => {
-  await using cluster = await ledByN1();
+test("/readyz on a lagging follower succeeds only after it has installed the leader's snapshot", async (t) => {
+  const cluster = await ledByN1(t);
   await cluster.stop('n3');
   for (let key = 0; key < 60; key += 1) await write(cluster, 'n1', `k${key}`, 'x'.repeat(100_000));
   await cluster.snapshot('n1');
@@ -36,7 +36,7 @@ test("/readyz on a lagging follower succeeds only after it has installed the lea
 });
 
 test("the cluster's status, /readyz and a remote monitor all report a follower as unhealthy while its disk hangs", async (t) => {
-  await using cluster = await ledByN1();
+  const cluster = await ledByN1(t);
   const address = { host: '127.0.0.1', port: cluster.status().nodes[0]?.respPort ?? 0 };
   const access = { password: null, tls: null };
   const attached = new LocalCluster(await attachToMembers(address, access));
