@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { encodeRequest } from '../../../src/node/resp/index.ts';
 import { startElected } from './test-cluster.ts';
 
 /** A cluster that has the users blue and green, and switches its rule set with the next write. */
@@ -20,7 +21,7 @@ async function setUp(t: TestContext, at: number) {
     await client.ask(`raft session till ${serial}`);
     return String(await client.ask('incrby balance 10'));
   };
-  return { leader: nodes[0], admin, create, pay };
+  return { leader: nodes[0], node, admin, create, pay };
 }
 
 const withheld = /^-ERR another user/;
@@ -47,3 +48,13 @@ for (const [at, role] of ['leader', 'follower'].entries()) {
     assert.match(await pay('blue', 1), /stale session serial/);
   });
 }
+
+test('a forwarded session keeps its user when a follower of 0.7.0 repeats it without one', async (t) => {
+  const { leader, node, pay } = await setUp(t, 1);
+  const birth = leader.replica.machine.keyspace.users.get('blue')?.birth;
+  const forwarder = await leader.connect(t);
+  forwarder.write(encodeRequest(node.service.access.peers.words() ?? []));
+  forwarder.send(`raft session till 1 ${birth}`, 'raft session till 1', 'incrby balance 10');
+  assert.deepEqual(await forwarder.values(4), ['+OK', '+OK', '+OK', 10]);
+  assert.equal(await pay('blue', 1), '10');
+});
