@@ -8,7 +8,7 @@ import { attachToMembers } from '../../../src/engines/remote/index.ts';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
 import { write } from '../../engines/cluster/fault-cluster.ts';
 import { until } from '../../helpers/leto.ts';
-import { atEnd } from '../../helpers/resources.ts';
+import { atEnd, endWithTest } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 
 async function ledByN1(t: TestContext): Promise<Cluster> {
