@@ -3,7 +3,6 @@
 export { type Missed, recordingLimits } from './format.ts';
 export {
   isCompleteLine,
-  type LineSource,
   linesOfText,
   recordingInMemoryBytesMax,
   type TextLine,
