@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { isAbsolute, posix, relative } from 'node:path';
-import { distance } from 'fastest-levenshtein';
+import distance from 'damerau-levenshtein';
 import { filesIn } from '../product/style/source-files.ts';
 
 /** A file's name determines its tier: `a.test.ts`, `a.slow.test.ts` or `a.nightly.test.ts`. */
@@ -144,7 +144,10 @@ function stemOf(file: string): string {
 function unknownName(all: readonly string[], name: string): UnknownName {
   const typed = stemOf(pathOf(name));
   const away = (known: string) =>
-    Math.min(distance(typed, known), distance(posix.basename(typed), posix.basename(known)) + 1);
+    Math.min(
+      distance(typed, known).steps,
+      distance(posix.basename(typed), posix.basename(known)).steps + 1,
+    );
   const nearest = [...new Set(all.flatMap((file) => [folderOf(file), stemOf(file)]))]
     .sort((a, b) => away(a) - away(b))
     .slice(0, 3);

@@ -1,6 +1,6 @@
 /** Packs the release, and tries the tarball in an empty project as a user would. */
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { outputOf, ReleaseError, run } from './commands.ts';
@@ -19,18 +19,15 @@ export function packAndCheck(folder = '.'): string {
   const { name, version } = readManifest();
   const tarball = resolve(folder, `${name}-${version}.tgz`);
   run(['npm', 'run', '--silent', 'pack'], folder);
-  const project = mkdtempSync(join(tmpdir(), 'leto-release-'));
-  try {
-    writeFileSync(join(project, 'package.json'), '{ "private": true }\n');
-    run(['npm', 'install', '--no-fund', tarball], project);
-    const reported = outputOf(['npx', '--no-install', name, '--version'], project);
-    if (reported !== version)
-      throw new ReleaseError(
-        `The installed program reports "${reported}" instead of ${version}. Check ${tarball}.`,
-      );
-    run(['npx', '--no-install', name, 'check', '--seconds', '5'], project);
-  } finally {
-    rmSync(project, { recursive: true, force: true });
-  }
+  using scratch = mkdtempDisposableSync(join(tmpdir(), 'leto-release-'));
+  const project = scratch.path;
+  writeFileSync(join(project, 'package.json'), '{ "private": true }\n');
+  run(['npm', 'install', '--no-fund', tarball], project);
+  const reported = outputOf(['npx', '--no-install', name, '--version'], project);
+  if (reported !== version)
+    throw new ReleaseError(
+      `The installed program reports "${reported}" instead of ${version}. Check ${tarball}.`,
+    );
+  run(['npx', '--no-install', name, 'check', '--seconds', '5'], project);
   return tarball;
 }

@@ -1,6 +1,6 @@
 /** The API reference pages, which typedoc generates from the library's comments. */
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -156,16 +156,12 @@ export class Api {
   }
 
   async pages(): Promise<readonly SitePage[]> {
-    const folder = mkdtempSync(join(tmpdir(), 'leto-api-'));
-    try {
-      await this.#app.outputs.writeOutput({ name: 'markdown', path: folder }, this.#project);
-      return (this.#project.children ?? []).map(({ name }: DeclarationReflection) => {
-        const text = readFileSync(join(folder, `${name}.md`), 'utf8');
-        return { path: `reference/api/${name}`, title: `API: ${name}`, text: tidy(text, name) };
-      });
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'leto-api-'));
+    await this.#app.outputs.writeOutput({ name: 'markdown', path: folder.path }, this.#project);
+    return (this.#project.children ?? []).map(({ name }: DeclarationReflection) => {
+      const text = readFileSync(join(folder.path, `${name}.md`), 'utf8');
+      return { path: `reference/api/${name}`, title: `API: ${name}`, text: tidy(text, name) };
+    });
   }
 }
 

@@ -62,16 +62,12 @@ export async function attachToMembers(
 }
 
 async function firstContact(address: Address, access: MemberAccess) {
-  const connection = await connectToMember(address, access, memberSilenceMsMax);
-  try {
-    const first = await readMember(connection, access);
-    if (first.report.voters.length === 0) throw new MemberRefusal('it is not in a cluster yet');
-    // Later polls read the log too. Report now if the user may not.
-    if (access.user) await poll(connection, access, [['raft', 'log', '0', '0']]);
-    return first;
-  } finally {
-    connection.close();
-  }
+  using connection = await connectToMember(address, access, memberSilenceMsMax);
+  const first = await readMember(connection, access);
+  if (first.report.voters.length === 0) throw new MemberRefusal('it is not in a cluster yet');
+  // Later polls read the log too. Report now if the user may not.
+  if (access.user) await poll(connection, access, [['raft', 'log', '0', '0']]);
+  return first;
 }
 
 class RemoteEngine implements ClusterEngine {
@@ -147,25 +143,21 @@ class RemoteEngine implements ClusterEngine {
     if (state !== 'running' || !port)
       throw stateError(`${id} is unreachable: ${error ?? 'it has not answered yet'}`);
     try {
-      const connection = await connectToMember(
+      using connection = await connectToMember(
         { host, port },
         this.#access,
         replyMsMax,
         this.#closing.signal,
       );
-      try {
-        const reading = await readMember(connection, this.#access);
-        if (reading.id !== id || reading.clusterId !== this.#clusterId)
-          throw failure('another node answers at its address; try again');
-        const reply = await connection.ask(words);
-        if (reply.type === 'error' && reply.text !== nothingNewText) {
-          const text = printableReply(reply.text);
-          throw failure(explainRefusal(text, this.#access, tools.control) ?? text);
-        }
-        return { reply, reading };
-      } finally {
-        connection.close();
+      const reading = await readMember(connection, this.#access);
+      if (reading.id !== id || reading.clusterId !== this.#clusterId)
+        throw failure('another node answers at its address; try again');
+      const reply = await connection.ask(words);
+      if (reply.type === 'error' && reply.text !== nothingNewText) {
+        const text = printableReply(reply.text);
+        throw failure(explainRefusal(text, this.#access, tools.control) ?? text);
       }
+      return { reply, reading };
     } catch (thrown) {
       throw thrown instanceof LetoError
         ? thrown

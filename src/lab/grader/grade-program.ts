@@ -122,7 +122,7 @@ class Grading {
   async grade(): Promise<LabGrade> {
     const { timeoutMs, signal } = this.#options;
     const start = { nodes: 3, seed: this.#seed, steps: [] };
-    const timer = timeoutMs && setTimeout(() => this.#sets.close(), timeoutMs);
+    using _timer = timeoutMs ? setTimeout(() => this.#sets.close(), timeoutMs) : null;
     try {
       return await this.#gradeStages(start);
     } catch (error) {
@@ -134,8 +134,6 @@ class Grading {
       // A hang is never shrunk, so more time would not help.
       const isHang = faultOfFailure(failure) === 'hang';
       return await this.#fail(stage, failure, isHang ? {} : { unshrunkAfterMs: timeoutMs });
-    } finally {
-      clearTimeout(timer);
     }
   }
 

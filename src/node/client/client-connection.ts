@@ -122,6 +122,10 @@ export class ClientConnection {
     this.#socket.destroy();
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   #handleData(chunk: Buffer): void {
     try {
       for (const reply of this.#decoder.decode(chunk)) this.#handleReply(reply);

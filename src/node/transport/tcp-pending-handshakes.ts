@@ -53,14 +53,9 @@ export class PendingHandshakes {
 
   /** Closes the oldest pending handshake of the address that has the most, so one host cannot lock out the others. */
   #evictOldestOfLargestGroup(): void {
-    const groups = new Map<string, string[]>();
-    for (const [key, { address }] of this.#pending) {
-      const group = groups.get(address);
-      if (group) group.push(key);
-      else groups.set(address, [key]);
-    }
+    const groups = Map.groupBy(this.#pending, ([, { address }]) => address);
     const [largest] = [...groups.values()].sort((a, b) => b.length - a.length);
-    const key = largest?.[0] ?? '';
+    const key = largest?.[0]?.[0] ?? '';
     this.#pending.get(key)?.socket.destroy();
     this.#forget(key);
   }

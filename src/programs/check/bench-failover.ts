@@ -69,15 +69,11 @@ async function timeOfFirstWrite(nodes: readonly Address[], signal: AbortSignal):
 }
 
 async function untilAcknowledgesWrite(address: Address, signal: AbortSignal): Promise<void> {
-  const connection = await ClientConnection.open(address, replyTimeoutMs);
-  try {
-    for (;;) {
-      signal.throwIfAborted();
-      const { type } = await connection.ask(['SET', 'failover', 'is over']);
-      if (type !== 'error') return;
-      await sleep(retryMs, signal);
-    }
-  } finally {
-    connection.close();
+  using connection = await ClientConnection.open(address, replyTimeoutMs);
+  for (;;) {
+    signal.throwIfAborted();
+    const { type } = await connection.ask(['SET', 'failover', 'is over']);
+    if (type !== 'error') return;
+    await sleep(retryMs, signal);
   }
 }

@@ -18,16 +18,12 @@ export async function withConnection<T>(
 ): Promise<T> {
   const secure = tls ? { ...tls, checkServerIdentity: () => undefined } : null;
   const endpoint = { host, port: respPort ?? 0, tls: secure };
-  const connection = await ClientConnection.open(endpoint, Math.min(timeoutMs, timeoutMsMax));
+  using connection = await ClientConnection.open(endpoint, Math.min(timeoutMs, timeoutMsMax));
   const ask: Ask = async (...words) => {
     const reply = await connection.ask(words);
     if (reply.type === 'error') throw new Error(reply.text);
     return reply;
   };
-  try {
-    await logIn({ password: password ?? null }, (words) => ask(...words));
-    return await use(ask);
-  } finally {
-    connection.close();
-  }
+  await logIn({ password: password ?? null }, (words) => ask(...words));
+  return await use(ask);
 }

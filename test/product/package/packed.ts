@@ -23,7 +23,7 @@ export const declaredPackages = Object.keys({
 
 /** For `test`'s `skip`: false when packages can be installed, otherwise the reason to skip. */
 export function offline(): string | false {
-  const line = 'npm view fastest-levenshtein version --prefer-online --fetch-retries=0';
+  const line = 'npm view damerau-levenshtein version --prefer-online --fetch-retries=0';
   const { status } = spawnSync(line, { shell: true, stdio: 'ignore', timeout: 60_000 });
   return status === 0 ? false : 'the npm registry cannot be reached';
 }

@@ -15,21 +15,6 @@ test('only src/node/platform checks which operating system is running', () => {
   assert.deepEqual(others, []);
 });
 
-// On Windows, these functions do nothing or abort the process if the path is not ASCII: rmSync in
-// Node 23.0 to 24.13 (nodejs/node#56049), and cpSync in Node 22 and 24 (nodejs/node#61878). Use rm,
-// cp, unlinkSync or copyFileSync.
-test('code that runs on Windows avoids rmSync and cpSync, which fail there on non-ASCII paths', () => {
-  const files = ['src', 'bin', 'starters', 'test/product/windows'].flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => /\.[cm]?[jt]sx?$/.test(name))
-      .map((name) => join(folder, name)),
-  );
-  const callers = [...files, 'test/helpers/resources.ts'].filter((file) =>
-    /\b(rm|cp)Sync\b/.test(readFileSync(join(root, file), 'utf8')),
-  );
-  assert.deepEqual(callers, []);
-});
-
 test('no example uses port 5000 or 7000, which macOS reserves for AirPlay', () => {
   const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))

@@ -62,15 +62,11 @@ async function deleteIfAbandoned(name: string): Promise<void> {
 
   // Even if the creator is gone, someone may have started a cluster or a single node on the data that it left.
   const nodeFolders = entries.filter((it) => it.isDirectory()).map((it) => join(path, it.name));
-  const locks: Lock[] = [];
-  try {
-    for (const folder of [path, ...nodeFolders]) {
-      const lock = await claimFolder(folder);
-      if (lock === null || (state === 'maybeGone' && !lock.isEnforced)) return;
-      locks.push(lock);
-    }
-    await rm(path, { recursive: true, force: true });
-  } finally {
-    for (const lock of locks) await lock.release();
+  await using locks = new AsyncDisposableStack();
+  for (const folder of [path, ...nodeFolders]) {
+    const lock = await claimFolder(folder);
+    if (lock === null || (state === 'maybeGone' && !lock.isEnforced)) return;
+    locks.defer(() => lock.release());
   }
+  await rm(path, { recursive: true, force: true });
 }

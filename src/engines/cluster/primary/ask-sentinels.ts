@@ -13,11 +13,7 @@ export async function askSentinels(view: ClusterView, name: string): Promise<Nod
 }
 
 async function askForPort({ host, sentinelPort = 0 }: NodeView, name: string): Promise<number> {
-  const connection = await ClientConnection.open({ host, port: sentinelPort }, answerMsMax);
-  try {
-    const [, port] = itemsIn(await connection.ask(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name]));
-    return Number(stringIn(port));
-  } finally {
-    connection.close();
-  }
+  using connection = await ClientConnection.open({ host, port: sentinelPort }, answerMsMax);
+  const [, port] = itemsIn(await connection.ask(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name]));
+  return Number(stringIn(port));
 }

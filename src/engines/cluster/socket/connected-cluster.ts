@@ -148,8 +148,7 @@ export class ConnectedCluster implements TestCluster {
   onLines(node: string, listener: (lines: readonly string[]) => void): () => void {
     checkSupported(this.board.view, 'lines');
     const id = resolveNode(this.board.view, node);
-    const listeners = this.#lineListeners.get(id) ?? new Listeners();
-    this.#lineListeners.set(id, listeners);
+    const listeners = this.#lineListeners.getOrInsertComputed(id, () => new Listeners());
     return this.#subscribe(listeners.subscribe(listener));
   }
 

@@ -30,8 +30,7 @@ export class StepRequests {
     if (!node || node.isPaused || this.#board.node(id)?.state !== 'running') {
       return Promise.resolve(null);
     }
-    const requests = this.#pending.get(id) ?? new PendingRequests();
-    this.#pending.set(id, requests);
+    const requests = this.#pending.getOrInsertComputed(id, () => new PendingRequests());
     return requests.send((number) => node.post({ type: 'forceEvent', number, event }));
   }
 

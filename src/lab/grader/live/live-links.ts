@@ -25,11 +25,9 @@ export class LiveLinks {
 
   /** Returns the message's latency, or null if it is lost. The result is drawn once and cached. */
   latencyOf(message: WaitingMessage): number | null {
-    const known = this.#latencies.get(message);
-    if (known !== undefined) return known;
-    const latencyMs = this.#draw(this.#faultOf(message.src, message.dest));
-    this.#latencies.set(message, latencyMs);
-    return latencyMs;
+    return this.#latencies.getOrInsertComputed(message, () =>
+      this.#draw(this.#faultOf(message.src, message.dest)),
+    );
   }
 
   /** Delays a message so that it arrives after all others in flight. */

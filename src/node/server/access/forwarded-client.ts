@@ -46,8 +46,9 @@ const claims = new WeakMap<
 
 export function permissionsDigest(user: User): string {
   const { commands, keys, channels, selectors } = user;
-  const digest = digests.get(user) ?? sha256(JSON.stringify([commands, keys, channels, selectors]));
-  digests.set(user, digest);
+  const digest = digests.getOrInsertComputed(user, () =>
+    sha256(JSON.stringify([commands, keys, channels, selectors])),
+  );
   return digest;
 }
 

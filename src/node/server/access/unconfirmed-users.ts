@@ -71,8 +71,7 @@ export class UnconfirmedUsers {
       const entry = log.entryAt(at);
       if (entry?.kind !== 'command') continue;
       for (const name of this.#preview.take(entry.data)) {
-        const versions = this.#versions.get(name) ?? new Set();
-        this.#versions.set(name, versions.add(this.latest.get(name)));
+        this.#versions.getOrInsertComputed(name, () => new Set()).add(this.latest.get(name));
         this.#lastChangeIndex = at;
       }
     }

@@ -121,7 +121,7 @@ export class WaitingClients {
     this.#clients.set(command.origin, client);
     const byKey = this.#byKey[command.database];
     for (const key of new Set(wait.keys))
-      byKey?.set(key, (byKey.get(key) ?? new Set()).add(client));
+      byKey?.getOrInsertComputed(key, () => new Set()).add(client);
     this.#awaitKeys(client);
     return client;
   }

@@ -132,11 +132,10 @@ export class MemberHealth {
 
   /** A new peer starts out as up, so that no failures are announced while the cluster boots. */
   #peerOf(id: NodeId): PeerHealth {
-    let peer = this.#peers.get(id);
-    if (!peer) {
-      peer = { silentMs: 0, heardAtMs: this.#clock.nowMs, isLost: false };
-      this.#peers.set(id, peer);
-    }
-    return peer;
+    return this.#peers.getOrInsertComputed(id, () => ({
+      silentMs: 0,
+      heardAtMs: this.#clock.nowMs,
+      isLost: false,
+    }));
   }
 }

@@ -160,8 +160,10 @@ export class HttpServer extends ClientPort<Server> {
   /** Serves the pipelined requests of a connection one after another, in their order. */
   #receive(incoming: IncomingMessage, response: ServerResponse): void {
     const { socket } = incoming;
-    const pipeline = this.#pipelines.get(socket) ?? { last: Promise.resolve(), length: 0 };
-    this.#pipelines.set(socket, pipeline);
+    const pipeline = this.#pipelines.getOrInsertComputed(socket, () => ({
+      last: Promise.resolve(),
+      length: 0,
+    }));
     pipeline.length += 1;
     if (pipeline.length > this.#limits.pipelineMax) socket.destroy();
     pipeline.last = pipeline.last.then(async () => {

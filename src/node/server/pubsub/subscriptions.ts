@@ -71,8 +71,7 @@ export class Subscriptions {
   /** Adds a subscription, and sends the confirmation. */
   subscribe(subscriber: Subscriber, kind: SubscriptionKind, name: ByteString): void {
     const listeners = this.#listeners[kind];
-    const all = listeners.get(name) ?? new Set();
-    listeners.set(name, all.add(subscriber));
+    listeners.getOrInsertComputed(name, () => new Set()).add(subscriber);
     subscriber.client.subscribed.add(kind, name);
     subscriber.push(confirmation(subscriber, kind, `${prefixes[kind]}subscribe`, name));
   }

@@ -26,8 +26,7 @@ export class LatencyEvents {
   /** Records an event if its duration reaches the threshold. `nowMs` returns the Unix time. */
   happened(event: LatencyEvent, tookMs: number, nowMs: () => number): void {
     if (this.thresholdMs === 0 || tookMs < this.thresholdMs) return;
-    const kind = this.#kinds.get(event) ?? { samples: [], maxMs: 0 };
-    this.#kinds.set(event, kind);
+    const kind = this.#kinds.getOrInsertComputed(event, () => ({ samples: [], maxMs: 0 }));
     const sample = { second: Math.floor(nowMs() / 1000), tookMs: Math.floor(tookMs) };
     kind.maxMs = Math.max(kind.maxMs, sample.tookMs);
     const latest = kind.samples.at(-1);

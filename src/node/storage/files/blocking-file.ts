@@ -57,6 +57,10 @@ export class BlockingFile {
     this.#descriptor = null;
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   open(): number {
     if (this.#descriptor === null) {
       this.#checkPlace?.();
@@ -68,10 +72,6 @@ export class BlockingFile {
 
 /** Syncs a file that an earlier process may have left only in the page cache. */
 export function syncPath(path: string): void {
-  const file = new BlockingFile(path, 'r+');
-  try {
-    file.sync();
-  } finally {
-    file.close();
-  }
+  using file = new BlockingFile(path, 'r+');
+  file.sync();
 }

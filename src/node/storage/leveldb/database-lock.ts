@@ -105,18 +105,14 @@ export async function whileUnused(
   folders: readonly string[],
   task: () => Promise<void>,
 ): Promise<void> {
-  const locks: Lock[] = [];
-  try {
-    for (const folder of folders) {
-      if (!exists(folder)) continue;
-      locks.unshift(await claimData(folder));
-      const lock = await lockForDeletion(join(folder, databaseName));
-      // On Windows, release LevelDB's lock early: it is an open file, which would stop `task` from renaming the folder.
-      if (locksByOpening) await lock.release();
-      else locks.unshift(lock);
-    }
-    await task();
-  } finally {
-    for (const lock of locks) await lock.release();
+  await using locks = new AsyncDisposableStack();
+  for (const folder of folders) {
+    if (!exists(folder)) continue;
+    locks.adopt(await claimData(folder), (claim) => claim.release());
+    const lock = await lockForDeletion(join(folder, databaseName));
+    // On Windows, release LevelDB's lock early: it is an open file, which would stop `task` from renaming the folder.
+    if (locksByOpening) await lock.release();
+    else locks.defer(() => lock.release());
   }
+  await task();
 }

@@ -90,13 +90,9 @@ export async function readSegments(
 /** True if anything has been appended, even partially, since `log` was read. */
 export function hasGrown(folder: string, mark: number, log: StoredLog): boolean {
   const { number } = assertPresent(log.segments.at(-1), 'a log has no segment');
-  const file = new SegmentFile(folder, number, 'r');
+  using file = new SegmentFile(folder, number, 'r');
   const header = Buffer.alloc(sealBytes);
-  try {
-    file.read(header, log.position);
-  } finally {
-    file.close();
-  }
+  file.read(header, log.position);
   return readRecordNumber(header, 0, mark) === log.end.number + 1;
 }
 

@@ -73,13 +73,9 @@ export async function listSegments(folder: string): Promise<SegmentSize[]> {
 
 /** Reads the first `length` bytes of a segment. */
 export async function readSegment(folder: string, number: number, length: number): Promise<Buffer> {
-  const handle = await open(segmentPath(folder, number), 'r');
-  try {
-    const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafeSlow(length), 0, length, 0);
-    return buffer.subarray(0, bytesRead);
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(segmentPath(folder, number), 'r');
+  const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafeSlow(length), 0, length, 0);
+  return buffer.subarray(0, bytesRead);
 }
 
 /** Creates the folder and first segment of an empty log. The caller must sync the parent folder. */

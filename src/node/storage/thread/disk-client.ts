@@ -33,11 +33,7 @@ interface ReplyHandlers {
 }
 
 /** A chunk read in flight. All callers that ask for the same chunk share its promise. */
-interface ChunkRead {
-  readonly promise: Promise<SnapshotChunk | null>;
-  readonly resolve: (chunk: SnapshotChunk | null) => void;
-  readonly reject: (error: LetoError) => void;
-}
+type ChunkRead = PromiseWithResolvers<SnapshotChunk | null>;
 
 /** Loads state, persists writes and reads snapshot chunks. Only one load or write may be in flight at a time. */
 export class DiskClient {
@@ -89,7 +85,7 @@ export class DiskClient {
 
   #beginRead(chunkId: ChunkId): ChunkRead {
     assert(this.#reads.size < readsMax, 'too many chunk reads are under way');
-    const read = newChunkRead();
+    const read = Promise.withResolvers<SnapshotChunk | null>();
     this.#reads.set(keyOf(chunkId), read);
     this.#post({ type: 'readChunk', chunkId });
     return read;
@@ -172,14 +168,6 @@ export class DiskClient {
 
 function keyOf({ snapshotIndex, number }: ChunkId): string {
   return `${snapshotIndex}:${number}`;
-}
-
-function newChunkRead(): ChunkRead {
-  let settle: Pick<ChunkRead, 'resolve' | 'reject'> | undefined;
-  const promise = new Promise<SnapshotChunk | null>((resolve, reject) => {
-    settle = { resolve, reject };
-  });
-  return { promise, ...assertPresent(settle, 'a promise without resolvers') };
 }
 
 function threadGoneError(): LetoError {

@@ -49,15 +49,10 @@ export async function readFolder<T>(
 ): Promise<T> {
   const location = join(folder, databaseName);
   if (!exists(location) && !exists(identityPath(folder))) throw noData(folder);
-  const claim = await claimData(folder);
-  try {
-    const lock = await lockDatabase(location);
-    return await wrapReadErrors(location, () => readLocked(folder, read)).finally(() =>
-      lock.release(),
-    );
-  } finally {
-    await claim.release();
-  }
+  await using locks = new AsyncDisposableStack();
+  locks.adopt(await claimData(folder), (claim) => claim.release());
+  locks.adopt(await lockDatabase(location), (lock) => lock.release());
+  return await wrapReadErrors(location, () => readLocked(folder, read));
 }
 
 /** Yields the log entries stored at each disk location in `runs`, omitting entries that were later overwritten. */

@@ -317,18 +317,14 @@ async function askRespPort(
   signal: AbortSignal,
 ): Promise<RespReply> {
   const tls = member.tls && toTlsDialOptions(member.tls);
-  const connection = await ClientConnection.open({ ...member, tls }, msMax, signal);
-  try {
-    const login = await logIn(member, (words) => connection.ask(words));
-    let reply = checkFinal(member, login ?? { type: 'null' });
-    for (const command of commands) {
-      if (reply.type === 'error') break;
-      reply = checkFinal(member, await connection.ask(command));
-    }
-    return reply;
-  } finally {
-    connection.close();
+  using connection = await ClientConnection.open({ ...member, tls }, msMax, signal);
+  const login = await logIn(member, (words) => connection.ask(words));
+  let reply = checkFinal(member, login ?? { type: 'null' });
+  for (const command of commands) {
+    if (reply.type === 'error') break;
+    reply = checkFinal(member, await connection.ask(command));
   }
+  return reply;
 }
 
 /**

@@ -79,18 +79,15 @@ export class LetoNode implements Closable {
   #isRefused = false;
   #started: Promise<void> = Promise.resolve();
   #closed: Promise<void> | null = null;
-  #fail: (error: unknown) => void = () => {};
+  readonly #failure = Promise.withResolvers<never>();
   /** Never resolves; rejects with the error that crashed the node. */
-  readonly failed: Promise<never>;
+  readonly failed: Promise<never> = this.#failure.promise;
 
   /** Aborting `signal` cancels a pending `start`. The caller must still call `close`. */
   constructor(plan: LetoPlan, log: LetoLog, signal: AbortSignal) {
     this.#plan = plan;
     this.#log = log;
     this.#signal = signal;
-    this.failed = new Promise((_, reject) => {
-      this.#fail = reject;
-    });
     this.failed.catch(() => {});
   }
 
@@ -130,7 +127,7 @@ export class LetoNode implements Closable {
 
   /** Handles a fatal error: rejects the `failed` promise with it, and closes the node by force. */
   crash(error: unknown): void {
-    this.#fail(error);
+    this.#failure.reject(error);
     void this.close({ force: true });
   }
 

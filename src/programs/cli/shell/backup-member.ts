@@ -56,31 +56,27 @@ export async function backupMember(
     throw new LetoError('LETO_NODE_STATE', `${outcome} from ${formatAddress(source)}: ${why}`);
   };
   const fail = (error: Error) => refuse(error.message);
-  const connection = await ClientConnection.open(source, replyMsMax).catch(fail);
+  using connection = await ClientConnection.open(source, replyMsMax).catch(fail);
   const send: Send = (words) => connection.ask(words).catch(fail);
   const ask: Send = async (words) => {
     const reply = await send(words);
     return reply.type === 'error' ? refuse(reply.text) : reply;
   };
-  try {
-    const login = await logIn(source, send);
-    if (login?.type === 'error') refuse(login.text);
-    const takenAt = new Date().toISOString();
-    // A linearizable read waits until the member has applied all acknowledged writes (dissertation 6.4).
-    await ask(['raft', 'reads', 'linearizable']);
-    await ask(['exists', 'leto']);
-    const failure = await takeSnapshot(send);
-    if (failure !== null) refuse(failure);
-    for (let attempt = 1; attempt <= readAttemptsMax; attempt += 1) {
-      const header = { ...(await latestSnapshot(ask)), takenAt, writtenBy };
-      if (header.index <= 0) refuse('it has no data yet');
-      await writer.begin(header);
-      if (await copySnapshot(ask, header.index, writer)) return header;
-    }
-    return refuse('its leader keeps sending it newer snapshots; try another member');
-  } finally {
-    connection.close();
+  const login = await logIn(source, send);
+  if (login?.type === 'error') refuse(login.text);
+  const takenAt = new Date().toISOString();
+  // A linearizable read waits until the member has applied all acknowledged writes (dissertation 6.4).
+  await ask(['raft', 'reads', 'linearizable']);
+  await ask(['exists', 'leto']);
+  const failure = await takeSnapshot(send);
+  if (failure !== null) refuse(failure);
+  for (let attempt = 1; attempt <= readAttemptsMax; attempt += 1) {
+    const header = { ...(await latestSnapshot(ask)), takenAt, writtenBy };
+    if (header.index <= 0) refuse('it has no data yet');
+    await writer.begin(header);
+    if (await copySnapshot(ask, header.index, writer)) return header;
   }
+  return refuse('its leader keeps sending it newer snapshots; try another member');
 }
 
 type Send = (words: readonly ByteString[]) => Promise<RespReply>;

@@ -64,28 +64,24 @@ async function send(
   const unanswered = (error: unknown) => {
     throw new LetoError('LETO_NODE_STATE', `${node} does not answer: ${thrownMessage(error)}`);
   };
-  const connection = await ClientConnection.open(endpoint, replyTimeoutMs).catch(unanswered);
-  try {
-    const login = await logIn(endpoint, (auth) => connection.ask(auth)).catch(unanswered);
-    if (login && isFailure(login)) {
-      show(login, json);
-      if (hasError([login], 'WRONGPASS')) printError(loginAdvice(endpoint, tools.send));
-      return;
-    }
-    const command = clientLineText(endpoint.node, given.join(' '), flags.repeat);
-    await reportToLesson(name, command, null);
-    let replies: readonly RespReply[] = [];
-    for (let sent = 0; sent < flags.repeat; sent += 1) {
-      replies = await connection.askAll(round).catch(unanswered);
-      for (const reply of replies) show(reply, json);
-    }
-    if (!login && hasError(replies, 'NOAUTH')) printError(loginAdvice(endpoint, tools.send));
-    if (endpoint.user && hasError(replies, 'NOPERM'))
-      printError(permissionAdvice(endpoint, tools.send));
-    await reportToLesson(name, command, lastReplyText(replies));
-  } finally {
-    connection.close();
+  using connection = await ClientConnection.open(endpoint, replyTimeoutMs).catch(unanswered);
+  const login = await logIn(endpoint, (auth) => connection.ask(auth)).catch(unanswered);
+  if (login && isFailure(login)) {
+    show(login, json);
+    if (hasError([login], 'WRONGPASS')) printError(loginAdvice(endpoint, tools.send));
+    return;
   }
+  const command = clientLineText(endpoint.node, given.join(' '), flags.repeat);
+  await reportToLesson(name, command, null);
+  let replies: readonly RespReply[] = [];
+  for (let sent = 0; sent < flags.repeat; sent += 1) {
+    replies = await connection.askAll(round).catch(unanswered);
+    for (const reply of replies) show(reply, json);
+  }
+  if (!login && hasError(replies, 'NOAUTH')) printError(loginAdvice(endpoint, tools.send));
+  if (endpoint.user && hasError(replies, 'NOPERM'))
+    printError(permissionAdvice(endpoint, tools.send));
+  await reportToLesson(name, command, lastReplyText(replies));
 }
 
 /**
