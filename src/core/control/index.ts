@@ -16,7 +16,7 @@ export {
   type ClusterEvent,
   isEndOfCluster,
   isRepeatOf,
-  type LifeEvent,
+  type LifecycleEvent,
   type NodeEvent,
   type Observation,
   type RawEvent,
@@ -94,12 +94,12 @@ export {
   adminLateError,
   adminMsMax,
   checkTimeStopped,
-  type LifeState,
-  lifeError,
   noLeaderError,
   noTimeoutError,
   notHeldError,
   nothingHeldError,
+  type RunState,
+  runStateError,
   stateError,
   timerError,
 } from './planner/refusals.ts';
@@ -259,11 +259,11 @@ export {
   toStatus,
 } from './view/status.ts';
 export {
+  type Capabilities,
   type Capability,
   checkSupported,
   inEngineWords,
   isSupported,
-  type Supporting,
   unsupportedText,
 } from './view/support.ts';
 export {
@@ -284,5 +284,5 @@ export {
   termOf,
   whyNotReady,
 } from './view/view.ts';
-export { type Biography, type EntryBiography, entryHistoryOf } from './why/entry-history.ts';
-export { nodeAccountOf } from './why/node-account.ts';
+export { type EntryHistory, type EntryLifecycle, entryHistoryOf } from './why/entry-history.ts';
+export { nodeEvidenceOf } from './why/node-evidence.ts';

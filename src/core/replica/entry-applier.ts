@@ -66,7 +66,7 @@ export class EntryApplier {
   #maybeApply(entry: Entry, machine: StateMachine): Reply | null {
     const known = this.#writes.find(entry)?.command;
     try {
-      if (!this.longTurns.mayRun(machine.foreseeEntry(entry, known))) return null;
+      if (!this.longTurns.mayRun(machine.estimateEntryUs(entry, known))) return null;
       if (entry.kind === 'noop') machine.termBegins();
       return entry.kind === 'command'
         ? machine.applyIfShort(entry.data, known ?? null, trialSteps)

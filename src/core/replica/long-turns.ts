@@ -3,11 +3,11 @@
 import type { Raft } from '../raft/index.ts';
 import type { ReplicaOptions } from './replica-options.ts';
 
-type Options = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax'>;
+type Options = Pick<ReplicaOptions, 'estimatedUsMax' | 'slownessMax'>;
 
 /**
  * A script may run this many interpreter steps before the node must warn its peers that it will be unresponsive. They
- * take about as long as the slowest command that needs no warning (`foreseenUsMax`).
+ * take about as long as the slowest command that needs no warning (`estimatedUsMax`).
  */
 export const trialSteps = 500_000;
 
@@ -50,23 +50,23 @@ export class LongTurns {
   }
 
   /**
-   * True if a command estimated to take `foreseenUs` microseconds may run now. Otherwise warns the peers that this node
+   * True if a command estimated to take `estimatedUs` microseconds may run now. Otherwise warns the peers that this node
    * will be unresponsive, and the caller must retry in the next event loop turn.
    */
-  mayRun(foreseenUs: number): boolean {
-    const { foreseenUsMax, slownessMax } = this.#options;
-    if (foreseenUs <= foreseenUsMax) return true;
+  mayRun(estimatedUs: number): boolean {
+    const { estimatedUsMax, slownessMax } = this.#options;
+    if (estimatedUs <= estimatedUsMax) return true;
     const audience = this.#audience();
     const isCovered =
-      foreseenUs <= this.#announcedUs &&
+      estimatedUs <= this.#announcedUs &&
       audience.every((part, at) => part === this.#announcedTo[at]);
     if (isCovered && this.#isAnnounced) {
       this.#isAnnounced = false;
       return true;
     }
     if (!isCovered || this.#countBefore === null) {
-      this.#raft.announceLongTurn((foreseenUs * slownessMax) / 1000);
-      this.#announcedUs = foreseenUs;
+      this.#raft.announceLongTurn((estimatedUs * slownessMax) / 1000);
+      this.#announcedUs = estimatedUs;
       this.#announcedTo = audience;
       this.#countBefore = this.#raft.state.announcementCount;
     }

@@ -44,7 +44,7 @@ export class ReadBudget {
   ): Reply | null {
     const { command } = request;
     const wasLong = this.#long.has(request);
-    if (this.#keysLeft <= 0 || !this.longTurns.mayRun(machine.foresee(command, wasLong))) {
+    if (this.#keysLeft <= 0 || !this.longTurns.mayRun(machine.estimateUs(command, wasLong))) {
       this.#postponed.push(request);
       return null;
     }

@@ -26,7 +26,7 @@ export interface ReplicaOptions extends RaftOptions {
    * Before a command that is estimated to take more microseconds than this, the node warns its peers that it will be
    * silent. Shorter commands fit within the minimum election timeout, even on a machine that is a few times slower.
    */
-  readonly foreseenUsMax: number;
+  readonly estimatedUsMax: number;
   /** The safety factor applied to a command's estimated run time, to allow for a slow or busy machine. */
   readonly slownessMax: number;
   /**
@@ -46,7 +46,7 @@ export const defaultReplicaOptions: Omit<ReplicaOptions, 'id' | 'prngSeed'> = {
   maxMemoryBytes: 512 * 1024 * 1024,
   snapshotLogBytesMin: 64 * 1024 * 1024,
   snapshotLogEntriesMin: 100_000,
-  foreseenUsMax: 32 * 1024,
+  estimatedUsMax: 32 * 1024,
   slownessMax: 10,
 };
 

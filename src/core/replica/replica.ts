@@ -171,8 +171,8 @@ export class Replica {
   }
 
   /** @internal Warns the peers of slow work outside the replica, to be done right after sending the next effects. */
-  announceLongTurn(foreseenUs: number): void {
-    this.#raft.announceLongTurn((foreseenUs * this.#options.slownessMax) / 1000);
+  announceLongTurn(estimatedUs: number): void {
+    this.#raft.announceLongTurn((estimatedUs * this.#options.slownessMax) / 1000);
     this.#hasWork = true;
   }
 

@@ -58,7 +58,7 @@ export class Snapshots {
       // A snapshot from the leader has superseded the local one.
       this.#own.slices.cancel();
       this.#own = null;
-    } else if (this.#raft.wantsChunk && this.#longTurns.mayRun(this.#own.slices.foreseenUs)) {
+    } else if (this.#raft.wantsChunk && this.#longTurns.mayRun(this.#own.slices.estimatedUs)) {
       const { data, isLast } = this.#own.slices.take(this.#chunkBytesMax);
       this.#raft.stageChunk(data, isLast);
       if (isLast) this.#own = null;

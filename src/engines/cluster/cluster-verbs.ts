@@ -7,7 +7,7 @@ import { badOption } from '../../core/base/index.ts';
 import { checkOptionNames, type DiskFault, type Intent } from '../../core/control/index.ts';
 
 /** The ids of the nodes that a call affected, such as the node that was `leader`. */
-export interface MetNodes {
+export interface AffectedNodes {
   /** The ids of the affected nodes. Empty for actions on links or on the clock, such as `cut` or `speed`. */
   readonly nodes: readonly string[];
 }
@@ -18,7 +18,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION, LETO_TIMED_OUT,
    * LETO_CLUSTER_GONE, or the error that keeps a node from starting
    */
-  protected abstract carryOut(intent: Intent): Promise<MetNodes>;
+  protected abstract carryOut(intent: Intent): Promise<AffectedNodes>;
 
   /**
    * Kills a node, `leader` or `all`: ends the thread immediately, whatever it is doing. A write that its disk has already
@@ -26,7 +26,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead
    * @example const { nodes: [old] } = await cluster.kill('leader');
    */
-  kill(target: string): Promise<MetNodes> {
+  kill(target: string): Promise<AffectedNodes> {
     return this.carryOut({ type: 'kill', target });
   }
 
@@ -36,7 +36,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead
    * @example await cluster.stop('n2');
    */
-  stop(target: string): Promise<MetNodes> {
+  stop(target: string): Promise<AffectedNodes> {
     return this.carryOut({ type: 'stop', target });
   }
 
@@ -46,7 +46,7 @@ export abstract class ClusterVerbs {
    * keeps it from starting
    * @example await cluster.restart('all');
    */
-  restart(target: string): Promise<MetNodes> {
+  restart(target: string): Promise<AffectedNodes> {
     return this.carryOut({ type: 'restart', target });
   }
 
@@ -56,7 +56,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead or paused
    * @example await cluster.pause('leader');
    */
-  pause(target: string): Promise<MetNodes> {
+  pause(target: string): Promise<AffectedNodes> {
     return this.carryOut({ type: 'pause', target });
   }
 
@@ -65,7 +65,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is not paused
    * @example await cluster.resume('all');
    */
-  resume(target: string): Promise<MetNodes> {
+  resume(target: string): Promise<AffectedNodes> {
     return this.carryOut({ type: 'resume', target });
   }
 
@@ -78,7 +78,7 @@ export abstract class ClusterVerbs {
     from: string,
     to: string,
     options: { readonly oneWay?: boolean } = {},
-  ): Promise<MetNodes> {
+  ): Promise<AffectedNodes> {
     checkOptionNames(options, ['oneWay']);
     const { oneWay = false } = options;
     return this.carryOut({ type: 'cut', from, to, oneWay });
@@ -90,7 +90,7 @@ export abstract class ClusterVerbs {
    * one group
    * @example await cluster.partition(['n1', 'n2'], ['n3', 'n4', 'n5']);
    */
-  partition(...groups: readonly (readonly string[])[]): Promise<MetNodes> {
+  partition(...groups: readonly (readonly string[])[]): Promise<AffectedNodes> {
     return this.carryOut({ type: 'partition', groups });
   }
 
@@ -99,7 +99,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE
    * @example const { nodes: [lonely] } = await cluster.isolate('leader');
    */
-  isolate(target: string): Promise<MetNodes> {
+  isolate(target: string): Promise<AffectedNodes> {
     return this.carryOut({ type: 'isolate', target });
   }
 
@@ -108,14 +108,14 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when only one end is named
    * @example await cluster.heal();
    */
-  heal(): Promise<MetNodes>;
+  heal(): Promise<AffectedNodes>;
   /**
    * Removes the faults of the link between two nodes.
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when both ends are one node
    * @example await cluster.heal('n1', 'n2');
    */
-  heal(from: string, to: string): Promise<MetNodes>;
-  async heal(from?: string, to?: string): Promise<MetNodes> {
+  heal(from: string, to: string): Promise<AffectedNodes>;
+  async heal(from?: string, to?: string): Promise<AffectedNodes> {
     if (from === undefined) return this.carryOut({ type: 'heal' });
     if (to !== undefined) return this.carryOut({ type: 'heal', between: [from, to] });
     throw badOption(`a link has two ends; name the node at the other end of ${from} too`);
@@ -136,7 +136,7 @@ export abstract class ClusterVerbs {
       readonly jitterMs?: number;
       readonly oneWay?: boolean;
     } = {},
-  ): Promise<MetNodes> {
+  ): Promise<AffectedNodes> {
     checkOptionNames(options, ['drop', 'delayMs', 'jitterMs', 'oneWay']);
     const { drop = 0, delayMs = 0, jitterMs = 0, oneWay = false } = options;
     return this.carryOut({ type: 'link', from, to, oneWay, drop, delayMs, jitterMs });
@@ -150,7 +150,7 @@ export abstract class ClusterVerbs {
    */
   async add(
     options: { readonly learner?: boolean; readonly force?: boolean } = {},
-  ): Promise<MetNodes> {
+  ): Promise<AffectedNodes> {
     checkOptionNames(options, ['learner', 'force']);
     const { learner = false } = options;
     return this.carryOut({ ...options, type: 'add', learner });
@@ -161,7 +161,10 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when there is no leader, LETO_TIMED_OUT
    * @example await cluster.promote('n4');
    */
-  async promote(target: string, options: { readonly force?: boolean } = {}): Promise<MetNodes> {
+  async promote(
+    target: string,
+    options: { readonly force?: boolean } = {},
+  ): Promise<AffectedNodes> {
     checkOptionNames(options, ['force']);
     return this.carryOut({ ...options, type: 'promote', target });
   }
@@ -173,7 +176,7 @@ export abstract class ClusterVerbs {
    * LETO_TIMED_OUT
    * @example await cluster.remove('n3');
    */
-  async remove(target: string, options: { readonly force?: boolean } = {}): Promise<MetNodes> {
+  async remove(target: string, options: { readonly force?: boolean } = {}): Promise<AffectedNodes> {
     checkOptionNames(options, ['force']);
     return this.carryOut({ ...options, type: 'remove', target });
   }
@@ -185,7 +188,7 @@ export abstract class ClusterVerbs {
    * LETO_TIMED_OUT
    * @example const { nodes: [next] } = await cluster.transfer();
    */
-  transfer(target: string | { readonly id: string } = 'any'): Promise<MetNodes> {
+  transfer(target: string | { readonly id: string } = 'any'): Promise<AffectedNodes> {
     const id = target instanceof Object ? target.id : target;
     return this.carryOut({ type: 'transfer', target: id });
   }
@@ -195,7 +198,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is dead or paused, LETO_TIMED_OUT
    * @example await cluster.snapshot('all');
    */
-  snapshot(target: string): Promise<MetNodes> {
+  snapshot(target: string): Promise<AffectedNodes> {
     return this.carryOut({ type: 'snapshot', target });
   }
 
@@ -204,7 +207,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when the delay is out of range
    * @example await cluster.disk('n1', { type: 'slow', delayMs: 100 });
    */
-  disk(target: string, fault: DiskFault): Promise<MetNodes> {
+  disk(target: string, fault: DiskFault): Promise<AffectedNodes> {
     return this.carryOut({ type: 'disk', target, fault });
   }
 
@@ -214,7 +217,7 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_BAD_OPTION when the factor is out of range
    * @example await cluster.speed(0.1);
    */
-  speed(factor: number): Promise<MetNodes> {
+  speed(factor: number): Promise<AffectedNodes> {
     return this.carryOut({ type: 'speed', factor });
   }
 
@@ -225,7 +228,7 @@ export abstract class ClusterVerbs {
    * @example await cluster.speed(0);
    * await cluster.step(10);
    */
-  step(count = 1): Promise<MetNodes> {
+  step(count = 1): Promise<AffectedNodes> {
     return this.carryOut({ type: 'step', count });
   }
 
@@ -236,7 +239,7 @@ export abstract class ClusterVerbs {
    * @example await cluster.align();
    * await cluster.kill('leader');
    */
-  align(): Promise<MetNodes> {
+  align(): Promise<AffectedNodes> {
     return this.carryOut({ type: 'align' });
   }
 }

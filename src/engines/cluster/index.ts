@@ -3,7 +3,7 @@
  * import this module directly; users of the package go through src/programs/library.
  */
 
-export { ClusterVerbs, type MetNodes } from './cluster-verbs.ts';
+export { type AffectedNodes, ClusterVerbs } from './cluster-verbs.ts';
 export { deleteClusterData } from './data/cluster-folder.ts';
 export { createClusterData } from './data/new-cluster-data.ts';
 export { checkDescriptors } from './descriptor-need.ts';

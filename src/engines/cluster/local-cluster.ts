@@ -29,7 +29,7 @@ import {
 } from '../../core/control/index.ts';
 import { packageFile } from '../../node/platform/index.ts';
 import { allDone } from './all-done.ts';
-import { ClusterVerbs, type MetNodes } from './cluster-verbs.ts';
+import { type AffectedNodes, ClusterVerbs } from './cluster-verbs.ts';
 import type { Departures } from './departures.ts';
 import { intentsToEndFaults } from './end-faults.ts';
 import type { ClusterEngine } from './engine.ts';
@@ -249,7 +249,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   /** Like `onIntent`, but before the action. One such as `add` cannot finish while time is stopped. */
   readonly onIntentBegun = this.#beginListeners.subscribe;
 
-  protected async carryOut(intent: Intent): Promise<MetNodes> {
+  protected async carryOut(intent: Intent): Promise<AffectedNodes> {
     return { nodes: await this.dispatch(intent) };
   }
 

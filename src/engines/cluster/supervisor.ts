@@ -14,7 +14,6 @@ import {
   diskEvent,
   faultyLinksWith,
   Ledger,
-  type LifeState,
   leaderOf,
   type MemberIntent,
   type NodeId,
@@ -27,6 +26,7 @@ import {
   publishLinks,
   publishRemoval,
   type Question,
+  type RunState,
   resolveNode,
   type Telemetry,
   type WatchLevel,
@@ -297,7 +297,7 @@ class Supervisor implements ClusterEngine {
     await this.board.eventsComplete();
   }
 
-  readonly stateOf = (id: NodeId): LifeState => this.#node(id).state;
+  readonly stateOf = (id: NodeId): RunState => this.#node(id).state;
 
   async carryOut(order: Order): Promise<NodeId[]> {
     switch (order.type) {
@@ -349,7 +349,7 @@ class Supervisor implements ClusterEngine {
   async #changeNodes({ type, nodes }: NodeOrder): Promise<void> {
     const method = type === 'restart' ? 'start' : type;
     await allDone(nodes.map((id) => this.#node(id)[method]()));
-    // The view shows a pause only once the thread has blocked, and a resume only once it runs. NodeLife ends the hang.
+    // The view shows a pause only once the thread has blocked, and a resume only once it runs. Incarnation ends the hang.
     const nodesNow = [...this.board.view.nodes, ...this.#nodes.values()];
     if (nodesNow.every(({ state }) => state !== 'running')) this.#time.clock.setHung(true);
   }

@@ -7,11 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { toErrorData, unreachable } from '../../core/base/index.ts';
 import {
   type KeeperNews,
-  type LifeState,
-  lifeError,
   type NodeId,
   type NodeView,
   type RawEvent,
+  type RunState,
+  runStateError,
 } from '../../core/control/index.ts';
 import type { RespReply } from '../../node/client/index.ts';
 import { type Part, type RedisMember, sentinelPeriods, socketNameOf } from './config-files.ts';
@@ -37,7 +37,7 @@ interface HostContext {
 export class RedisHost {
   /** The node's settings. `openPorts` replaces the requested ports with the bound ones. */
   member: RedisMember;
-  state: LifeState = 'dead';
+  state: RunState = 'dead';
   readonly #context: HostContext;
   readonly #processes = new Map<Part, RedisProcess>();
   #relays: Server[] = [];
@@ -106,7 +106,7 @@ export class RedisHost {
   /** @throws {LetoError} LETO_NODE_STATE in the wrong state; LETO_PORT_TAKEN or LETO_TIMED_OUT if a restart fails */
   change(type: 'kill' | 'restart' | 'pause' | 'resume'): Promise<void> {
     return this.#serialize(async () => {
-      const error = lifeError(type, this.id, this.state);
+      const error = runStateError(type, this.id, this.state);
       if (error) throw error;
       switch (type) {
         case 'kill':
@@ -205,7 +205,7 @@ export class RedisHost {
     for (const process of this.#processes.values()) process.signal(signal);
   }
 
-  #show(state: LifeState, event: RawEvent, change: Partial<NodeView> = {}): void {
+  #show(state: RunState, event: RawEvent, change: Partial<NodeView> = {}): void {
     const { id } = this;
     this.state = state;
     this.#context.post({ type: 'node', id, change: { state, error: null, ...change } });

@@ -40,7 +40,7 @@ export function buildWorld(plan: WorldPlan, version: number): WorldParts {
         for (const answer of adminAnswers) changes.answered(answer);
         changes.proceed();
       },
-      crashed: (node, error) => watch.lifeEnds(node, 'killed', error),
+      crashed: (node, error) => watch.incarnationEnds(node, 'killed', error),
     },
   );
   const board: WorldBoard = new WorldBoard(
@@ -52,6 +52,6 @@ export function buildWorld(plan: WorldPlan, version: number): WorldParts {
   for (const [index, id] of ids.entries()) {
     cluster.nodes.set(id, new WorldNode(index, { voters: ids, learners: [] }, seed));
   }
-  for (const node of cluster.nodes.values()) watch.lifeBegins(node, true);
+  for (const node of cluster.nodes.values()) watch.incarnationBegins(node, true);
   return { cluster, board, watch, changes, time: new WorldTime(cluster, board) };
 }

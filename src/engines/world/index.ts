@@ -5,7 +5,7 @@ export { actsMax, type WorldAct, type WorldRecipe } from './recipe.ts';
 export {
   createWorld,
   forkInSteps,
-  type MessageOnItsWay,
+  type MessageInFlight,
   passStoppedTime,
   replayInSteps,
   replayWorld,

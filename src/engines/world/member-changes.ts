@@ -19,11 +19,11 @@ interface MemberChange {
   readonly onEnd: (error: LetoError | null) => void;
 }
 
-/** An admin request in flight to a leader. It is void once `node` has died, which changes its `life` counter. */
+/** An admin request in flight to a leader. It is void once `node` has died, which changes its `incarnation` counter. */
 interface Asked {
   readonly request: AdminRequest;
   readonly node: WorldNode;
-  readonly life: number;
+  readonly incarnation: number;
 }
 
 export class MemberChanges {
@@ -53,13 +53,13 @@ export class MemberChanges {
     const { nowMs } = this.#cluster;
     if (nowMs >= change.untilMs) this.#end(adminLateError(change.command));
     if (nowMs >= change.untilMs && checksChanges) return;
-    if (this.#asked && this.#asked.node.life !== this.#asked.life) this.#asked = null;
+    if (this.#asked && this.#asked.node.incarnation !== this.#asked.incarnation) this.#asked = null;
     // Retry only after time has advanced: at the same instant the leader would refuse again.
     if (this.#asked || nowMs <= this.#askedAtMs) return;
     const leader = this.#cluster.leader;
     if (!leader) return;
     const request = { command: { ...change.command, ...(!checksChanges && { force: true }) } };
-    this.#asked = { request, node: leader, life: leader.life };
+    this.#asked = { request, node: leader, incarnation: leader.incarnation };
     this.#askedAtMs = nowMs;
     this.#askedTerm = Math.max(this.#askedTerm, leader.replica?.raftState.currentTerm ?? 0);
     this.#cluster.submit(leader, { type: 'admin', request });

@@ -15,7 +15,7 @@ export const seedsMax = 2 ** 32;
  */
 const linksAt = 100;
 const disksAt = 200;
-const livesAt = 1000;
+const incarnationsAt = 1000;
 
 export function linkPrng(seed: number, from: number, to: number): Prng {
   return new Prng(streamOf(seed, linksAt + 10 * from + to));
@@ -26,8 +26,8 @@ export function diskPrng(seed: number, { index }: VirtualNode): Prng {
 }
 
 /** Returns the PRNG seed for the node's current incarnation. */
-export function lifeSeed(seed: number, { index, life }: VirtualNode): number {
-  return streamOf(seed, livesAt + 10 * life + index);
+export function incarnationSeed(seed: number, { index, incarnation }: VirtualNode): number {
+  return streamOf(seed, incarnationsAt + 10 * incarnation + index);
 }
 
 function streamOf(seed: number, stream: number): number {

@@ -32,7 +32,7 @@ export function sendRequest(
   const spec = findCommand(name);
   if (!spec) return settled('done', unknownCommand(name, args));
   if (!hasRightArity(spec.arity, args.length)) return settled('done', wrongArity(spec.name));
-  node.connection ??= new WorldConnection(clientPortMin + node.life);
+  node.connection ??= new WorldConnection(clientPortMin + node.incarnation);
   const client = new WorldClient(node.connection, options.reads ?? cluster.settings.reads);
   const request = new OpenRequest(
     node.id,

@@ -44,7 +44,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
 
   /** Reads a chunk of the current snapshot, which takes `ms`. */
   read(node: Node, request: ChunkRequest, ms: number): void {
-    this.queue.add(this.nowMs + ms, 'chunk', node, node.life, null, request);
+    this.queue.add(this.nowMs + ms, 'chunk', node, node.incarnation, null, request);
   }
 
   protected dispatch(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void {
@@ -54,10 +54,10 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     else if (kind === 'waited') this.#reportDiskWait(node, detail);
     else if (kind === 'peerLost') this.#losePeer(node, detail);
     // Timers, wake-ups and snapshot reads are dropped if the node has died since they were scheduled.
-    else if (detail === node.life) this.continueLife(event, node);
+    else if (detail === node.incarnation) this.continueIncarnation(event, node);
   }
 
-  protected continueLife(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void {
+  protected continueIncarnation(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void {
     const { kind, chunkRequest: request, atMs } = event;
     if (kind === 'tick') this.#maybeTick(node, atMs);
     else if (kind === 'chunk' && request !== null) {
@@ -72,13 +72,13 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     if (node.replica === replica) this.scheduleTick(node, replica);
     const busyMs = this.busyMsAfter(node);
     if (busyMs > 0) this.keepBusy(node, this.nowMs + busyMs);
-    else if (node.hasMore) this.queue.add(this.nowMs, 'wake', node, node.life);
+    else if (node.hasMore) this.queue.add(this.nowMs, 'wake', node, node.incarnation);
   }
 
   protected keepBusy(node: Node, untilMs: number): void {
     if (untilMs <= node.busyUntilMs) return;
     node.busyUntilMs = untilMs;
-    this.queue.add(untilMs, 'wake', node, node.life);
+    this.queue.add(untilMs, 'wake', node, node.incarnation);
   }
 
   protected finishWrite(node: Node): void {

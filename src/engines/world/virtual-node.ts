@@ -19,7 +19,7 @@ export class VirtualNode {
   disk: MemoryDisk;
   replica: Replica | null = null;
   /** The incarnation number, incremented at each death. Events of an earlier incarnation are dropped. */
-  life = 0;
+  incarnation = 0;
   /** The node is busy or paused until then, and handles no input. */
   busyUntilMs = 0;
   /** When the node's next tick comes. */
@@ -44,7 +44,7 @@ export class VirtualNode {
   /** Kills the node. Only its disk survives. */
   die(): void {
     this.replica = null;
-    this.life += 1;
+    this.incarnation += 1;
     this.busyUntilMs = 0;
     this.tickAtMs = Number.POSITIVE_INFINITY;
     this.hasMore = false;

@@ -14,7 +14,7 @@ import {
 import type { Behaviour } from './behaviours.ts';
 import type { Scheduled } from './event-queue.ts';
 import { type LinkMessage, Links } from './links.ts';
-import { lifeSeed } from './seeds.ts';
+import { incarnationSeed } from './seeds.ts';
 import { VirtualCluster } from './virtual-cluster.ts';
 import type { Work } from './work.ts';
 import type { WorldNode } from './world-node.ts';
@@ -92,7 +92,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
   /** Queues an input for the node. Unlike `deliver`, it may be called while the node is handling another input. */
   submit(node: WorldNode, input: Input): void {
     if (node.replica !== null && node.offer(input)) {
-      this.queue.add(this.nowMs, 'wake', node, node.life);
+      this.queue.add(this.nowMs, 'wake', node, node.incarnation);
     }
   }
 
@@ -101,7 +101,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     const { behaviour, seed, options } = this.settings;
     // A leader that stops may begin one more write in the turn that ends its handover.
     if (node.disk.writing) node.disk.finish();
-    const own = { ...options, id: node.id, prngSeed: lifeSeed(seed, node) };
+    const own = { ...options, id: node.id, prngSeed: incarnationSeed(seed, node) };
     const replica = new behaviour.replicaClass(
       own,
       node.disk.load(),
@@ -261,7 +261,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     const atMs = nextDeadlineMs > this.nowMs ? nextDeadlineMs : this.nowMs + overdueMs;
     if (atMs >= node.tickAtMs || atMs === Number.POSITIVE_INFINITY) return;
     node.tickAtMs = atMs;
-    this.queue.add(atMs, 'tick', node, node.life);
+    this.queue.add(atMs, 'tick', node, node.incarnation);
   }
 
   protected override busyMsAfter(): number {

@@ -83,7 +83,7 @@ export class WorldEngine {
       case 'restart':
       case 'pause':
       case 'resume':
-        for (const id of order.nodes) this.#changeLife(order.type, this.#node(id));
+        for (const id of order.nodes) this.#changeRunState(order.type, this.#node(id));
         break;
       case 'links':
         publishLinks(board, faultyLinksWith(board.view, order.settings));
@@ -124,18 +124,18 @@ export class WorldEngine {
     return [];
   }
 
-  #changeLife(type: NodeIntent['type'], node: WorldNode): void {
+  #changeRunState(type: NodeIntent['type'], node: WorldNode): void {
     const { cluster, board, watch } = this.#parts;
     switch (type) {
       case 'kill':
-        watch.lifeEnds(node, 'killed', null);
+        watch.incarnationEnds(node, 'killed', null);
         node.losePower();
         break;
       case 'stop':
         this.#stop(node);
         break;
       case 'restart':
-        watch.lifeBegins(node, false);
+        watch.incarnationBegins(node, false);
         break;
       case 'pause':
         cluster.pause(node);
@@ -155,10 +155,10 @@ export class WorldEngine {
   /** Stops a node gracefully. A leader transfers its leadership first (dissertation 3.10). */
   #stop(node: WorldNode): void {
     const { changes, cluster, watch } = this.#parts;
-    const { life, replica } = node;
+    const { incarnation, replica } = node;
     const target = replica && cluster.settings.behaviour.transferTarget(replica.raftState);
     const end = () => {
-      if (node.life === life) watch.lifeEnds(node, 'stopped', null);
+      if (node.incarnation === incarnation) watch.incarnationEnds(node, 'stopped', null);
     };
     if (node.state === 'running' && replica?.raftState.leadership && target) {
       changes.add({ type: 'transfer', target }, end);
@@ -210,7 +210,7 @@ export class WorldEngine {
     const node = this.#former.get(id) ?? new WorldNode(index, noMembers, cluster.settings.seed);
     cluster.nodes.set(id, node);
     board.publish({ type: 'nodeAdded', node: viewOfNode(id) });
-    watch.lifeBegins(node, true);
+    watch.incarnationBegins(node, true);
     this.#submit({ type: isLearner ? 'addLearner' : 'addVoter', id, force }, id);
     return id;
   }
@@ -221,7 +221,7 @@ export class WorldEngine {
     changes.onDeparture.delete(id);
     const node = cluster.nodes.get(id);
     if (!node) return;
-    if (node.state !== 'dead') watch.lifeEnds(node, 'stopped', null);
+    if (node.state !== 'dead') watch.incarnationEnds(node, 'stopped', null);
     cluster.nodes.delete(id);
     this.#former.set(id, node);
     node.diskFault = { type: 'ok' };

@@ -1,9 +1,9 @@
 /** A simulated node across restarts: its disk, its open client requests and its injected faults. */
 
 import type { Prng } from '../../core/base/index.ts';
-import { type DiskFault, Ledger, type LifeState } from '../../core/control/index.ts';
+import { type DiskFault, Ledger, type RunState } from '../../core/control/index.ts';
 import type { Configuration, MemoryDisk } from '../../core/raft/index.ts';
-import type { LifeTelemetry } from './life-telemetry.ts';
+import type { IncarnationTelemetry } from './incarnation-telemetry.ts';
 import { diskPrng } from './seeds.ts';
 import { VirtualNode } from './virtual-node.ts';
 import type { OpenRequest, WorldConnection } from './world-request.ts';
@@ -12,7 +12,7 @@ export class WorldNode extends VirtualNode {
   readonly ledger = new Ledger();
   readonly diskPrng: Prng;
   /** Collects what the UIs show about this node since its last start. Null while the node is dead. */
-  telemetry: LifeTelemetry | null = null;
+  telemetry: IncarnationTelemetry | null = null;
   isPaused = false;
   /** The connection that all clients share. It is dropped when the node dies. */
   connection: WorldConnection | null = null;
@@ -26,7 +26,7 @@ export class WorldNode extends VirtualNode {
     this.diskPrng = diskPrng(seed, this);
   }
 
-  get state(): LifeState {
+  get state(): RunState {
     if (this.replica === null) return 'dead';
     return this.isPaused ? 'paused' : 'running';
   }

@@ -2,8 +2,8 @@
 
 import type { ErrorData } from '../../core/base/index.ts';
 import {
-  type Biography,
   ClusterRows,
+  type EntryHistory,
   entryHistoryOf,
   type HeldEvent,
   heldShownMax,
@@ -11,11 +11,11 @@ import {
   type NodeId,
   type NodeView,
   newNodeView,
-  nodeAccountOf,
+  nodeEvidenceOf,
 } from '../../core/control/index.ts';
 import type { Effects } from '../../core/replica/index.ts';
 import { readLog, toMessageNote } from '../../core/telemetry/index.ts';
-import { LifeTelemetry } from './life-telemetry.ts';
+import { IncarnationTelemetry } from './incarnation-telemetry.ts';
 import { dateOf, type WorldBoard } from './world-board.ts';
 import type { WorldCluster } from './world-cluster.ts';
 import type { WorldNode } from './world-node.ts';
@@ -53,12 +53,12 @@ export class WorldWatch {
     this.#watchedMs += watchedMs;
   }
 
-  lifeBegins(node: WorldNode, isFirst: boolean): void {
+  incarnationBegins(node: WorldNode, isFirst: boolean): void {
     const { nowMs } = this.#cluster;
     const replica = this.#cluster.begin(node);
     const clock = () => this.#cluster.nowMs;
     const takeOrder = () => ++this.#lastRequestOrder;
-    node.telemetry = new LifeTelemetry(
+    node.telemetry = new IncarnationTelemetry(
       node.ledger,
       replica,
       this.#rows,
@@ -66,13 +66,13 @@ export class WorldWatch {
       this.#watchedMs,
       takeOrder,
     );
-    const life = { state: 'running', error: null, startedAtMs: nowMs } as const;
-    this.#board.change(node.id, { ...life, report: node.telemetry.takeReport(0) });
+    const incarnation = { state: 'running', error: null, startedAtMs: nowMs } as const;
+    this.#board.change(node.id, { ...incarnation, report: node.telemetry.takeReport(0) });
     this.#board.record(node.id, { type: isFirst ? 'started' : 'restarted' });
   }
 
   /** Terminates a simulated node and reports it as dead. `error` is null unless the node crashed. */
-  lifeEnds(node: WorldNode, type: 'killed' | 'stopped', error: ErrorData | null): void {
+  incarnationEnds(node: WorldNode, type: 'killed' | 'stopped', error: ErrorData | null): void {
     const { nowMs } = this.#cluster;
     this.refresh();
     node.ledger.mark('ended', 0, 0, nowMs);
@@ -105,7 +105,7 @@ export class WorldWatch {
   }
 
   /** Returns the history of a log index, merged from all nodes, or from the node `only` if given. */
-  historyOf(index: number, only: NodeId | null): Biography {
+  historyOf(index: number, only: NodeId | null): EntryHistory {
     const asked = [...this.#cluster.nodes.values()].filter(
       ({ id }) => only === null || id === only,
     );
@@ -114,7 +114,7 @@ export class WorldWatch {
       const report = telemetry?.report(0) ?? known?.report ?? null;
       const question = { type: 'log', node: id, from: index, to: index } as const;
       const [entry = null] = replica ? readLog(replica, question, false).entries : [];
-      return nodeAccountOf({ id, host, report }, index, ledger.read(index), entry);
+      return nodeEvidenceOf({ id, host, report }, index, ledger.read(index), entry);
     });
     return entryHistoryOf(index, accounts, dateOf);
   }

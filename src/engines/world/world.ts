@@ -39,7 +39,7 @@ import type { WorldNode } from './world-node.ts';
 import { checkRequestOptions, type RequestOptions, type WorldRequest } from './world-request.ts';
 
 /** A message in flight between two simulated nodes. */
-export interface MessageOnItsWay extends MessageNote {
+export interface MessageInFlight extends MessageNote {
   /** The message's id. Use it with `world.act` to deliver (`run`), drop (`lose`) or postpone (`delay`) it. */
   readonly number: number;
   /** When the message was sent, in simulated milliseconds since the simulation began. */
@@ -107,7 +107,7 @@ export class World {
    * Returns the messages in flight, in the order in which they were sent, and the lost ones.
    * @example const votes = world.messages().filter(({ type }) => type === 'RequestVote');
    */
-  messages(): readonly MessageOnItsWay[] {
+  messages(): readonly MessageInFlight[] {
     const flights = [...this.#parts.cluster.links.flights];
     return flights.map(({ number, message, sentAtMs, dueAtMs, isLost }) => {
       return { ...toMessageNote(message, isLost), number, sentAtMs, dueAtMs };

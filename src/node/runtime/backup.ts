@@ -38,7 +38,7 @@ export class Replay implements StateVisitor {
   takeEntry(entry: Entry): void {
     const { machine } = this;
     try {
-      machine.foreseeEntry(entry);
+      machine.estimateEntryUs(entry);
       if (entry.kind === 'noop') machine.termBegins();
       if (entry.kind === 'command') machine.apply(entry.data);
     } catch (error) {

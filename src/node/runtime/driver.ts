@@ -44,7 +44,7 @@ type PlainInput = Exclude<Input, { type: 'request' | 'message' | 'electionTimeou
 
 /** Slow work outside the replica, with its estimated duration. */
 interface LongTask {
-  readonly foreseenUs: number;
+  readonly estimatedUs: number;
   run(): void;
 }
 
@@ -163,9 +163,9 @@ export class Driver {
     this.#requests.add(request);
   }
 
-  /** Calls `run`, which blocks this thread for about `foreseenUs` microseconds, once the peers have been warned. */
-  runLong(foreseenUs: number, run: () => void): void {
-    this.#longTasks.add({ foreseenUs, run });
+  /** Calls `run`, which blocks this thread for about `estimatedUs` microseconds, once the peers have been warned. */
+  runLong(estimatedUs: number, run: () => void): void {
+    this.#longTasks.add({ estimatedUs, run });
     this.#takeTurnSoon();
   }
 
@@ -309,7 +309,7 @@ export class Driver {
   /** The task runs before any further turn, because a leader's next message would cancel its announcement. */
   #endTurnWithLongTask(): void {
     const task = this.#longTasks.take() as LongTask;
-    this.#replica.announceLongTurn(task.foreseenUs);
+    this.#replica.announceLongTurn(task.estimatedUs);
     this.#endTurn();
     task.run();
     this.#takeTurnSoon();

@@ -187,7 +187,7 @@ export class Node {
       replica: this.#replica,
       clock: this.#clock,
       submit: (command) => this.#submit(command),
-      runLong: (foreseenUs, run) => this.#driver.runLong(foreseenUs, run),
+      runLong: (estimatedUs, run) => this.#driver.runLong(estimatedUs, run),
       promptly: (submitAll) => this.#driver.promptly(submitAll),
       admin: (request) => this.#driver.push({ type: 'admin', request }),
       readSnapshotChunk: (snapshotIndex, number) => {

@@ -225,7 +225,7 @@ function maybeDefer(
   frameBytes: number,
   decode: () => void,
 ): boolean {
-  const foreseenUs = longCopyUs(passesPerFrame * frameBytes);
-  if (foreseenUs > 0) clients.runLong(foreseenUs, decode);
-  return foreseenUs > 0;
+  const estimatedUs = longCopyUs(passesPerFrame * frameBytes);
+  if (estimatedUs > 0) clients.runLong(estimatedUs, decode);
+  return estimatedUs > 0;
 }

@@ -3,16 +3,17 @@
 import { LetoError } from '../../core/base/index.ts';
 import {
   type Address,
+  type Capabilities,
   type HostedCluster,
   isSupported,
   type Status,
-  type Supporting,
 } from '../../core/control/index.ts';
 import { Inserter } from './inserter.ts';
 import { sleep } from './sleep.ts';
 
 /** The cluster API for checks and benchmarks. It omits `watch`, which makes the nodes report every message. */
-export type ClusterUnderTest = Pick<HostedCluster, 'status' | 'dispatch' | 'onEvent'> & Supporting;
+export type ClusterUnderTest = Pick<HostedCluster, 'status' | 'dispatch' | 'onEvent'> &
+  Capabilities;
 
 const readyMsMax = 60_000;
 const pollIntervalMs = 20;

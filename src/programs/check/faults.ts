@@ -5,12 +5,12 @@
 
 import type { Prng } from '../../core/base/index.ts';
 import {
+  type Capabilities,
   checkSupported,
   type Intent,
   isSupported,
   type NodeIntent,
   type Status,
-  type Supporting,
 } from '../../core/control/index.ts';
 
 /** The cluster actions that inject a fault, such as a kill, and the action that undoes it, if one is needed. */
@@ -20,7 +20,7 @@ interface FaultInjection {
 }
 
 /** Returns null when the fault is not possible in the current state of the cluster. */
-type FaultGenerator = (prng: Prng, status: Status, engine?: Supporting) => FaultInjection | null;
+type FaultGenerator = (prng: Prng, status: Status, engine?: Capabilities) => FaultInjection | null;
 
 export type FaultName = keyof typeof generators;
 
@@ -104,7 +104,7 @@ export const defaultFaults: readonly FaultName[] = ['kill', 'pause', 'partition'
  * Returns the requested faults, or those of the default faults that the engine supports.
  * @throws {LetoError} LETO_BAD_OPTION when the engine does not support a requested fault
  */
-export function faultsFor(engine: Supporting, asked: readonly FaultName[]): readonly FaultName[] {
+export function faultsFor(engine: Capabilities, asked: readonly FaultName[]): readonly FaultName[] {
   const needOf = (name: FaultName) =>
     name === 'partition' ? 'isolate' : name === 'member' ? 'add' : name;
   if (asked === defaultFaults) return asked.filter((name) => isSupported(engine, needOf(name)));
@@ -145,7 +145,7 @@ function drawEnds(prng: Prng, { nodes }: Status): { from: string; to: string } |
 }
 
 /** Draws an isolated node, a split into two groups, or one link cut one way. */
-function drawPartition(prng: Prng, status: Status, engine: Supporting): Intent | null {
+function drawPartition(prng: Prng, status: Status, engine: Capabilities): Intent | null {
   const shapes = ['isolate', 'partition', 'cut'] as const;
   const shape = prng.pick(shapes.filter((type) => isSupported(engine, type)));
   const target = drawNode(prng, status);

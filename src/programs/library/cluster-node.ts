@@ -2,14 +2,14 @@
 
 import {
   type AnswerTo,
-  type Biography,
   checkOptionNames,
+  type EntryHistory,
   type Intent,
   type LogEntryView,
   type NodeStatus,
   type Question,
 } from '../../core/control/index.ts';
-import type { ClusterVerbs, MetNodes } from '../../engines/cluster/index.ts';
+import type { AffectedNodes, ClusterVerbs } from '../../engines/cluster/index.ts';
 
 export interface NodeOwner {
   readonly verbs: ClusterVerbs;
@@ -77,7 +77,7 @@ export class ClusterNode {
    * removed
    * @example const { entries, note } = await node.why(4);
    */
-  why(index: number): Promise<Biography> {
+  why(index: number): Promise<EntryHistory> {
     return this.#owner.ask({ type: 'why', node: this.id, index });
   }
 
@@ -86,7 +86,7 @@ export class ClusterNode {
    * @throws {LetoError} LETO_NODE_STATE when it is already dead
    * @example await node.kill();
    */
-  kill(): Promise<MetNodes> {
+  kill(): Promise<AffectedNodes> {
     return this.#owner.verbs.kill(this.id);
   }
 
@@ -96,7 +96,7 @@ export class ClusterNode {
    * @example await node.kill();
    * await node.restart();
    */
-  restart(): Promise<MetNodes> {
+  restart(): Promise<AffectedNodes> {
     return this.#owner.verbs.restart(this.id);
   }
 
@@ -105,7 +105,7 @@ export class ClusterNode {
    * @throws {LetoError} LETO_NODE_STATE when it is already dead
    * @example await node.stop();
    */
-  stop(): Promise<MetNodes> {
+  stop(): Promise<AffectedNodes> {
     return this.#owner.verbs.stop(this.id);
   }
 
@@ -114,7 +114,7 @@ export class ClusterNode {
    * @throws {LetoError} LETO_NODE_STATE when it is already dead or paused
    * @example await node.pause();
    */
-  pause(): Promise<MetNodes> {
+  pause(): Promise<AffectedNodes> {
     return this.#owner.verbs.pause(this.id);
   }
 
@@ -123,7 +123,7 @@ export class ClusterNode {
    * @throws {LetoError} LETO_NODE_STATE when it is not paused
    * @example await node.resume();
    */
-  resume(): Promise<MetNodes> {
+  resume(): Promise<AffectedNodes> {
     return this.#owner.verbs.resume(this.id);
   }
 }

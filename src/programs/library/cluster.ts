@@ -7,11 +7,11 @@ import type { Redis, RedisOptions } from 'ioredis';
 import { badOption, type LetoError } from '../../core/base/index.ts';
 import {
   type AnswerTo,
-  type Biography,
   type ClientAccess,
   type ClusterEvent,
   type ClusterView,
   checkOptionNames,
+  type EntryHistory,
   type Intent,
   isLinkCut,
   leaderOf,
@@ -28,9 +28,9 @@ import {
   toStatus,
 } from '../../core/control/index.ts';
 import {
+  type AffectedNodes,
   type ClientSettings,
   ClusterVerbs,
-  type MetNodes,
   type ReplyFaults,
   ReplyLoss,
   type TestCluster,
@@ -73,7 +73,7 @@ export class Cluster extends ClusterVerbs {
   readonly #clients: FollowingClients;
   readonly #owner: NodeOwner;
   /** Maps the result of a fault-injecting method to a function that undoes the fault, which `during` calls. */
-  readonly #undos = new WeakMap<MetNodes, () => Promise<void>>();
+  readonly #undos = new WeakMap<AffectedNodes, () => Promise<void>>();
   #hasWarnedOfOtherUsers = false;
 
   /** @internal */
@@ -106,7 +106,7 @@ export class Cluster extends ClusterVerbs {
     };
   }
 
-  protected async carryOut(intent: Intent): Promise<MetNodes> {
+  protected async carryOut(intent: Intent): Promise<AffectedNodes> {
     const { nodes, undo } = await perform(() => this.#cluster.dispatchFault(withNodeIds(intent)));
     const affected = { nodes };
     if (undo) this.#undos.set(affected, undo);
@@ -421,8 +421,8 @@ export class Cluster extends ClusterVerbs {
    * });
    */
   async during<T>(
-    fault: MetNodes | PromiseLike<MetNodes>,
-    fn: (met: MetNodes) => T | PromiseLike<T>,
+    fault: AffectedNodes | PromiseLike<AffectedNodes>,
+    fn: (met: AffectedNodes) => T | PromiseLike<T>,
   ): Promise<T> {
     const affected = await fault;
     const undo = this.#undos.get(affected);
@@ -445,7 +445,7 @@ export class Cluster extends ClusterVerbs {
    * @example const { entries } = await cluster.why(4);
    * console.log(entries.map(({ title, because }) => `${title}: ${because}`));
    */
-  why(index: number): Promise<Biography> {
+  why(index: number): Promise<EntryHistory> {
     return this.ask({ type: 'why', index, node: null });
   }
 

@@ -16,12 +16,12 @@ export type {
   Act,
   AnswerTo,
   ArmedFaults,
-  Biography,
   ClusterEvent,
   ClusterOptions,
   ClusterView,
   DiskFault,
-  EntryBiography,
+  EntryHistory,
+  EntryLifecycle,
   FaultyLink,
   HeldEvent,
   Intent,
@@ -35,7 +35,7 @@ export type {
   Question,
   Status,
 } from '../../core/control/index.ts';
-export type { MetNodes } from '../../engines/cluster/index.ts';
+export type { AffectedNodes } from '../../engines/cluster/index.ts';
 export type { Cluster, LeaderWaitOptions, ViewChange, WaitOptions } from './cluster.ts';
 export type { ClusterNode } from './cluster-node.ts';
 export { type ConnectOptions, connectCluster } from './connect-cluster.ts';

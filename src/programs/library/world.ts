@@ -22,11 +22,11 @@ export type {
   Act,
   AnswerTo,
   ArmedFaults,
-  Biography,
   ClusterEvent,
   ClusterView,
   DiskFault,
-  EntryBiography,
+  EntryHistory,
+  EntryLifecycle,
   FaultyLink,
   HeldEvent,
   Intent,
@@ -47,7 +47,7 @@ export { foldTelemetry, isReady, leaderOf } from '../../core/control/index.ts';
 export type { SessionSerial } from '../../core/kv/index.ts';
 export {
   createWorld,
-  type MessageOnItsWay,
+  type MessageInFlight,
   type RequestOptions,
   replayWorld,
   type World,

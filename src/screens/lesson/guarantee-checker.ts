@@ -56,10 +56,10 @@ export class GuaranteeChecker {
 
   #findTermViolation(scene: LessonScene): string | null {
     for (const { id, startedAtMs, report } of runningIn(scene)) {
-      const life = `${id} ${startedAtMs}`;
-      const before = this.#terms.get(life) ?? 0;
+      const incarnation = `${id} ${startedAtMs}`;
+      const before = this.#terms.get(incarnation) ?? 0;
       if (report.term < before) return `${id} went back from term ${before} to term ${report.term}`;
-      this.#terms.set(life, report.term);
+      this.#terms.set(incarnation, report.term);
     }
     return null;
   }

@@ -10,7 +10,11 @@ export {
   lessonCard,
   verdictText,
 } from './lesson-card.ts';
-export { type DeskRequest, type DeskState, LessonDesk } from './lesson-desk.ts';
+export {
+  type ControllerRequest,
+  type ControllerState,
+  LessonController,
+} from './lesson-controller.ts';
 export { LessonDisplay } from './lesson-display.ts';
 export type {
   LessonCluster,

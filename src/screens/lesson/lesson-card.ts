@@ -76,14 +76,14 @@ export interface CardAction {
 }
 
 /** The state of a multiple-choice question as one person sees it: the presenter, or one of the viewers. */
-export interface Choosing {
+export interface ChoiceState {
   readonly isOpen: boolean;
   readonly chosen: number | null;
   readonly votes: readonly number[] | null;
   readonly score: Score;
 }
 
-const nothingChosen: Choosing = {
+const nothingChosen: ChoiceState = {
   isOpen: false,
   chosen: null,
   votes: null,
@@ -159,7 +159,7 @@ function stepBody(
   step: LessonEventOf<'step'>,
   since: readonly LessonEvent[],
   view: ClusterView,
-  choosing: Choosing,
+  choosing: ChoiceState,
   go: GoAction,
 ): CardBody {
   const { commands } = since.findLast((event) => event.type === 'commands') ?? step;
@@ -188,7 +188,7 @@ function goText(step: LessonEventOf<'step'>): string {
 
 function choicesOf(
   { choices }: LessonEventOf<'step'>,
-  { chosen, votes }: Choosing,
+  { chosen, votes }: ChoiceState,
   { correct = null, rebuttals }: Partial<LessonEventOf<'evidence'>> = {},
 ): CardChoice[] {
   return choices.map((text, at) => ({
@@ -217,7 +217,7 @@ function newsIn(since: readonly LessonEvent[]): CardNews[] {
 function answerBody(
   { text, answer, correct, rebuttals, next }: LessonEventOf<'evidence'>,
   step: LessonEventOf<'step'> | undefined,
-  choosing: Choosing,
+  choosing: ChoiceState,
   go: GoAction,
 ): CardBody {
   const { chosen } = choosing;
@@ -241,7 +241,7 @@ export function verdictText(isRight: boolean): string {
 function endBody(
   { outcome }: LessonEventOf<'end'>,
   events: readonly LessonEvent[],
-  { score }: Choosing,
+  { score }: ChoiceState,
   go: GoAction,
 ): CardBody {
   const ended = { phase: 'ended', verdict: scoreText(score), actions: [go('end')] } as const;
@@ -268,10 +268,10 @@ export function withDetour(card: LessonCard, detour: string | null): LessonCard 
 }
 
 /** What follows a lesson: another one, the end of the workshop, or nothing. */
-export type Sequel = { readonly title: string } | 'closing' | null;
+export type NextLesson = { readonly title: string } | 'closing' | null;
 
 /** Makes the last card of a lesson lead to what follows it. */
-export function withSequel(card: LessonCard, sequel: Sequel): LessonCard {
+export function withSequel(card: LessonCard, sequel: NextLesson): LessonCard {
   const [go] = card.actions;
   if (card.phase !== 'ended' || !sequel || !go) return card;
   if (sequel !== 'closing')

@@ -8,10 +8,10 @@ import type { ClusterView } from '../../core/control/index.ts';
 import { type Direction, stepStartOf } from '../picture/index.ts';
 import {
   type CardAction,
-  type Choosing,
+  type ChoiceState,
   type LessonCard,
   lessonCard,
-  type Sequel,
+  type NextLesson,
   withDetour,
   withSequel,
 } from './lesson-card.ts';
@@ -33,7 +33,7 @@ interface DisplayOptions {
 export class LessonDisplay implements LessonUi {
   readonly pausesAfterSteps = true;
   transcript: LessonTranscript;
-  #sequel: Sequel = null;
+  #sequel: NextLesson = null;
   readonly #options: DisplayOptions;
   readonly #listeners = new Listeners();
   readonly #guard = new PressGuard(() => this.changed());
@@ -75,7 +75,7 @@ export class LessonDisplay implements LessonUi {
   }
 
   /** Clears the display for a lesson, which `sequel` will follow. */
-  begin(sequel: Sequel): void {
+  begin(sequel: NextLesson): void {
     this.transcript = new LessonTranscript(this.#options.course);
     this.#sequel = sequel;
     this.#hiddenOrder = 0;
@@ -168,7 +168,7 @@ export class LessonDisplay implements LessonUi {
     this.#listeners.emit();
   }
 
-  #cardFor(choosing: Choosing): LessonCard | null {
+  #cardFor(choosing: ChoiceState): LessonCard | null {
     const card = lessonCard(this.events, this.#options.view(), choosing, this.#activity);
     if (!card) return null;
     const shown = withSequel(withDetour(card, this.#detour), this.#sequel);

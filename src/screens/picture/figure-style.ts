@@ -23,12 +23,12 @@ export const figureStyle = `
 .drawing .term-start, .drawing .everywhere { stroke-dasharray: 2 3; }
 .drawing .commits { stroke: var(--ink); stroke-width: 1.5; }
 
-.drawing .life { stroke-width: 1.5; }
-.drawing .life.as-leader { stroke-width: 6; }
-.drawing .life.as-candidate { stroke-width: 6; stroke-dasharray: 3 2; }
-.drawing .life.as-preCandidate { stroke-width: 6; stroke-dasharray: 1 4; }
-.drawing .life.as-paused { stroke: var(--alert); stroke-dasharray: 6 4; }
-.drawing .life.as-dead { stroke: var(--alert); stroke-dasharray: 1 5; }
+.drawing .lifeline { stroke-width: 1.5; }
+.drawing .lifeline.as-leader { stroke-width: 6; }
+.drawing .lifeline.as-candidate { stroke-width: 6; stroke-dasharray: 3 2; }
+.drawing .lifeline.as-preCandidate { stroke-width: 6; stroke-dasharray: 1 4; }
+.drawing .lifeline.as-paused { stroke: var(--alert); stroke-dasharray: 6 4; }
+.drawing .lifeline.as-dead { stroke: var(--alert); stroke-dasharray: 1 5; }
 .drawing .refusal { stroke-dasharray: 4 3; }
 .drawing .stored { stroke-width: 3; opacity: 0.35; }
 .drawing .event { fill: var(--panel); stroke: var(--edge); stroke-width: 2; }

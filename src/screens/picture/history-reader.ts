@@ -1,17 +1,17 @@
 /** Polls the nodes for the history of one log entry, which can grow while a panel shows it. */
 
 import { toErrorData } from '../../core/base/index.ts';
-import type { Biography, ClusterHandle } from '../../core/control/index.ts';
+import type { ClusterHandle, EntryHistory } from '../../core/control/index.ts';
 
 const askEveryMs = 1000;
 
 export class HistoryReader {
   readonly #ask: ClusterHandle['ask'];
-  readonly #onRead: (result: Biography) => void;
+  readonly #onRead: (result: EntryHistory) => void;
   #index: number | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(ask: ClusterHandle['ask'], onRead: (result: Biography) => void) {
+  constructor(ask: ClusterHandle['ask'], onRead: (result: EntryHistory) => void) {
     this.#ask = ask;
     this.#onRead = onRead;
   }
@@ -33,7 +33,7 @@ export class HistoryReader {
     this.#timer = setTimeout(() => void this.#askAbout(index), askEveryMs);
   }
 
-  async #entryHistoryOf(index: number): Promise<Biography> {
+  async #entryHistoryOf(index: number): Promise<EntryHistory> {
     try {
       return await this.#ask({ type: 'why', index, node: null });
     } catch (error) {

@@ -1,11 +1,11 @@
 /** Displays a node's role or state: a glyph and a name. */
 
 import {
+  type Capabilities,
   inEngineWords,
   type NodeReport,
   type NodeState,
   type NodeView,
-  type Supporting,
 } from '../../core/control/index.ts';
 
 /** A node's Raft role while it is running, and otherwise its state, such as `paused` or `dead`. */
@@ -30,10 +30,10 @@ export function phaseOf({ state, report }: Pick<NodeView, 'state' | 'report'>): 
 }
 
 /** Returns the glyph and the name, as in `★ leader`. */
-export function phaseText(phase: NodePhase, view: Supporting = {}): string {
+export function phaseText(phase: NodePhase, view: Capabilities = {}): string {
   return `${phaseGlyphs[phase]} ${phaseName(phase, view)}`;
 }
 
-export function phaseName(phase: NodePhase, view: Supporting = {}): string {
+export function phaseName(phase: NodePhase, view: Capabilities = {}): string {
   return phase === 'preCandidate' ? 'pre-candidate' : inEngineWords(view, phase);
 }

@@ -176,7 +176,10 @@ class Diagram {
   #endPiece(lane: Lane): void {
     if (this.#x > lane.x && lane.standing) {
       const { phase, term } = lane.standing;
-      this.#lines.push({ ...linePart(`life as-${phase}`, lane.x, lane.y, this.#x, lane.y), term });
+      this.#lines.push({
+        ...linePart(`lifeline as-${phase}`, lane.x, lane.y, this.#x, lane.y),
+        term,
+      });
     }
     lane.x = this.#x;
   }
@@ -232,15 +235,15 @@ function arrowPart(kind: string, from: Point, to: Point): SvgPart {
 function legendOf(parts: readonly SvgPart[]): LegendItem[] {
   const { width, height } = sampleSize;
   const y = height / 2;
-  const life = (phase: string) => [linePart(`life as-${phase}`, 0, y, width, y)];
+  const lifeline = (phase: string) => [linePart(`lifeline as-${phase}`, 0, y, width, y)];
   const arrow = (kind: string) => [arrowPart(kind, { x: 0, y }, { x: width + markRadius, y })];
   const samples = {
-    leader: life('leader'),
-    follower: life('follower'),
-    candidate: life('candidate'),
-    'pre-candidate': life('preCandidate'),
-    paused: life('paused'),
-    dead: life('dead'),
+    leader: lifeline('leader'),
+    follower: lifeline('follower'),
+    candidate: lifeline('candidate'),
+    'pre-candidate': lifeline('preCandidate'),
+    paused: lifeline('paused'),
+    dead: lifeline('dead'),
     message: arrow('message'),
     refused: arrow('refusal'),
     'stored on': storeParts(width / 2, [3, height - 3]),

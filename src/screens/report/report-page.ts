@@ -1,6 +1,6 @@
 /** Builds the HTML report of a recorded run: statistics, figures and events. src/screens/picture draws the figures. */
 
-import { type Biography, clockText, type EntryBiography } from '../../core/control/index.ts';
+import { clockText, type EntryHistory, type EntryLifecycle } from '../../core/control/index.ts';
 import { isFaultOrLoss, roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.ts';
 import { figureHtml, joined, Markup, markup } from './html.ts';
 import { reportStyle } from './report-style.ts';
@@ -130,7 +130,7 @@ function eventRow(t: number, node: string, text: string): Markup {
 /** The report shows the histories of dropped entries for at most this many log indexes. */
 const historiesShownMax = 100;
 
-function entryHistoriesHtml(dropped: readonly Biography[], startedAt: string): Markup {
+function entryHistoriesHtml(dropped: readonly EntryHistory[], startedAt: string): Markup {
   if (dropped.length === 0) return markup``;
   const histories = dropped.slice(0, historiesShownMax).flatMap(({ entries }) => entries);
   const more = dropped.length - historiesShownMax;
@@ -139,7 +139,7 @@ function entryHistoriesHtml(dropped: readonly Biography[], startedAt: string): M
 }
 
 function entryHistoryHtml(
-  { title, fate, steps, because }: EntryBiography,
+  { title, fate, steps, because }: EntryLifecycle,
   startedAt: string,
 ): Markup {
   const rows = steps.map(({ at, text }) => {

@@ -29,13 +29,13 @@ export function runStatisticsOf(summary: RunSummary) {
 
 /** Returns the length of each period without a leader from `sinceMs` on, ignoring the time after the last node died. */
 function leaderlessDurations(summary: RunSummary, sinceMs: number): number[] {
-  const lastLives = summary.lanes.map(
+  const lastRunningTimes = summary.lanes.map(
     ({ intervals }) => intervals.findLast(({ value }) => value.phase !== 'dead')?.toMs ?? 0,
   );
-  const lastLifeMs = Math.max(0, ...lastLives);
+  const lastRunningMs = Math.max(0, ...lastRunningTimes);
   return summary.leaders
-    .filter(({ value, fromMs }) => value === null && fromMs >= sinceMs && fromMs < lastLifeMs)
-    .map(({ fromMs, toMs }) => Math.min(toMs, lastLifeMs) - fromMs);
+    .filter(({ value, fromMs }) => value === null && fromMs >= sinceMs && fromMs < lastRunningMs)
+    .map(({ fromMs, toMs }) => Math.min(toMs, lastRunningMs) - fromMs);
 }
 
 function timesOfLeaders(leaders: RunSummary['leaders']): { node: string; ms: number }[] {

@@ -3,7 +3,7 @@
  * statistics from them, and report-page.ts renders them.
  */
 
-import { type Biography, type ClusterView, leaderOf, termOf } from '../../core/control/index.ts';
+import { type ClusterView, type EntryHistory, leaderOf, termOf } from '../../core/control/index.ts';
 import type { Missed, Recording, TimedEvent } from '../../engines/recording/index.ts';
 import {
   type Interval,
@@ -23,7 +23,7 @@ export interface RunSummary extends RoleHistory {
   /** The leader's id during each interval of time, or null while there was no leader. */
   readonly leaders: readonly Interval<string | null>[];
   /** For each log index at which a node discarded an entry: who proposed the entry, and why it was lost. */
-  readonly dropped: readonly Biography[];
+  readonly dropped: readonly EntryHistory[];
   readonly missed: Missed;
   readonly paths: MachinePaths;
 }
@@ -36,7 +36,7 @@ export function summarize(recording: Recording): RunSummary {
   const faultyLinks = new IntervalBuilder<number>();
   const commits = new IntervalBuilder<number>();
   const events: TimedEvent[] = [];
-  const dropped = new Map<number, Biography>();
+  const dropped = new Map<number, EntryHistory>();
   const missed = { messages: 0, changes: 0 };
   const paths = new MachinePaths();
   let last: ClusterView | null = null;

@@ -1,13 +1,13 @@
 /** The state that the panels render: the cluster view, and the UI state that input/decide.ts updates. */
 
 import {
-  type Biography,
+  type Capabilities,
   type ClusterView,
+  type EntryHistory,
   isSupported,
   type KeysAnswer,
   type NodeId,
   type NodeView,
-  type Supporting,
 } from '../../core/control/index.ts';
 import { type LeaderTimeline, noWrites, type WriteTally } from '../picture/index.ts';
 
@@ -59,7 +59,7 @@ export function hasNodeRows(name: PanelName): boolean {
 }
 
 /** True if the cluster supports what the panel shows. Hiding a panel does not renumber the panel shortcut keys. */
-export function hasPanel(view: Supporting, name: ShownName): boolean {
+export function hasPanel(view: Capabilities, name: ShownName): boolean {
   if (name === 'links') return isSupported(view, 'messages') || isSupported(view, 'heal');
   return (name !== 'log' && name !== 'messages') || isSupported(view, name);
 }
@@ -118,7 +118,7 @@ export interface UiState {
 /** The state of the open panel that shows the history of one log entry. */
 interface EntryHistoryState {
   /** The history of the log entry, collected from the nodes. Null until they have answered. */
-  readonly result: Biography | null;
+  readonly result: EntryHistory | null;
   /** The scroll position: how many lines of the log entry's history are hidden above the panel. */
   readonly top: number;
 }

@@ -5,12 +5,12 @@
 
 import type { WebSocket } from 'ws';
 import { stateError } from '../../core/control/index.ts';
-import type { DeskState, LessonDesk, ViewerRequest } from '../lesson/index.ts';
+import type { ControllerState, LessonController, ViewerRequest } from '../lesson/index.ts';
 import { encode, unreadBytesMax } from './broadcast.ts';
 import type { ViewerAddresses } from './viewer-addresses.ts';
 
 export type ClassLessons = Pick<
-  LessonDesk,
+  LessonController,
   'state' | 'viewerState' | 'subscribe' | 'take' | 'vote'
 >;
 
@@ -88,7 +88,7 @@ export class Classroom {
     else page.send(message, { binary: false });
   }
 
-  #stateFor({ mayAct, voter }: Seat): DeskState {
+  #stateFor({ mayAct, voter }: Seat): ControllerState {
     if (!mayAct) {
       return {
         ...this.#lessons.viewerState(voter),

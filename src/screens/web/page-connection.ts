@@ -122,7 +122,7 @@ export class PageConnection {
   async #carryOut(request: PageRequest) {
     const { backend, classroom } = this.#options;
     if (request.type === 'ask') return backend.cluster.ask(request.question);
-    const lessonRequest = request.type === 'lesson' ? request.wish : null;
+    const lessonRequest = request.type === 'lesson' ? request.action : null;
     if (classroom && (lessonRequest?.type === 'join' || lessonRequest?.type === 'vote')) {
       classroom.take(this.#socket, lessonRequest);
       return [];
@@ -139,7 +139,7 @@ export class PageConnection {
           readClientLine(request.line, request.node, backend.cluster.view()),
         );
       case 'lesson':
-        backend.lessons?.take(request.wish);
+        backend.lessons?.take(request.action);
         return [];
       default:
         return unreachable(request);

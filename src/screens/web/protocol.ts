@@ -8,17 +8,16 @@
 
 import type { ErrorData } from '../../core/base/index.ts';
 import type { Answers, ClusterView, Question, Telemetry } from '../../core/control/index.ts';
-import type { DeskRequest, DeskState } from '../lesson/index.ts';
+import type { ControllerRequest, ControllerState } from '../lesson/index.ts';
 import type { LineReply } from '../picture/index.ts';
 
 /** The only protocol version that the server accepts. Only a stale browser tab can have a different version. */
-export const pageProtocolVersion = 1;
+export const pageProtocolVersion = 2;
 
 /** The first message that a page sends. The token comes from its URL fragment. */
 export interface Greeting {
   readonly type: 'hello';
-  /** The protocol version. The default is 1. */
-  readonly version?: number;
+  readonly version: number;
   readonly token: string;
 }
 
@@ -30,7 +29,7 @@ export type RequestBody =
   | { readonly type: 'ask'; readonly question: Question }
   /** Sends a Redis command, as typed, to a node. */
   | { readonly type: 'command'; readonly node: string; readonly line: string }
-  | { readonly type: 'lesson'; readonly wish: DeskRequest };
+  | { readonly type: 'lesson'; readonly action: ControllerRequest };
 
 export type ServerMessage =
   /** A full cluster view. Sent on connecting, and again when a slow page has missed changes. */
@@ -44,7 +43,7 @@ export type ServerMessage =
   /** Accepts the page's token. `mayAct` is false for a read-only viewer. */
   | { readonly type: 'welcome'; readonly mayAct: boolean }
   /** The lesson state, sent whenever it changes. */
-  | { readonly type: 'lessons'; readonly lessons: DeskState }
+  | { readonly type: 'lessons'; readonly lessons: ControllerState }
   | { readonly type: 'changes'; readonly changes: readonly Telemetry[]; readonly nowMs: number }
   | {
       readonly type: 'answer';

@@ -12,7 +12,7 @@ const line = v.string();
 
 const greeting = v.object({
   type: v.literal('hello'),
-  version: v.optional(v.number(), 1),
+  version: v.number(),
   token: v.fallback(v.string(), ''),
 });
 
@@ -43,7 +43,7 @@ const request = v.variant('type', [
   v.object({ type: v.literal('act'), number: whole, line }),
   v.object({ type: v.literal('ask'), number: whole, question }),
   v.object({ type: v.literal('command'), number: whole, node, line }),
-  v.object({ type: v.literal('lesson'), number: whole, wish: lessonRequest }),
+  v.object({ type: v.literal('lesson'), number: whole, action: lessonRequest }),
 ]);
 
 /** Parses a page's `hello`, or returns null. Accepts a missing token, so that a version mismatch can be reported. */

@@ -6,13 +6,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  type Biography,
+  type EntryHistory,
   entryHistoryInView,
   entryHistoryOf,
   foldTelemetry,
   Ledger,
   type LogEntryView,
-  nodeAccountOf,
+  nodeEvidenceOf,
 } from '../../../src/core/control/index.ts';
 import type { LogIndex, Term } from '../../../src/core/raft/index.ts';
 import { droppedHistory } from './example-history.ts';
@@ -29,11 +29,11 @@ class Scene {
   /** The entry that each running node's log holds at the index under test. */
   readonly logs: Partial<Record<'n1' | 'n2' | 'n3', readonly [term: number, command: string]>> = {};
 
-  history(index: number, ids: readonly ('n1' | 'n2' | 'n3')[] = ['n1', 'n2', 'n3']): Biography {
+  history(index: number, ids: readonly ('n1' | 'n2' | 'n3')[] = ['n1', 'n2', 'n3']): EntryHistory {
     const accounts = ids.map((id) => {
       const [term, command] = this.logs[id] ?? [];
       const entry = command === undefined ? null : entryView(index, term ?? 0, command);
-      return nodeAccountOf(nodeView(id), index, this[id].read(index), entry);
+      return nodeEvidenceOf(nodeView(id), index, this[id].read(index), entry);
     });
     return entryHistoryOf(index, accounts, (atMs) => `${atMs} ms`);
   }

@@ -192,7 +192,8 @@ test('a transaction is expected to take long if it has over ten scripts, or one 
   const isLong = (...commands: Words[]) => {
     const [name = '', ...args] = inTransaction(commands);
     return (
-      new MachineClient().machine.foresee({ spec: findCommand(name) ?? assert.fail(), args }) > 1e6
+      new MachineClient().machine.estimateUs({ spec: findCommand(name) ?? assert.fail(), args }) >
+      1e6
     );
   };
   const ten = Array<Words>(10).fill(script(''));

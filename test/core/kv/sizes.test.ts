@@ -177,7 +177,7 @@ test('PFCOUNT of 40,000 keys is rejected as too expensive, even in state machine
   const machine = machineWith([['pfadd', 'h']], 1);
   assert.match(show(run(machine, ['pfcount', ...times(40_000, 'h')])), tooMany);
   const spec = findCommand('pfadd');
-  assert.ok(spec && machine.foresee({ spec, args: ['h', megabyte] }) > 10_000);
+  assert.ok(spec && machine.estimateUs({ spec, args: ['h', megabyte] }) > 10_000);
   assert.equal(machine.keyspace.rules.number, 1);
 });
 

@@ -87,7 +87,7 @@ test('a command costs no less if its numbers have a rare spelling', () => {
   client.run(['eval', fill, '0']);
   const costOf = (call: string) => {
     const [name = '', ...args] = call.split(' ');
-    return client.machine.foresee({ spec: findCommand(name) ?? assert.fail(name), args });
+    return client.machine.estimateUs({ spec: findCommand(name) ?? assert.fail(name), args });
   };
   for (const [usual, rare] of [
     ['xrange s 0 +', 'xrange s 00 +'],

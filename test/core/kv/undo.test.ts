@@ -278,7 +278,7 @@ test('a Lua script that is interrupted and then retried has the same result as a
           if (reply === null) {
             endedCount += 1;
             assert.deepEqual(node.observe(), twin.observe());
-            assert.ok(node.machine.foreseeEntry({ kind: 'command', data }) > 0);
+            assert.ok(node.machine.estimateEntryUs({ kind: 'command', data }) > 0);
             reply = node.machine.applyIfShort(data, null, stepsMax);
           }
           assert.deepEqual(reply, twin.machine.apply(data));

@@ -24,7 +24,7 @@ function announcementsFor(node: ReplicaNode, line: string): number {
 }
 
 test('copying a large value counts as slow enough for a node to warn its peers of a delay', () => {
-  assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.foreseenUsMax);
+  assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.estimatedUsMax);
 });
 
 test('after APPEND to a large string, the first GETRANGE or GETBIT warns peers of a delay, and the second does not', () => {

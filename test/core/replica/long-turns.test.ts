@@ -28,7 +28,7 @@ for (const lines of [
   ['smembers s', 'sunionstore d s', 'smembers s', 'sunionstore e s'],
 ])
   test(`before each slow command, a leader warns its followers that it will be busy: ${lines.join(', ')}`, () => {
-    const cluster = threeReplicas({ foreseenUsMax: 1000 });
+    const cluster = threeReplicas({ estimatedUsMax: 1000 });
     const { leader } = cluster;
     leader.send(connection(), `sadd s ${members}`);
     cluster.settle();
@@ -44,7 +44,7 @@ for (const lines of [
 
 test('the announced duration of a slow command is in proportion to slownessMax', () => {
   const announcedMs = (slownessMax: number) => {
-    const cluster = threeReplicas({ foreseenUsMax: 1000, slownessMax });
+    const cluster = threeReplicas({ estimatedUsMax: 1000, slownessMax });
     const { leader } = cluster;
     leader.send(connection(), `sadd s ${members}`);
     cluster.settle();
@@ -59,7 +59,7 @@ test('the announced duration of a slow command is in proportion to slownessMax',
 });
 
 test('before applying a slow command, a follower warns its leader that it will be busy', () => {
-  const cluster = threeReplicas({ foreseenUsMax: 1000 });
+  const cluster = threeReplicas({ estimatedUsMax: 1000 });
   const { leader } = cluster;
   const follower = cluster.member(n2);
   leader.send(connection(), `sadd s ${members}`);

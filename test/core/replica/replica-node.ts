@@ -56,7 +56,7 @@ export const replicaDefaults = {
   maxMemoryBytes: 1_000_000,
   snapshotLogBytesMin: 1_000_000_000,
   snapshotLogEntriesMin: 1_000_000_000,
-  foreseenUsMax: defaultReplicaOptions.foreseenUsMax,
+  estimatedUsMax: defaultReplicaOptions.estimatedUsMax,
   slownessMax: defaultReplicaOptions.slownessMax,
 };
 

@@ -7,12 +7,12 @@ import type { AdminAnswer, AdminRequest } from '../../../src/core/replica/index.
 import type { SimNode } from './node.ts';
 
 /**
- * An admin command sent to a node, with what the simulated operator and the invariant checkers know about it. `life`
+ * An admin command sent to a node, with what the simulated operator and the invariant checkers know about it. `incarnation`
  * tells which run of the node, between two restarts, received it.
  */
 export interface SimAdminRequest extends AdminRequest {
   readonly node: SimNode;
-  readonly life: number;
+  readonly incarnation: number;
   /**
    * When the node handled the command, by its own clock. The next fields record the state at that
    * time.
@@ -28,10 +28,10 @@ export interface SimAdminRequest extends AdminRequest {
 }
 
 export function newAdminRequest(node: SimNode, command: AdminCommand): SimAdminRequest {
-  const { life } = node;
+  const { incarnation } = node;
   return {
     node,
-    life,
+    incarnation,
     command,
     handledAtMs: 0,
     appliedIndex: 0,

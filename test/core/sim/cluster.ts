@@ -165,7 +165,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     node.die();
     this.checkers.afterCrash(node);
     if (deadMs < Number.POSITIVE_INFINITY) {
-      this.queue.add(this.nowMs + deadMs, 'restart', node, node.life);
+      this.queue.add(this.nowMs + deadMs, 'restart', node, node.incarnation);
     }
     for (const peer of this.nodes) {
       if (peer !== node && this.prng.chance(peerLostChance)) this.notifyPeerLost(peer, node);
@@ -175,7 +175,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   pause(node: SimNode, untilMs: number): void {
     if (node.replica === null) return;
     this.time?.countChange();
-    this.queue.add(untilMs, 'resume', node, node.life);
+    this.queue.add(untilMs, 'resume', node, node.incarnation);
     node.pausedUntilMs = Math.max(node.pausedUntilMs, untilMs);
     this.keepBusy(node, untilMs);
   }
@@ -272,7 +272,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
       this.start(node);
     } else {
       node.busyUntilMs = this.nowMs;
-      this.queue.add(this.nowMs, 'wake', node, node.life);
+      this.queue.add(this.nowMs, 'wake', node, node.incarnation);
     }
   }
 
@@ -350,13 +350,13 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     if (!this.isCalm) this.network.cutWhere((from, to) => from === leader || to === leader);
   }
 
-  protected override continueLife(event: SimEvent, node: SimNode): void {
+  protected override continueIncarnation(event: SimEvent, node: SimNode): void {
     const { kind } = event;
     if (kind === 'restart') this.revive(node);
     else if (kind === 'crash') this.#crashNow(node);
     else if (kind === 'clockChanged') this.#noticeClock(node);
     else if (kind === 'resume') this.time?.countChange();
-    else super.continueLife(event, node);
+    else super.continueIncarnation(event, node);
   }
 
   /**
@@ -365,7 +365,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
    */
   #noticeClock(node: SimNode): void {
     if (this.nowMs < node.busyUntilMs) {
-      this.queue.add(node.busyUntilMs, 'clockChanged', node, node.life);
+      this.queue.add(node.busyUntilMs, 'clockChanged', node, node.incarnation);
       return;
     }
     if (this.time?.isStopped) return;
@@ -394,7 +394,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     const waitMs = waits && !this.time ? Math.min(untilDueMs, tickMsMax) : untilDueMs;
     if (this.nowMs + waitMs + tickMsMax >= node.tickAtMs) return;
     node.tickAtMs = this.nowMs + waitMs + this.prng.next() * tickMsMax;
-    this.queue.add(node.tickAtMs, 'tick', node, node.life);
+    this.queue.add(node.tickAtMs, 'tick', node, node.incarnation);
   }
 }
 

@@ -70,7 +70,7 @@ export class DisturbedCluster extends Cluster {
   /** Sends one request on a new connection. */
   send(node: SimNode, command: Command, readMode: ReadMode): Operation {
     const client = new SimClient(readMode);
-    const connection = { node, life: node.life, client, operations: [] };
+    const connection = { node, incarnation: node.incarnation, client, operations: [] };
     const operation = newOperation(0, connection, command, this.checkers.clients.observedIndex);
     this.#request(operation);
     this.maybeTakeTurn(node);
@@ -143,8 +143,8 @@ export class DisturbedCluster extends Cluster {
   }
 
   #request(operation: Operation): void {
-    const { node, life } = operation.connection;
-    if (node.replica === null || node.life !== life) {
+    const { node, incarnation } = operation.connection;
+    if (node.replica === null || node.incarnation !== incarnation) {
       operation.status = 'unknown';
       return;
     }
@@ -165,8 +165,8 @@ export class DisturbedCluster extends Cluster {
   }
 
   sendAdmin(request: SimAdminRequest): void {
-    const { node, life } = request;
-    if (node.replica === null || node.life !== life) return;
+    const { node, incarnation } = request;
+    if (node.replica === null || node.incarnation !== incarnation) return;
     node.openAdminRequests.add(request);
     node.offer({ type: 'admin', request });
     this.maybeTakeTurn(node);

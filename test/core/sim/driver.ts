@@ -203,7 +203,7 @@ export class Driver {
     const { prng, queue, nowMs } = this.#world;
     node.crashesAtInstall = false;
     const untilMs = prng.next() * writeMs * node.diskSlowness * 1.5;
-    queue.add(nowMs + untilMs, 'crash', node, node.life);
+    queue.add(nowMs + untilMs, 'crash', node, node.incarnation);
   }
 
   #send(node: SimNode, { messages, chunkRequests }: Effects): boolean {

@@ -117,7 +117,7 @@ export function withLoad(settings: Settings, prng: Prng): Settings {
   const heartbeatIntervalMs = electionTimeoutMsMin / 8;
   // These options make a node treat even a command that visits a single element as slow. Such a command may take a
   // third of an election timeout.
-  const longTurns = { foreseenUsMax: 0, slownessMax: (1000 * electionTimeoutMsMin) / 3 };
+  const longTurns = { estimatedUsMax: 0, slownessMax: (1000 * electionTimeoutMsMin) / 3 };
   return {
     ...settings,
     replica: { ...replica, ...limits, ...longTurns, heartbeatIntervalMs },

@@ -62,7 +62,7 @@ export class SimClient implements RequestClient {
 /** A client's connection to a node, which lasts at most until that node crashes. Its requests are pipelined. */
 export interface Connection {
   readonly node: SimNode;
-  readonly life: number;
+  readonly incarnation: number;
   readonly client: SimClient;
   readonly operations: Operation[];
 }

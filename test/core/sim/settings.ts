@@ -308,7 +308,7 @@ function drawReplica(
     snapshotLogBytesMin: prng.pick([1, 200, 2000, 64 * 1024 * 1024]),
     snapshotLogEntriesMin: prng.pick([3, 8, 20, 50, 500_000]),
     snapshotLogEntriesPerKey: 5,
-    foreseenUsMax: Number.POSITIVE_INFINITY,
+    estimatedUsMax: Number.POSITIVE_INFINITY,
     slownessMax: 1,
     maxMemoryBytes: rarely(512 * 1024 * 1024, [150, 400]),
   };
@@ -407,8 +407,8 @@ export function firstMachine({ workload }: Settings): StateMachine {
  * Returns the longest time for which a slow command may block a node. Returns 0 for a run that does not simulate slow
  * commands.
  */
-export function longTurnMsMaxOf({ foreseenUsMax, longTurnMsMax }: Settings['replica']): number {
-  return foreseenUsMax === Number.POSITIVE_INFINITY ? 0 : longTurnMsMax;
+export function longTurnMsMaxOf({ estimatedUsMax, longTurnMsMax }: Settings['replica']): number {
+  return estimatedUsMax === Number.POSITIVE_INFINITY ? 0 : longTurnMsMax;
 }
 
 /**

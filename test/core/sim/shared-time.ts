@@ -67,7 +67,7 @@ export class SharedTime {
     this.#clock.setSpeed(speed);
     for (const node of nodes) {
       const atMs = nowMs + exponential(prng, this.#noticeMsMean);
-      queue.add(atMs, 'clockChanged', node, node.life);
+      queue.add(atMs, 'clockChanged', node, node.incarnation);
     }
   }
 

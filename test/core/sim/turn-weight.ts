@@ -42,7 +42,7 @@ export function bytesOfEffects(
   return bytes;
 }
 
-type ReplicaLimits = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax' | 'longTurnMsMax'>;
+type ReplicaLimits = Pick<ReplicaOptions, 'estimatedUsMax' | 'slownessMax' | 'longTurnMsMax'>;
 
 /**
  * Returns how long applying the next entry may block the node, in ms. Returns 0 if the entry is so cheap that the node
@@ -50,13 +50,13 @@ type ReplicaLimits = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax' | 'lon
  */
 export function longTurnMsOf(
   { machine, raftState }: Replica,
-  { foreseenUsMax, slownessMax, longTurnMsMax }: ReplicaLimits,
+  { estimatedUsMax, slownessMax, longTurnMsMax }: ReplicaLimits,
 ): number {
   const { lastApplied, commitIndex, log } = raftState;
   const next = lastApplied < commitIndex ? log.entryAt(successor(lastApplied)) : undefined;
-  const foreseenUs = next ? machine.foreseeEntry(next) : 0;
-  if (foreseenUs <= foreseenUsMax) return 0;
-  return Math.min((foreseenUs * slownessMax) / 1000, longTurnMsMax);
+  const estimatedUs = next ? machine.estimateEntryUs(next) : 0;
+  if (estimatedUs <= estimatedUsMax) return 0;
+  return Math.min((estimatedUs * slownessMax) / 1000, longTurnMsMax);
 }
 
 function bytesOfMessage(message: Message): number {

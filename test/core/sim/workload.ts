@@ -122,8 +122,8 @@ export class Workload {
     return open;
   }
 
-  #isKept({ node, life, operations }: Connection): boolean {
-    if (node.replica === null || node.life !== life) return false;
+  #isKept({ node, incarnation, operations }: Connection): boolean {
+    if (node.replica === null || node.incarnation !== incarnation) return false;
     if (operations.length >= connectionOperationsMax) return false;
     const wasRefused = operations.at(-1)?.status === 'failed';
     return !this.#prng.chance(wasRefused ? 0.7 : 0.05);
@@ -142,7 +142,7 @@ export class Workload {
     const isFound = leaders.length > 0 && prng.chance(this.#settings.findsLeaderChance);
     const node = prng.pick(isFound ? leaders : alive);
     const client = new SimClient(this.#drawReadMode());
-    return { node, life: node.life, client, operations: [] };
+    return { node, incarnation: node.incarnation, client, operations: [] };
   }
 
   #drawReadMode(): ReadMode {

@@ -31,7 +31,10 @@ import {
   writeHomeRecord,
 } from '../../../src/engines/cluster/socket/home.ts';
 import { DiskThread } from '../../../src/engines/cluster/threads/disk-thread.ts';
-import { type LifeResources, NodeLife } from '../../../src/engines/cluster/threads/node-life.ts';
+import {
+  Incarnation,
+  type IncarnationResources,
+} from '../../../src/engines/cluster/threads/incarnation.ts';
 import { listen } from '../../../src/node/platform/index.ts';
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { clusterView, nodeView } from '../../core/control/fixtures.ts';
@@ -66,13 +69,18 @@ test('a request to a node whose thread has just ended is answered with nothing, 
   const pool = Object.assign(new EventEmitter(), { run: async () => {} });
   const clock = { setHung: () => {} };
   const memories = { counters: {}, rows: {}, ledger: {} };
-  const resources = stub<LifeResources>({ pool, clock, worker: new URL('file:///'), ...memories });
-  const life = new NodeLife(resources, stub<NodeSettings>({}), disk, () => {});
-  await life.death;
-  assert.equal(await life.ask({ type: 'log', node: 'n1', from: 1, to: 1 }), null);
-  assert.equal(await life.admin(stub<AdminCommand>({})), null);
-  assert.equal(await life.restoreDefaultUser(), false);
-  await life.drainClients();
+  const resources = stub<IncarnationResources>({
+    pool,
+    clock,
+    worker: new URL('file:///'),
+    ...memories,
+  });
+  const incarnation = new Incarnation(resources, stub<NodeSettings>({}), disk, () => {});
+  await incarnation.death;
+  assert.equal(await incarnation.ask({ type: 'log', node: 'n1', from: 1, to: 1 }), null);
+  assert.equal(await incarnation.admin(stub<AdminCommand>({})), null);
+  assert.equal(await incarnation.restoreDefaultUser(), false);
+  await incarnation.drainClients();
 });
 
 test('a failed start deletes its new folder, even if it lacks the descriptors to check that folder', async (t) => {

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Biography } from '../../../src/core/control/index.ts';
+import type { EntryHistory } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { leaderAfter } from '../../helpers/lasting-leader.ts';
 import { shortPause } from '../../helpers/load.ts';
@@ -19,8 +19,8 @@ const uncertain = /UNCERTAIN/;
 async function waitForHistory(
   cluster: LocalCluster,
   index: number,
-  holds: (history: Biography) => boolean,
-): Promise<Biography> {
+  holds: (history: EntryHistory) => boolean,
+): Promise<EntryHistory> {
   for (;;) {
     const history = await cluster.ask({ type: 'why', index, node: null });
     if (holds(history)) return history;
@@ -47,7 +47,7 @@ test('the history of an overwritten log entry shows which node stored it, the re
   const { old, index } = await writeToIsolatedLeader(cluster);
   await write(cluster, await leaderAfter(cluster, old), 'k', 'other');
   await cluster.heal();
-  const dropped = (history: Biography) =>
+  const dropped = (history: EntryHistory) =>
     history.entries[0]?.steps.some(({ type }) => type === 'dropped') ?? false;
   const { entries, note } = await waitForHistory(cluster, index, dropped);
   assert.equal(note, null);
@@ -109,7 +109,7 @@ test('the cluster reports that a client had already received OK for a write that
   await write(cluster, 'n1', 'k', 'secret');
   await cluster.kill('n1');
   await cluster.restart('n1');
-  const lost = ({ entries }: Biography) => entries.some(({ fate }) => fate === 'lost');
+  const lost = ({ entries }: EntryHistory) => entries.some(({ fate }) => fate === 'lost');
   await cluster.waitUntil(({ dropped }) => dropped.some(lost), 30_000, 'the lost entry');
   const [entry] = cluster.view().dropped.find(lost)?.entries ?? [];
   assert.equal(entry?.command, 'SET k (hidden)');

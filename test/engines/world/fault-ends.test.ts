@@ -96,6 +96,6 @@ test('a simulated node keeps nothing but its disk when it dies', () => {
   Object.assign(node, { replica: {}, busyUntilMs: 500, tickAtMs: 100, hasMore: true });
   node.offer({ type: 'tick' });
   node.die();
-  assert.deepEqual({ ...node }, { ...fresh, life: 1 });
+  assert.deepEqual({ ...node }, { ...fresh, incarnation: 1 });
   assert.deepEqual([node.hasInput, node.offer({ type: 'tick' })], [false, true]);
 });

@@ -67,8 +67,8 @@ function proxyTo(t: TestContext, at: Address | null, password: string | null = n
     tls: null,
     memory,
     turns,
-    runLong: (foreseenUs, run) => {
-      announcedUs.push(foreseenUs);
+    runLong: (estimatedUs, run) => {
+      announcedUs.push(estimatedUs);
       setImmediate(run);
     },
     sessions,

@@ -113,7 +113,7 @@ export class TestNode {
       replica: this.replica,
       clock: this.clock,
       submit: (command) => this.driver.request(command),
-      runLong: (foreseenUs, run) => this.driver.runLong(foreseenUs, run),
+      runLong: (estimatedUs, run) => this.driver.runLong(estimatedUs, run),
       promptly: (submitAll) => this.driver.promptly(submitAll),
       admin: (request) => this.driver.push({ type: 'admin', request }),
       warn: (reason) => this.warnings.push(reason),

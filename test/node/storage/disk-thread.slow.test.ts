@@ -56,10 +56,10 @@ test('a disk thread opens its data, persists a write and closes cleanly', async 
 
 test('a node that restarts while its disk worker thread keeps running loads all its earlier log entries', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
-  for (let life = 1; life <= 5; life += 1) {
+  for (let incarnation = 1; incarnation <= 5; incarnation += 1) {
     const client = disk.attachClient();
-    assert.deepEqual((await client.load()).entries, entries(1, life - 1, 1));
-    await persisted(client, logWrite(hardState(1), entries(life, 1, 1)));
+    assert.deepEqual((await client.load()).entries, entries(1, incarnation - 1, 1));
+    await persisted(client, logWrite(hardState(1), entries(incarnation, 1, 1)));
     client.close();
   }
 });

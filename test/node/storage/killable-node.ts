@@ -13,18 +13,18 @@ export interface KillableNodeData {
   readonly port: MessagePort;
   /** One number in shared memory: the last log index whose write was confirmed, across all restarts of the node. */
   readonly confirmed: Int32Array;
-  readonly life: number;
+  readonly incarnation: number;
   /** After this many confirmed writes, the thread hangs in a loop during the next write. */
   readonly hangAfter: number;
 }
 
-const { port, confirmed, life, hangAfter } = workerData as KillableNodeData;
+const { port, confirmed, incarnation, hangAfter } = workerData as KillableNodeData;
 const client = new DiskClient(port, (error) => {
   throw error;
 });
 const state = await client.load();
 assert.deepEqual(state.entries, entries(1, state.entries.length, 1));
-assert.equal(state.hardState.currentTerm, life - 1);
+assert.equal(state.hardState.currentTerm, incarnation - 1);
 parentPort?.postMessage(state.entries.length);
 
 let lastIndex = state.entries.length;
@@ -33,7 +33,7 @@ writeOn();
 
 function writeOn(): void {
   const next = entries(lastIndex + 1, 1 + (writes % 5), 1);
-  client.persist(logWrite(hardState(life), next), () => {
+  client.persist(logWrite(hardState(incarnation), next), () => {
     lastIndex += next.length;
     writes += 1;
     Atomics.store(confirmed, 0, lastIndex);

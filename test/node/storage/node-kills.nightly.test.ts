@@ -19,10 +19,13 @@ test(`no confirmed write is lost when a node's thread is killed ${killCount} tim
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const confirmed = new Int32Array(new SharedArrayBuffer(4));
-  for (let life = 1; life <= killCount; life += 1) {
+  for (let incarnation = 1; incarnation <= killCount; incarnation += 1) {
     const confirmedBefore = Atomics.load(confirmed, 0);
-    const loaded = await runUntilKilled(t, disk, confirmed, life);
-    assert.ok(loaded >= confirmedBefore, `life ${life}: ${loaded} of ${confirmedBefore}`);
+    const loaded = await runUntilKilled(t, disk, confirmed, incarnation);
+    assert.ok(
+      loaded >= confirmedBefore,
+      `incarnation ${incarnation}: ${loaded} of ${confirmedBefore}`,
+    );
   }
   await disk.close();
   assert.deepEqual(
@@ -39,15 +42,15 @@ async function runUntilKilled(
   t: TestContext,
   disk: Disk,
   confirmed: Int32Array,
-  life: number,
+  incarnation: number,
 ): Promise<number> {
   const port = disk.attach();
-  const hangs = life % 10 === 0;
-  const writesMax = 1 + (life % 7);
+  const hangs = incarnation % 10 === 0;
+  const writesMax = 1 + (incarnation % 7);
   const workerData: KillableNodeData = {
     port,
     confirmed,
-    life,
+    incarnation,
     hangAfter: hangs ? writesMax : Number.POSITIVE_INFINITY,
   };
   const url = new URL('./killable-node.ts', import.meta.url);

@@ -66,7 +66,7 @@ export const shown: {
 export const log: worlds.LogAnswer = world.ask({ type: 'log', node: 'n1', from: null, to: null });
 export const keys: worlds.KeysAnswer = world.ask({ type: 'keys', node: 'n1', prefix: '', max: 1 });
 export const lines: worlds.LinesAnswer = world.ask({ type: 'lines', node: 'n1' });
-export const why: worlds.Biography = world.ask({ type: 'why', node: null, index: 1 });
+export const why: worlds.EntryHistory = world.ask({ type: 'why', node: null, index: 1 });
 export const reply: worlds.Reply | null = world.request('leader', 'GET a').reply;`;
   const block = { file: 'names', line: 1, language: 'ts', use: { type: 'none' } } as const;
   assert.deepEqual(compile({ ...block, text: named }), []);

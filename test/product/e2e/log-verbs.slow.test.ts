@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';
-import type { Biography, LogAnswer, Status } from '../../../src/core/control/index.ts';
+import type { EntryHistory, LogAnswer, Status } from '../../../src/core/control/index.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { reservePorts } from '../../helpers/ports.ts';
 import { Program } from '../../helpers/program.ts';
@@ -63,7 +63,7 @@ async function showEntryHistory(leader: string): Promise<void> {
   assert.match(history, new RegExp(`${time.source}${leader} answered OK`, 'm'));
   const own = JSON.parse(
     await succeed('why', String(index), '--node', 'leader', '--json'),
-  ) as Biography;
+  ) as EntryHistory;
   assert.deepEqual([own.index, own.entries[0]?.heldBy], [index, [leader]]);
 }
 

@@ -150,7 +150,7 @@ test('the web page is served, and its WebSocket can kill a node', async (t) => {
   const socket = new WebSocket(origin.replace('http', 'ws'), { origin });
   t.after(() => socket.terminate());
   await once(socket, 'open');
-  socket.send(JSON.stringify({ type: 'hello', version: 1, token: hash.slice(1) }));
+  socket.send(JSON.stringify({ type: 'hello', version: 2, token: hash.slice(1) }));
   await once(socket, 'message');
   socket.send(JSON.stringify({ type: 'act', number: 1, line: 'kill n2' }));
   await until('the kill', async () => (await user.status()).nodes[1].state === 'dead');

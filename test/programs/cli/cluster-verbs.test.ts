@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { type Biography, type Question, toStatus } from '../../../src/core/control/index.ts';
+import { type EntryHistory, type Question, toStatus } from '../../../src/core/control/index.ts';
 import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.ts';
 import type { ClusterEngine } from '../../../src/engines/cluster/index.ts';
 import { NodeLines } from '../../../src/engines/cluster/watch/node-lines.ts';
@@ -149,7 +149,7 @@ test('`why` tells the history of an entry, and without an index lists the entrie
     { at: null, text: 'stored' },
   ];
   const history = (index: number, fate: string) =>
-    stub<Biography>({
+    stub<EntryHistory>({
       index,
       note: 'a note',
       entries: [{ title: fate, fate, because: 'a rule', steps }],
@@ -163,7 +163,7 @@ test('`why` tells the history of an entry, and without an index lists the entrie
     'a note',
   ]);
   assert.deepEqual(questions, [{ type: 'why', index: 3, node: 'n2' }]);
-  const whyAfter = (biography: Biography) => {
+  const whyAfter = (biography: EntryHistory) => {
     board.publish({ type: 'dropped', biography });
     return program.lines('why');
   };
@@ -267,10 +267,10 @@ test("`attach --web` serves a page until the cluster ends, and only --watch give
   const page = { address: { presenter: 'mine', viewer: 'theirs' } } as never;
   assert.deepEqual(await announcePage(page, {}), ['page: mine']);
   assert.deepEqual(await announcePage(page, { watch: true }), ['page: theirs']);
-  assert.deepEqual(await announcePage(page, { webHost: 'desk' }), [
+  assert.deepEqual(await announcePage(page, { webHost: 'controller' }), [
     'page: mine',
     'to look only: theirs',
   ]);
-  const flags = [{}, { open: false }, { open: true }, { web: 0 }, { webHost: 'desk' }];
+  const flags = [{}, { open: false }, { open: true }, { web: 0 }, { webHost: 'controller' }];
   assert.deepEqual(flags.map(wantsPage), [false, false, true, true, true]);
 });

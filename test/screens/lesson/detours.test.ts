@@ -5,18 +5,18 @@ import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { ClusterView } from '../../../src/core/control/index.ts';
 import { DetourWatcher } from '../../../src/screens/lesson/detour-watcher.ts';
-import type { LessonCard, LessonDesk } from '../../../src/screens/lesson/index.ts';
+import type { LessonCard, LessonController } from '../../../src/screens/lesson/index.ts';
 import { momentOf } from '../../../src/screens/picture/index.ts';
 import { FakeCluster } from './fake-cluster.ts';
-import { backgroundWrite, openDesk, question, write } from './simulated-desk.ts';
+import { backgroundWrite, openController, question, write } from './simulated-controller.ts';
 
-const open = openDesk.bind(null, 6);
+const open = openController.bind(null, 6);
 const voter = 'a'.repeat(32);
 
-async function cardWith(desk: LessonDesk, isWanted: (card: LessonCard) => unknown) {
+async function cardWith(controller: LessonController, isWanted: (card: LessonCard) => unknown) {
   for (;;) {
     await turn();
-    const { card } = desk.state();
+    const { card } = controller.state();
     if (card && isWanted(card)) return card;
   }
 }
@@ -36,16 +36,16 @@ const marks = [
 
 for (const [kind, step] of Object.entries({ played: write, discussed: question })) {
   test(`a stray kill leaves a question open that is ${kind}, and Next answers it on a new cluster with the same votes`, async (t) => {
-    const { desk, press, offers, act, view } = open(t, step);
+    const { controller, press, offers, act, view } = open(t, step);
     await offers('see what happens');
-    desk.take({ type: 'predict', choice: 0 });
+    controller.take({ type: 'predict', choice: 0 });
     act('kill n3');
-    const { detour, isOpen } = await cardWith(desk, (card) => card.detour);
+    const { detour, isOpen } = await cardWith(controller, (card) => card.detour);
     assert.deepEqual(
       [detour, isOpen],
       ['You ran "kill n3", so the picture may not match the text.', true],
     );
-    desk.vote(voter, 1, 1);
+    controller.vote(voter, 1, 1);
     press();
     const answered = await offers('finish');
     assert.deepEqual([answered.detour, marksOn(answered), deadIn(view())], [undefined, marks, []]);
@@ -53,43 +53,43 @@ for (const [kind, step] of Object.entries({ played: write, discussed: question }
 }
 
 test('Repeat restores a step whose clock was started, and keeps its votes', async (t) => {
-  const { desk, offers, act, view } = open(t, question);
+  const { controller, offers, act, view } = open(t, question);
   await offers('see what happens');
-  desk.take({ type: 'predict', choice: 0 });
-  desk.vote(voter, 1, 1);
+  controller.take({ type: 'predict', choice: 0 });
+  controller.vote(voter, 1, 1);
   act('speed 1');
-  const { detour, actions } = await cardWith(desk, (card) => card.detour);
+  const { detour, actions } = await cardWith(controller, (card) => card.detour);
   assert.match(detour ?? '', /^Time has moved on/);
   assert.deepEqual(actions[1], { key: 'O', text: 'restore', request: 'repeat' });
-  desk.take({ type: 'ask', request: 'repeat' });
-  const restored = await cardWith(desk, (card) => card.isOpen && !card.detour);
+  controller.take({ type: 'ask', request: 'repeat' });
+  const restored = await cardWith(controller, (card) => card.isOpen && !card.detour);
   assert.deepEqual([marksOn(restored), view().speed], [marks, 0]);
 });
 
 test('a step that is repeated after its answer was shown starts without votes', async (t) => {
-  const { desk, press, offers } = open(t, question);
+  const { controller, press, offers } = open(t, question);
   await offers('see what happens');
-  desk.vote(voter, 1, 1);
+  controller.vote(voter, 1, 1);
   press();
   await offers('finish');
-  desk.take({ type: 'ask', request: 'repeat' });
+  controller.take({ type: 'ask', request: 'repeat' });
   assert.equal((await offers('see what happens')).choices[1]?.votes, null);
 });
 
 test('going back and forth keeps the votes on both questions', async (t) => {
-  const { desk, press, offers } = open(t, question, question);
+  const { controller, press, offers } = open(t, question, question);
   const votesAt = async (number: number) =>
-    (await cardWith(desk, (card) => card.isOpen && card.number === number)).choices.map(
+    (await cardWith(controller, (card) => card.isOpen && card.number === number)).choices.map(
       ({ votes }) => votes,
     );
   await votesAt(1);
-  desk.vote(voter, 1, 1);
+  controller.vote(voter, 1, 1);
   press();
   await offers('next: S');
   press();
   assert.deepEqual(await votesAt(2), [null, null]);
-  desk.vote(voter, 2, 0);
-  desk.take({ type: 'ask', request: 'back' });
+  controller.vote(voter, 2, 0);
+  controller.take({ type: 'ask', request: 'back' });
   assert.deepEqual(await votesAt(1), [0, 1]);
   press();
   await offers('next: S');
@@ -102,10 +102,10 @@ for (const [version, dead] of [
   [6, []],
 ] as const) {
   test(`a lesson of version ${version} reports a stray kill, and continues with ${dead.length} dead nodes`, async (t) => {
-    const { desk, press, offers, act, view } = openDesk(version, t, [], question);
+    const { controller, press, offers, act, view } = openController(version, t, [], question);
     await offers('next');
     act('kill n3');
-    await cardWith(desk, (card) => card.detour);
+    await cardWith(controller, (card) => card.detour);
     press();
     assert.deepEqual(
       [(await offers('see what happens')).detour, deadIn(view())],
@@ -121,14 +121,14 @@ for (const [asked, done] of [
 ] as const) {
   test(`a student who runs "${done}" has done the step "${asked}", and keeps the cluster`, async (t) => {
     const step = [`do: ${asked}`, 'until: there is a new leader', 'play: fast', ...question];
-    const { desk, press, offers, act, view } = open(t, step, []);
+    const { controller, press, offers, act, view } = open(t, step, []);
     await offers('see what happens');
     act(done);
     assert.equal((await offers('next: S')).detour, undefined);
     const moment = momentOf(view());
     press();
     await offers('next');
-    assert.deepEqual([desk.state().step, momentOf(view())], [2, moment]);
+    assert.deepEqual([controller.state().step, momentOf(view())], [2, moment]);
   });
 }
 
@@ -187,15 +187,15 @@ test('in a lesson that lets time run, a stopped clock is a detour, and a write i
 });
 
 test('a key that is pressed while a step is restored has no effect on that step', async (t) => {
-  const { desk, press, offers, act, view } = open(t, write, question);
+  const { controller, press, offers, act, view } = open(t, write, question);
   await offers('see what happens');
   press();
   await offers('next: S');
   press();
   await offers('see what happens');
-  desk.take({ type: 'ask', request: 'repeat' });
-  const stop = desk.subscribe(() => {
-    if (desk.state().card?.phase !== 'starting') return;
+  controller.take({ type: 'ask', request: 'repeat' });
+  const stop = controller.subscribe(() => {
+    if (controller.state().card?.phase !== 'starting') return;
     stop();
     queueMicrotask(() => queueMicrotask(() => act('kill n2')));
   });
@@ -205,10 +205,10 @@ test('a key that is pressed while a step is restored has no effect on that step'
 });
 
 test('a command that changes nothing neither plays the step nor takes its labels away', async (t) => {
-  const { desk, offers, act, view } = open(t, ['point: n1: here', ...write]);
+  const { controller, offers, act, view } = open(t, ['point: n1: here', ...write]);
   const before = await offers('see what happens');
   act('speed 0');
-  const after = await cardWith(desk, (card) => card !== before);
+  const after = await cardWith(controller, (card) => card !== before);
   assert.deepEqual(
     [after.isOpen, after.detour, after.direction?.moment],
     [true, undefined, momentOf(view())],
@@ -216,16 +216,16 @@ test('a command that changes nothing neither plays the step nor takes its labels
 });
 
 test('background writes are no attempt at a step that asks for a write, and leave its vote open', async (t) => {
-  const { desk, press, offers, send } = open(t, write);
+  const { controller, press, offers, send } = open(t, write);
   await offers('see what happens');
-  desk.take({ type: 'predict', choice: 0 });
+  controller.take({ type: 'predict', choice: 0 });
   send('n1', backgroundWrite);
-  const { detour, isOpen } = await cardWith(desk, (card) => card.detour);
+  const { detour, isOpen } = await cardWith(controller, (card) => card.detour);
   assert.deepEqual(
     [detour, isOpen],
     ['You started background writes, so the picture may not match the text.', true],
   );
-  desk.vote(voter, 1, 1);
+  controller.vote(voter, 1, 1);
   press();
   assert.deepEqual(marksOn(await offers('finish')), marks);
 });
@@ -233,38 +233,38 @@ test('background writes are no attempt at a step that asks for a write, and leav
 test('background writes stop while a step plays, except in an older lesson', async (t) => {
   for (const version of [5, 6]) {
     t.mock.timers.reset();
-    const { desk, press, offers } = openDesk(version, t, write);
+    const { controller, press, offers } = openController(version, t, write);
     await offers('see what happens');
-    assert.equal(desk.state().stopsWrites, false);
+    assert.equal(controller.state().stopsWrites, false);
     press();
     await offers('finish the step');
-    assert.equal(desk.state().stopsWrites, version === 6);
+    assert.equal(controller.state().stopsWrites, version === 6);
     await offers('finish');
   }
 });
 
 test('a lesson that was left continues at the same step, with its votes and its place in the workshop', async (t) => {
-  const { desk, press, offers } = open(t, [], question);
+  const { controller, press, offers } = open(t, [], question);
   await offers('next');
   press();
   await offers('see what happens');
-  desk.vote(voter, 2, 1);
-  desk.take({ type: 'leave' });
-  assert.deepEqual(desk.state().left, { title: 'basics', step: 2 });
-  desk.take({ type: 'continue' });
+  controller.vote(voter, 2, 1);
+  controller.take({ type: 'leave' });
+  assert.deepEqual(controller.state().left, { title: 'basics', step: 2 });
+  controller.take({ type: 'continue' });
   const { number, choices } = await offers('see what happens');
-  assert.deepEqual([number, choices[1]?.votes, desk.state().left], [2, 1, undefined]);
+  assert.deepEqual([number, choices[1]?.votes, controller.state().left], [2, 1, undefined]);
   press();
   await offers('finish');
-  desk.take({ type: 'leave' });
-  desk.take({ type: 'continue' });
+  controller.take({ type: 'leave' });
+  controller.take({ type: 'continue' });
   assert.equal((await offers('see what happens')).choices[1]?.votes, 1);
   press();
   await offers('finish');
   press();
   await offers('next lesson: election');
-  desk.take({ type: 'leave' });
-  assert.deepEqual(desk.state().left, { title: 'election', step: 1 });
+  controller.take({ type: 'leave' });
+  assert.deepEqual(controller.state().left, { title: 'election', step: 1 });
 });
 
 test("a lesson learns neither the secrets in the student's own commands nor the replies to them", () => {

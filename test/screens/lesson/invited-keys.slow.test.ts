@@ -11,7 +11,7 @@ import {
 } from '../../../src/core/control/index.ts';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
 import { type Lesson, needsRedis } from '../../../src/screens/lesson/index.ts';
-import { backgroundWrite, deskWith } from './simulated-desk.ts';
+import { backgroundWrite, deskWith } from './simulated-controller.ts';
 
 type Key = DirectAction | 'backgroundWrites';
 
@@ -35,16 +35,16 @@ function keysInvitedBy(text: string): Key[] {
 
 /** Presses the key once for each command of the step, with that command's node selected. */
 async function doStepWith(key: Key, t: TestContext, lesson: Lesson, step: number) {
-  const { desk, act, send, view } = deskWith(t, [lesson]);
+  const { controller, act, send, view } = deskWith(t, [lesson]);
   const cardAfter = async (...phases: string[]) => {
     for (;;) {
       await turn();
-      const { card } = desk.state();
+      const { card } = controller.state();
       const isSpoiled = card?.actions[0]?.text === 'repeat the step';
       if (card && (phases.includes(card.phase) || card.detour || isSpoiled)) return card;
     }
   };
-  desk.take({ type: 'begin', name: lesson.name, step });
+  controller.take({ type: 'begin', name: lesson.name, step });
   const { commands } = await cardAfter('asking');
   const targets = commands.flatMap((command) => {
     const [, target] = command.split(' ');

@@ -12,7 +12,7 @@ import { lessonNarrator } from '../../../src/programs/cli/cluster/lesson/lesson-
 import { ClassVotes, votersMax } from '../../../src/screens/lesson/class-votes.ts';
 import {
   type LessonCard,
-  LessonDesk,
+  LessonController,
   type LessonEvent,
   proseBlocks,
   proseSpans,
@@ -30,91 +30,93 @@ import { quiz } from './quiz.ts';
 function open(t: TestContext) {
   const cluster = new FakeCluster();
   const passTime = mockTime(t, cluster);
-  const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster, pace: null }));
+  const controller = endWithTest(t, new LessonController({ lessons: [quiz], cluster, pace: null }));
   const shows = async (number: number, phase: LessonCard['phase']) => {
     for (;;) {
-      const { card } = desk.state();
+      const { card } = controller.state();
       if (card?.number === number && card.phase === phase) return card;
       await passTime();
     }
   };
   const go = async (number: number, phase: LessonCard['phase']) => {
-    while (desk.state().card?.actions[0]?.isHeld) await passTime();
-    desk.take({ type: 'ask', request: 'go' });
+    while (controller.state().card?.actions[0]?.isHeld) await passTime();
+    controller.take({ type: 'ask', request: 'go' });
     return shows(number, phase);
   };
-  return { desk, shows, go };
+  return { controller, shows, go };
 }
 
 const marks = (card: LessonCard | null) =>
   card?.choices.map(({ isChosen, isRight }) => [isChosen, isRight]);
 
 test("answering a lesson's question again after the result is shown does not change the student's score", async (t) => {
-  const { desk, shows, go } = open(t);
-  desk.take({ type: 'begin', name: 'quiz' });
+  const { controller, shows, go } = open(t);
+  controller.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
-  for (const choice of [1, 0, 7]) desk.take({ type: 'predict', choice });
-  assert.deepEqual(marks(desk.state().card), [
+  for (const choice of [1, 0, 7]) controller.take({ type: 'predict', choice });
+  assert.deepEqual(marks(controller.state().card), [
     [true, null],
     [false, null],
   ]);
-  assert.deepEqual(desk.state().predictions, {});
+  assert.deepEqual(controller.state().predictions, {});
   await go(1, 'answered');
-  desk.take({ type: 'predict', choice: 1 });
-  assert.deepEqual(marks(desk.state().card), [
+  controller.take({ type: 'predict', choice: 1 });
+  assert.deepEqual(marks(controller.state().card), [
     [true, false],
     [false, true],
   ]);
 
-  desk.take({ type: 'ask', request: 'repeat' });
+  controller.take({ type: 'ask', request: 'repeat' });
   await shows(1, 'asking');
-  desk.take({ type: 'predict', choice: 1 });
+  controller.take({ type: 'predict', choice: 1 });
   assert.equal((await go(1, 'answered')).verdict, 'You were right.');
   await go(2, 'asking');
-  desk.take({ type: 'predict', choice: 0 });
+  controller.take({ type: 'predict', choice: 0 });
   assert.equal((await go(2, 'answered')).verdict, null);
   const end = await go(2, 'ended');
   assert.equal(end.verdict, '0 of 1 prediction right');
   assert.match(end.text, /finished the core path/);
-  assert.deepEqual(desk.state().predictions, { 1: 0, 2: 0 });
+  assert.deepEqual(controller.state().predictions, { 1: 0, 2: 0 });
   const own =
     '- Step 1: How many are a majority of 3? I chose: One (wrong)\n- Step 2: Do you like it? I chose: Yes\n';
-  assert.ok(desk.state().report?.includes(`## My predictions\n\n${own}\n0 of 1 prediction right.`));
+  assert.ok(
+    controller.state().report?.includes(`## My predictions\n\n${own}\n0 of 1 prediction right.`),
+  );
 });
 
 test("resuming a lesson restores the student's quiz answers, except those that refer to a nonexistent step or choice", async (t) => {
-  const { desk, shows, go } = open(t);
-  desk.take({ type: 'begin', name: 'quiz', step: 2, predictions: { 1: 1, 2: 4, 9: 0 } });
+  const { controller, shows, go } = open(t);
+  controller.take({ type: 'begin', name: 'quiz', step: 2, predictions: { 1: 1, 2: 4, 9: 0 } });
   await shows(2, 'asking');
-  assert.deepEqual(desk.state().predictions, { 1: 1 });
+  assert.deepEqual(controller.state().predictions, { 1: 1 });
   await go(2, 'answered');
   assert.equal((await go(2, 'ended')).verdict, '1 of 1 prediction right');
 });
 
 test("students see neither a quiz question's answer nor the class's vote counts while voting is open", async (t) => {
-  const { desk, shows, go } = open(t);
-  desk.take({ type: 'begin', name: 'quiz' });
+  const { controller, shows, go } = open(t);
+  controller.take({ type: 'begin', name: 'quiz' });
   await shows(1, 'asking');
-  const before = JSON.stringify(desk.viewerState('a'));
+  const before = JSON.stringify(controller.viewerState('a'));
   assert.doesNotMatch(before, /More than half|"isRight":(true|false)/);
-  desk.take({ type: 'predict', choice: 1 });
-  desk.vote('b', 1, 0);
-  desk.vote('b', 1, 1);
-  assert.equal(JSON.stringify(desk.viewerState('a')), before);
-  desk.vote('a', 1, 1);
-  assert.throws(() => desk.vote('a', 2, 0), /closed/);
-  assert.throws(() => desk.vote('a', 1, -1), /no such choice/);
+  controller.take({ type: 'predict', choice: 1 });
+  controller.vote('b', 1, 0);
+  controller.vote('b', 1, 1);
+  assert.equal(JSON.stringify(controller.viewerState('a')), before);
+  controller.vote('a', 1, 1);
+  assert.throws(() => controller.vote('a', 2, 0), /closed/);
+  assert.throws(() => controller.vote('a', 1, -1), /no such choice/);
   const tally = (card: LessonCard | null) => card?.choices.map(({ votes }) => votes);
-  assert.deepEqual(tally(desk.state().card), [0, 2]);
+  assert.deepEqual(tally(controller.state().card), [0, 2]);
   await go(1, 'answered');
-  assert.throws(() => desk.vote('a', 1, 0), /closed/);
-  assert.deepEqual(tally(desk.viewerState('a').card), [0, 2]);
+  assert.throws(() => controller.vote('a', 1, 0), /closed/);
+  assert.deepEqual(tally(controller.viewerState('a').card), [0, 2]);
   await go(2, 'asking');
   await go(2, 'answered');
   await go(2, 'ended');
-  assert.equal(desk.viewerState('a').card?.verdict, '1 of 1 prediction right');
-  assert.equal(desk.viewerState('a').report, null);
-  assert.match(desk.state().report ?? '', /Votes of the class:\*\*\n\n- One: 0\n- Two: 2\n/);
+  assert.equal(controller.viewerState('a').card?.verdict, '1 of 1 prediction right');
+  assert.equal(controller.viewerState('a').report, null);
+  assert.match(controller.state().report ?? '', /Votes of the class:\*\*\n\n- One: 0\n- Two: 2\n/);
 });
 
 const step: LessonEvent = {

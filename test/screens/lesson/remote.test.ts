@@ -8,14 +8,14 @@ import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import { workshop } from '../../../src/screens/lesson/index.ts';
 import { fromLessonLink, toLessonLink } from '../../../src/screens/web/page/sources/lesson-link.ts';
-import { frame, openDesk, question, write } from './simulated-desk.ts';
+import { frame, openController, question, write } from './simulated-controller.ts';
 
 /** A lesson of this version continues on the cluster that the student has changed. */
-const open = openDesk.bind(null, 2);
+const open = openController.bind(null, 2);
 
 test('holding down the Next key counts as one press, so it skips no lesson step, question or answer', async (t) => {
-  const { desk, press, offers } = open(t, frame, question);
-  assert.equal(desk.state().card?.phase, 'starting');
+  const { controller, press, offers } = open(t, frame, question);
+  assert.equal(controller.state().card?.phase, 'starting');
   assert.equal((await offers('finish the step')).phase, 'playing');
   for (const text of ['next', 'see what happens', 'finish']) {
     press();
@@ -24,20 +24,20 @@ test('holding down the Next key counts as one press, so it skips no lesson step,
       press(afterMs);
       await turn();
     }
-    assert.deepEqual(desk.state().card, card);
+    assert.deepEqual(controller.state().card, card);
   }
 });
 
 test('pressing Next immediately after choosing an answer is not ignored as an accidental double press', async (t) => {
-  const { desk, press, offers } = open(t, write);
+  const { controller, press, offers } = open(t, write);
   const { actions } = await offers('see what happens');
   assert.ok(actions.every(({ request }) => request !== 'hint'));
-  desk.take({ type: 'predict', choice: 0 });
+  controller.take({ type: 'predict', choice: 0 });
   press(0);
   await offers('finish');
   press();
   await offers('next lesson: election');
-  assert.match(desk.state().report ?? '', /I chose: No \(wrong\)\. It is\./);
+  assert.match(controller.state().report ?? '', /I chose: No \(wrong\)\. It is\./);
 });
 
 for (const [fault, words, repair] of [
@@ -92,13 +92,13 @@ for (const [verb, step] of [
   ['pause n1', ['do: kill n1', 'until: there is a new leader', ...question]],
 ] as const) {
   test(`the lesson step "${step[0]}" completes even if the user runs "${verb}" just before that step`, async (t) => {
-    const { desk, press, offers, act } = open(t, step);
+    const { controller, press, offers, act } = open(t, step);
     await offers('see what happens');
     act(verb);
-    while (desk.state().card?.phase !== 'answered') {
+    while (controller.state().card?.phase !== 'answered') {
       press();
       await turn();
-      assert.notEqual(desk.state().card?.actions[0]?.text, 'repeat the step');
+      assert.notEqual(controller.state().card?.actions[0]?.text, 'repeat the step');
     }
   });
 }
@@ -120,12 +120,12 @@ test('the workshop, a fixed series of lessons, runs them in order and ends with 
 });
 
 test('a lesson shows a warning when the user isolates a node that the current step needs', async (t) => {
-  const { desk, press, offers, act } = open(t, frame);
+  const { controller, press, offers, act } = open(t, frame);
   await offers('finish the step');
   act('isolate n1');
   await turn();
   await turn();
-  assert.equal(desk.state().card?.news[0]?.text, 'You cut off n1, which this step needs.');
+  assert.equal(controller.state().card?.news[0]?.text, 'You cut off n1, which this step needs.');
   press();
   await offers('next');
 });

@@ -145,19 +145,19 @@ test("a message is named once, beside its first arrow and next to its sender's l
 });
 
 test("a node's line changes with its role, and a commit is joined to the nodes that store the entry", () => {
-  const lines = partsOf(figure, /^life|^stored/).map((line) => {
+  const lines = partsOf(figure, /^lifeline|^stored/).map((line) => {
     const [x, y, toX, toY] = pathOf(line);
     return `${placeOf(x, y)} ${placeOf(toX, toY)} ${line.kind} ${line.term}`;
   });
   assert.deepEqual(
     new Set(lines),
     new Set([
-      'n1@0 n1@2 life as-preCandidate 1',
-      'n1@2 n1@5 life as-candidate 2',
-      'n1@5 n1@10 life as-leader 2',
-      'n1@10 n1@12 life as-follower 2',
-      'n2@3 n2@11 life as-follower 2',
-      'n2@11 n2@12 life as-dead 2',
+      'n1@0 n1@2 lifeline as-preCandidate 1',
+      'n1@2 n1@5 lifeline as-candidate 2',
+      'n1@5 n1@10 lifeline as-leader 2',
+      'n1@10 n1@12 lifeline as-follower 2',
+      'n2@3 n2@11 lifeline as-follower 2',
+      'n2@11 n2@12 lifeline as-dead 2',
       'n1@7 n2@7 stored 2',
     ]),
   );
@@ -193,8 +193,8 @@ test('a limited diagram shows the latest events, or those from a given one with 
   const middle = draw(run, 2, 6);
   assert.deepEqual(labelsOf(middle), ['follows n1', 'commits entry 9']);
   assert.deepEqual(
-    partsOf(middle, /^life/).map(({ kind }) => kind),
-    ['life as-leader', 'life as-follower'],
+    partsOf(middle, /^lifeline/).map(({ kind }) => kind),
+    ['lifeline as-leader', 'lifeline as-follower'],
   );
 });
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nodeId } from '../../../src/core/control/index.ts';
-import type { DeskState, LessonCard } from '../../../src/screens/lesson/index.ts';
+import type { ControllerState, LessonCard } from '../../../src/screens/lesson/index.ts';
 import { type Direction, momentOf, stepStartOf } from '../../../src/screens/picture/index.ts';
 import { nodeWith, viewOf } from '../picture/made-up.ts';
 import { withLivePage } from './live-page.ts';
@@ -30,8 +30,8 @@ const asking: LessonCard = {
   ],
 };
 
-function stateWith(card: Partial<LessonCard>, rest: Partial<DeskState> = {}) {
-  const lessons: DeskState = {
+function stateWith(card: Partial<LessonCard>, rest: Partial<ControllerState> = {}) {
+  const lessons: ControllerState = {
     lessons: [
       { name: 'basics', title: 'Basics', track: 'core' },
       { name: 'lease', title: 'Leases', track: 'advanced' },

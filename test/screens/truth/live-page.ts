@@ -98,7 +98,7 @@ class FakeServer {
   take(): unknown[] {
     return this.received.splice(0).flatMap((one): unknown => {
       if (one.type === 'command') return `${one.node}> ${one.line}`;
-      if (one.type === 'lesson') return one.wish;
+      if (one.type === 'lesson') return one.action;
       return one.type === 'act' ? one.line : [];
     });
   }

@@ -34,7 +34,7 @@ async function until(user: User, isDone: () => unknown): Promise<void> {
 test("the page hides the presenter's token, connects again a second after a loss, and gives up when it is refused", () =>
   withLivePage(cluster, async (user, server) => {
     const { tokenOfTab } = await importFromPage('sources/tab-token.ts');
-    assert.deepEqual(server.received[0], { type: 'hello', version: 1, token: 'secret' });
+    assert.deepEqual(server.received[0], { type: 'hello', version: 2, token: 'secret' });
     assert.deepEqual(
       [server.socket.url, user.tab.window.location.hash, tokenOfTab()],
       ['ws://localhost/', '', 'secret'],

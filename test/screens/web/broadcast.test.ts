@@ -92,7 +92,7 @@ function connect(isGreeting: boolean): FakeSocket {
     onWelcome() {},
   });
   if (isGreeting)
-    socket.emit('message', JSON.stringify({ type: 'hello', token: tokens.presenter }));
+    socket.emit('message', JSON.stringify({ type: 'hello', version: 2, token: tokens.presenter }));
   return socket;
 }
 

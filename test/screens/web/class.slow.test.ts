@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
-import { LessonDesk } from '../../../src/screens/lesson/index.ts';
+import { LessonController } from '../../../src/screens/lesson/index.ts';
 import { WebServer } from '../../../src/screens/web/index.ts';
 import { endWithTest } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
@@ -23,7 +23,7 @@ test(
   options,
   async (t) => {
     const cluster = Object.assign(new FakeCluster(), { untilChange: () => pause(20) });
-    const lessons = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster, pace: null }));
+    const lessons = endWithTest(t, new LessonController({ lessons: [quiz], cluster, pace: null }));
     const source = Object.assign(new FakeSource(), { lessons });
     const server = await endWithTest(
       t,

@@ -2,11 +2,11 @@
 
 import { LetoError } from '../../../src/core/base/index.ts';
 import type { Intent, Telemetry } from '../../../src/core/control/index.ts';
-import type { DeskRequest, DeskState } from '../../../src/screens/lesson/index.ts';
+import type { ControllerRequest, ControllerState } from '../../../src/screens/lesson/index.ts';
 import type { PageBackend } from '../../../src/screens/web/index.ts';
 import { healthy } from '../tui/fixtures.ts';
 
-const lessonState: DeskState = {
+const lessonState: ControllerState = {
   lessons: [{ name: 'election', title: 'Who leads?', track: 'core' }],
   step: 1,
   predictions: {},
@@ -20,13 +20,13 @@ const lessonState: DeskState = {
 export class FakeSource implements PageBackend {
   readonly cluster = this;
   readonly actions: Intent[] = [];
-  readonly lessonRequests: DeskRequest[] = [];
+  readonly lessonRequests: ControllerRequest[] = [];
   readonly lessons = {
     state: () => lessonState,
     viewerState: () => ({ ...lessonState, notes: [] }),
     vote: () => {},
     subscribe: () => () => true,
-    take: (request: DeskRequest) => {
+    take: (request: ControllerRequest) => {
       this.lessonRequests.push(request);
     },
   };

@@ -10,7 +10,7 @@ import type { Browser, Page } from 'playwright-core';
 import { createWorld } from '../../../src/engines/world/index.ts';
 import { challengesDocument } from '../../../src/lab/page/index.ts';
 import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
-import { LessonDesk } from '../../../src/screens/lesson/index.ts';
+import { LessonController } from '../../../src/screens/lesson/index.ts';
 import { DocumentServer, pageDocument, WebServer } from '../../../src/screens/web/index.ts';
 import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.ts';
 import { endWithTest, fileScope } from '../../helpers/resources.ts';
@@ -181,10 +181,13 @@ test(
   options,
   async (t) => {
     const cluster = Object.assign(new FakeCluster(), { untilChange: () => pause(20) });
-    const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster, pace: null }));
-    const backend = Object.assign(new FakeSource(), { lessons: desk });
+    const controller = endWithTest(
+      t,
+      new LessonController({ lessons: [quiz], cluster, pace: null }),
+    );
+    const backend = Object.assign(new FakeSource(), { lessons: controller });
     const server = await endWithTest(t, WebServer.start({ backend, host: '127.0.0.1', port: 0 }));
-    desk.take({ type: 'begin', name: 'quiz' });
+    controller.take({ type: 'begin', name: 'quiz' });
     const page = await open(t, server.address.presenter);
     await press(page, 'Invite');
     await page.getByRole('dialog').getByText('--web-host').waitFor();

@@ -73,9 +73,9 @@ test('the dashboard trades columns for a larger font, but not the commands in lo
     const { em, slots } = dashboard.within(535, height, font);
     return `${em.toFixed(1)} px, ${slots} columns`;
   };
-  const [desk, projector] = [dashboardFont(1216, false), dashboardFont(1216, true)];
+  const [controller, projector] = [dashboardFont(1216, false), dashboardFont(1216, true)];
   assert.deepEqual(
-    [sizesAt(400), sizesAt(400, desk), sizesAt(400, projector), sizesAt(300, projector)],
+    [sizesAt(400), sizesAt(400, controller), sizesAt(400, projector), sizesAt(300, projector)],
     ['17.8 px, 10 columns', '19.9 px, 8 columns', '21.0 px, 7 columns', '17.8 px, 10 columns'],
   );
   assert.deepEqual(lesson.within(400, 400, projector), lesson.within(400, 400));

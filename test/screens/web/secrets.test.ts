@@ -49,7 +49,7 @@ async function openViewer(t: TestContext, cluster: LocalCluster) {
     while (!received.some((one) => one.includes(text))) await once(socket, 'message');
   };
   await once(socket, 'open');
-  socket.send(JSON.stringify({ type: 'hello', token: token.slice(1) }));
+  socket.send(JSON.stringify({ type: 'hello', version: 2, token: token.slice(1) }));
   await until('"type":"view"');
   let number = 0;
   const ask = (question: Question) => {

@@ -61,7 +61,7 @@ import { askedWith, nodeWith, requestOf, storeOf, viewOf } from '../picture/made
 
 const plain = { hasClient: true, labelLines: 1 };
 const onSlide = { hasClient: true, labelLines: 5 };
-const desk = { width: 620, height: 400 };
+const controller = { width: 620, height: 400 };
 const phone = { width: 390, height: 300 };
 const slideSizes = [
   { width: 1240, height: 440 },
@@ -122,7 +122,7 @@ function checkRing(layout: StageLayout, hasClient: boolean, where: string): void
 }
 
 test("each node's label has room for a line of text, and overlaps no link, node or other label", () => {
-  for (const size of [desk, phone, { width: 740, height: 330 }, ...slideSizes]) {
+  for (const size of [controller, phone, { width: 740, height: 330 }, ...slideSizes]) {
     const isSlide = slideSizes.includes(size);
     for (let count = 1; count <= 9; count += 1) {
       const ids = idsOf(count);
@@ -158,9 +158,9 @@ test("each node's label has room for a line of text, and overlaps no link, node 
 
 test('nodes keep their positions when one is removed, and the next added node takes the free position', () => {
   const after = seatsAfter(idsOf(5), ['n1', 'n3', 'n4', 'n5']);
-  const { places } = layoutStage(idsOf(5), desk, plain);
+  const { places } = layoutStage(idsOf(5), controller, plain);
   assert.deepEqual(
-    [...layoutStage(after, desk, plain).places],
+    [...layoutStage(after, controller, plain).places],
     [...places].filter(([id]) => id !== 'n2'),
   );
   assert.deepEqual(seatsAfter(after, ['n1', 'n3', 'n4', 'n5', 'n6']), [
@@ -175,7 +175,7 @@ test('nodes keep their positions when one is removed, and the next added node ta
 
 test('for any partition of five nodes, the line drawn between the sides crosses every cut link', () => {
   const ids = idsOf(5);
-  const layout = layoutStage(ids, desk, plain);
+  const layout = layoutStage(ids, controller, plain);
   const world = createWorld({ nodes: 5 });
   const halves = Array.from({ length: 15 }, (_, bits) => [
     ids.filter((_, at) => (bits + 1) & (1 << at)),
@@ -212,7 +212,7 @@ test('a lesson draws the partition line around an isolated node without crossing
 });
 
 test("the client's arrow never passes its node and turns back", () => {
-  for (const size of [desk, phone, { width: 1216, height: 380 }, ...slideSizes]) {
+  for (const size of [controller, phone, { width: 1216, height: 380 }, ...slideSizes]) {
     for (const count of [2, 3, 4, 5]) {
       const layout = layoutStage(idsOf(count), size, onSlide);
       for (const id of idsOf(count)) {
@@ -349,7 +349,7 @@ test('a drawing of three nodes has room for the full label "AppendEntries #2" on
   const waiting = world.view.held.flatMap((event) =>
     event.type === 'message' && event.message.fields?.entryCount ? [event] : [],
   );
-  for (const size of [desk, phone]) {
+  for (const size of [controller, phone]) {
     const spots = [...spotsOf(layoutStage(idsOf(3), size, plain), waiting, new Map()).values()];
     assert.deepEqual(
       spots.map(({ label }) => label),

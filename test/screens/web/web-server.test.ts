@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { type TestContext, test } from 'node:test';
 import { WebSocket } from 'ws';
-import { type DeskState, LessonDesk } from '../../../src/screens/lesson/index.ts';
+import { type ControllerState, LessonController } from '../../../src/screens/lesson/index.ts';
 import { viewerRequestsMax } from '../../../src/screens/web/classroom.ts';
 import { WebServer } from '../../../src/screens/web/index.ts';
 import { greetingMsMax } from '../../../src/screens/web/page-connection.ts';
@@ -31,7 +31,7 @@ interface Served {
   readonly site: URL;
 }
 
-async function serve(t: TestContext, lessons?: LessonDesk): Promise<Served> {
+async function serve(t: TestContext, lessons?: LessonController): Promise<Served> {
   const source = new FakeSource();
   if (lessons) Object.assign(source, { lessons });
   const started = WebServer.start({ backend: source, host: '127.0.0.1', port: 0 });
@@ -59,7 +59,7 @@ class FakePage {
 
   async greet(token: string): Promise<void> {
     if (this.socket.readyState === WebSocket.CONNECTING) await once(this.socket, 'open');
-    this.say({ type: 'hello', token });
+    this.say({ type: 'hello', version: 2, token });
   }
 
   say(message: object): void {
@@ -67,17 +67,17 @@ class FakePage {
   }
 
   /** Sends a lesson request. Resolves with the error message, or with null on success. */
-  async requestLesson(wish: object): Promise<string | null> {
+  async requestLesson(action: object): Promise<string | null> {
     this.#requests += 1;
     const number = this.#requests;
-    this.say({ type: 'lesson', number, wish });
+    this.say({ type: 'lesson', number, action });
     const answer = () => this.messages.find((one) => 'number' in one && one.number === number);
     while (!answer()) await once(this.socket, 'message');
     const message = answer();
     return message?.type === 'failure' ? message.error.message : null;
   }
 
-  async sees(predicate: (state: DeskState) => boolean): Promise<void> {
+  async sees(predicate: (state: ControllerState) => boolean): Promise<void> {
     const latest = () => this.messages.filter((one) => one.type === 'lessons').slice(-1);
     while (!latest().some(({ lessons }) => predicate(lessons))) await once(this.socket, 'message');
   }
@@ -126,7 +126,7 @@ test('a connection with an invalid token is closed before any data is sent', asy
 test('a page with a different protocol version is disconnected with a version error, before its token is checked', async (t) => {
   const page = new FakePage(t, await serve(t));
   await once(page.socket, 'open');
-  page.say({ type: 'hello', version: 2 });
+  page.say({ type: 'hello', version: 1 });
   const [code] = await once(page.socket, 'close');
   assert.equal(code, otherVersionCode);
   assert.deepEqual(page.messages, []);
@@ -158,17 +158,17 @@ test("a viewer receives the lesson without the presenter's notes, and cannot con
   const viewerPage = new FakePage(t, served);
   await viewerPage.greet(tokenOf(viewer));
   assert.deepEqual((await viewerPage.received('lessons')).lessons.notes, []);
-  viewerPage.say({ type: 'lesson', number: 1, wish: { type: 'leave' } });
+  viewerPage.say({ type: 'lesson', number: 1, action: { type: 'leave' } });
   assert.match((await viewerPage.received('failure', 1)).error.message, /only looks/);
 
   const page = new FakePage(t, served);
   await page.greet(tokenOf(presenter));
   assert.equal((await page.received('lessons')).lessons.notes.length, 1);
-  for (const wish of [{ type: 'ask', request: 'go' }, { type: 'leave' }]) {
-    page.say({ type: 'lesson', number: 2, wish });
+  for (const action of [{ type: 'ask', request: 'go' }, { type: 'leave' }]) {
+    page.say({ type: 'lesson', number: 2, action });
   }
   await page.received('answer', 2);
-  page.say({ type: 'lesson', number: 3, wish: { type: 'ask', request: 'all' } });
+  page.say({ type: 'lesson', number: 3, action: { type: 'ask', request: 'all' } });
   await once(page.socket, 'close');
   assert.deepEqual(served.source.lessonRequests, [
     { type: 'ask', request: 'go' },
@@ -177,11 +177,11 @@ test("a viewer receives the lesson without the presenter's notes, and cannot con
 });
 
 test('200 audience members get one vote each, even after reconnecting, and cannot advance the lesson', async (t) => {
-  const desk = endWithTest(
+  const controller = endWithTest(
     t,
-    new LessonDesk({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
+    new LessonController({ lessons: [quiz], cluster: new FakeCluster(), pace: null }),
   );
-  const served = await serve(t, desk);
+  const served = await serve(t, controller);
   // On a busy machine, 200 pages in this one thread take longer to greet than the server allows.
   watchTimers(t, greetingMsMax);
   const presenter = new FakePage(t, served);
@@ -215,7 +215,7 @@ test('200 audience members get one vote each, even after reconnecting, and canno
   );
   assert.match(String(flood), /too many votes/);
   assert.doesNotMatch(JSON.stringify(presenter.messages), new RegExp(nameOf(199)));
-  assert.deepEqual([desk.state().card?.phase, served.source.actions], ['asking', []]);
+  assert.deepEqual([controller.state().card?.phase, served.source.actions], ['asking', []]);
 });
 
 test("viewerAddresses lists the server's non-loopback addresses, and reports when there is none", () => {

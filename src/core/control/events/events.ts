@@ -59,7 +59,7 @@ export interface Observation {
 }
 
 /** An event that happens to a node from outside, or to the cluster as a whole. */
-export type LifeEvent =
+export type LifecycleEvent =
   | { readonly type: 'started' }
   | { readonly type: 'ready' }
   | { readonly type: 'killed' }
@@ -91,7 +91,7 @@ export type LifeEvent =
   | { readonly type: 'stopped' };
 
 /** Any event, before its node, timestamp and sequence number are attached. */
-export type RawEvent = LifeEvent | NodeEvent;
+export type RawEvent = LifecycleEvent | NodeEvent;
 
 /** Why an event happened that Raft itself gives no reason for, such as a kill or a snapshot. */
 type PlainReason =

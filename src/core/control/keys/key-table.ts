@@ -8,10 +8,10 @@
 
 import { assert } from '../../base/index.ts';
 import {
+  type Capabilities,
   type Capability,
   inEngineWords,
   isSupported,
-  type Supporting,
   unsupportedText,
 } from '../view/support.ts';
 
@@ -138,7 +138,7 @@ export type KeyAction<Mode extends KeyMode = 'cluster'> = (typeof keyTable)[Mode
 export function keyBindings<Mode extends KeyMode>(
   mode: Mode,
   screen?: KeyScreen,
-  view: Supporting = {},
+  view: Capabilities = {},
 ): KeyBinding<KeyAction<Mode>>[] {
   const all: readonly KeyBinding<KeyAction<Mode>>[] = keyTable[mode];
   if (mode === 'lesson' && !isSupported(view, 'lessons')) return [];
@@ -150,7 +150,7 @@ export function keyBindings<Mode extends KeyMode>(
     .map((binding) => (isSupported(view, 'raft') ? binding : reworded(binding, view)));
 }
 
-function reworded<B extends KeyBinding>(binding: B, view: Supporting): B {
+function reworded<B extends KeyBinding>(binding: B, view: Capabilities): B {
   const { help, detail = help } = binding;
   return { ...binding, help: inEngineWords(view, help), detail: inEngineWords(view, detail) };
 }
@@ -198,7 +198,7 @@ export function keyOf<Mode extends KeyMode>(action: KeyAction<Mode>, mode: Mode)
 }
 
 /** Returns why the cluster does not support an action, or null if it does. Unsupported actions get no button. */
-export function keyRefusal(action: KeyAction, view: Supporting): string | null {
+export function keyRefusal(action: KeyAction, view: Capabilities): string | null {
   const { needs } = bindingOf(action, 'cluster');
   return !needs || isSupported(view, needs) ? null : unsupportedText(needs, view);
 }

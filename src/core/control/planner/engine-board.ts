@@ -4,7 +4,7 @@
  */
 
 import type { NodeId } from '../../raft/index.ts';
-import type { LifeEvent, RawEvent } from '../events/events.ts';
+import type { LifecycleEvent, RawEvent } from '../events/events.ts';
 import { diffLinks, type FaultyLink } from '../events/link-fault.ts';
 import { disksWith } from '../view/armed-faults.ts';
 import type { ClusterView, Telemetry } from '../view/view.ts';
@@ -31,7 +31,7 @@ export function publishDisk(board: EngineBoard, { node, fault }: DiskOrder): voi
   board.publish({ type: 'faults', change: { disks } });
 }
 
-export function diskEvent({ fault }: DiskOrder): LifeEvent {
+export function diskEvent({ fault }: DiskOrder): LifecycleEvent {
   const delayMs = fault.type === 'slow' ? fault.delayMs : 0;
   return { type: 'diskChanged', fault: fault.type, delayMs };
 }

@@ -8,7 +8,7 @@ import { inEngineWords } from '../view/support.ts';
 import type { ClusterView, NodeState } from '../view/view.ts';
 
 /** A node's state, as far as kill, restart and pause are concerned. A starting node counts as `running`. */
-export type LifeState = 'running' | 'paused' | 'dead';
+export type RunState = 'running' | 'paused' | 'dead';
 
 type Complaints = { readonly [S in NodeState]?: string };
 
@@ -20,7 +20,7 @@ const complaints: { readonly [T in NodeIntent['type']]: Complaints } = {
   resume: { dead: 'is not paused', running: 'is not paused' },
 };
 
-export function lifeError(
+export function runStateError(
   type: NodeIntent['type'],
   id: NodeId,
   state: NodeState,

@@ -6,7 +6,7 @@ import { verbOfIntent } from '../verbs/verb-table.ts';
 import { isLinkCut } from '../view/cut-links.ts';
 import { exactName, idsIn, resolveLeader, resolveNode } from '../view/node-names.ts';
 import { type ClusterView, leaderOf, type NodeView } from '../view/view.ts';
-import { type LifeState, lifeError, stateError } from './refusals.ts';
+import { type RunState, runStateError, stateError } from './refusals.ts';
 
 /** Returns the targets that a user action accepts besides a node id, such as `leader` and `all`. */
 function groupTargetsOf(intent: Intent): readonly string[] {
@@ -69,7 +69,7 @@ function chooseSuccessor(view: ClusterView): NodeId {
  * Returns whether a node is running, paused or dead right now; the state shown to users may lag behind. Returns null
  * while an action such as a kill is queued for the node. A further action is then validated only when it runs.
  */
-export type StateLookup = (id: NodeId) => LifeState | null;
+export type StateLookup = (id: NodeId) => RunState | null;
 
 /**
  * Returns the nodes to kill, stop, restart, pause or resume. `all` skips those whose state does not allow it.
@@ -84,7 +84,11 @@ export function nodesToChange(
   return view.nodes.flatMap(({ id, state }) => {
     if (!named.includes(id)) return [];
     const known = stateOf?.(id);
-    const error = lifeError(intent.type, id, known ?? (state === 'starting' ? 'running' : state));
+    const error = runStateError(
+      intent.type,
+      id,
+      known ?? (state === 'starting' ? 'running' : state),
+    );
     if (error && intent.target === 'all') return [];
     if (error && known !== null) throw error;
     return [id];

@@ -1,5 +1,5 @@
 /**
- * The messages between the supervisor (engines/cluster/threads/node-life.ts) and a node's thread (node/runtime/worker.ts).
+ * The messages between the supervisor (engines/cluster/threads/incarnation.ts) and a node's thread (node/runtime/worker.ts).
  * Raft's own messages are in core/raft/messages.ts.
  */
 

@@ -4,9 +4,9 @@
  */
 
 import { isWithin } from '../../base/index.ts';
-import { type Biography, entryHistoryOf } from '../why/entry-history.ts';
+import { type EntryHistory, entryHistoryOf } from '../why/entry-history.ts';
 import type { LogEntry } from '../why/entry-trace.ts';
-import { nodeAccountOf } from '../why/node-account.ts';
+import { nodeEvidenceOf } from '../why/node-evidence.ts';
 import type { ClusterView, NodeView } from './view.ts';
 
 const emptyExcerpt = {
@@ -17,11 +17,11 @@ const emptyExcerpt = {
   latest: null,
 };
 
-export function entryHistoryInView(view: ClusterView, index: number): Biography {
+export function entryHistoryInView(view: ClusterView, index: number): EntryHistory {
   const recorded = view.dropped.find((history) => history.index === index);
   if (recorded) return recorded;
   const accounts = view.nodes.map((node) =>
-    nodeAccountOf(node, index, emptyExcerpt, reportedEntry(node, index)),
+    nodeEvidenceOf(node, index, emptyExcerpt, reportedEntry(node, index)),
   );
   const history = entryHistoryOf(index, accounts, String);
   const isAhead = accounts.every(({ lastIndex }) => lastIndex < index);

@@ -6,7 +6,7 @@
 import { badOption } from '../../base/index.ts';
 import type { LogIndex, NodeId } from '../../raft/index.ts';
 import type { LogEntryView } from '../events/log-entry-view.ts';
-import type { Biography } from '../why/entry-history.ts';
+import type { EntryHistory } from '../why/entry-history.ts';
 
 /** A query for a node's Raft log, text log or keys, or for the history of a log entry. */
 export type Question =
@@ -50,7 +50,7 @@ export interface Answers {
   readonly log: LogAnswer;
   readonly lines: LinesAnswer;
   readonly keys: KeysAnswer;
-  readonly why: Biography;
+  readonly why: EntryHistory;
 }
 
 export type AnswerTo<Q extends Question> = Answers[Q['type']];

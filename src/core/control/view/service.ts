@@ -3,7 +3,7 @@
 import { type HealthProblem, majority } from '../../raft/index.ts';
 import { isLinkCut } from './cut-links.ts';
 import type { NodeStatus, Status } from './status.ts';
-import { inEngineWords, isSupported, type Supporting } from './support.ts';
+import { type Capabilities, inEngineWords, isSupported } from './support.ts';
 
 type Seen = Pick<Status, 'nodes' | 'links' | 'leader' | 'speed'>;
 
@@ -11,13 +11,13 @@ type Seen = Pick<Status, 'nodes' | 'links' | 'leader' | 'speed'>;
  * Returns who leads in which term, and which other nodes are in another term: "leader n3 in term 1; n1
  * is a candidate in term 3".
  */
-export function describeLeader(seen: Seen, view: Supporting = {}): string {
+export function describeLeader(seen: Seen, view: Capabilities = {}): string {
   const { head, rivals } = leadershipOf(seen, view);
   return [head, ...rivals.map(({ text }) => text)].join('; ');
 }
 
 /** Returns the parts of `describeLeader`, for screens that show them separately. */
-export function leadershipOf({ nodes, leader }: Seen, view: Supporting) {
+export function leadershipOf({ nodes, leader }: Seen, view: Capabilities) {
   const current = nodes.find(({ id }) => id === leader);
   const term = current?.term ?? Math.max(0, ...nodes.map((node) => node.term));
   const rivals = nodes.flatMap((node) => {
@@ -40,7 +40,7 @@ function describeAbsence(nodes: Seen['nodes'], term: number): string {
 }
 
 /** Returns a phrase such as "still leads" for a rival leader, or a candidate in another term. Otherwise null. */
-function claimOf(node: NodeStatus, currentTerm: number, view: Supporting): string | null {
+function claimOf(node: NodeStatus, currentTerm: number, view: Capabilities): string | null {
   if (node.state !== 'running') return null;
   // Two leaders in the same term are possible only with a faulty implementation.
   const how = node.term === currentTerm ? 'also' : 'still';
@@ -68,7 +68,7 @@ interface Service {
  * buggy, or they run Redis, whose master needs no majority, the text only says how many nodes the leader reaches. If
  * the links cannot be observed, it says how many nodes respond.
  */
-export function serviceOf(seen: Seen, view: Supporting = {}): Service {
+export function serviceOf(seen: Seen, view: Capabilities = {}): Service {
   const { nodes, speed, leader } = seen;
   const voters = nodes.filter(({ voter }) => voter);
   const quorum = majority(voters.length);

@@ -4,7 +4,7 @@ import { beforeLog, type HealthProblem, type LogIndex, noTerm } from '../../raft
 import type { FaultyLink } from '../events/link-fault.ts';
 import type { NodeReport, PeerReport } from '../shared/node-report.ts';
 import type { ArmedFaults } from './armed-faults.ts';
-import { isSupported, type Supporting } from './support.ts';
+import { type Capabilities, isSupported } from './support.ts';
 import {
   type ClusterView,
   healthProblemOf,
@@ -93,7 +93,7 @@ export function toStatus(view: ClusterView, nowMs: number): Status {
 export function toNodeStatus(
   node: NodeView,
   nowMs: number,
-  view: Supporting = {},
+  view: Capabilities = {},
   problem = node.report?.unhealthy ?? null,
 ): NodeStatus {
   const report = node.report ?? emptyReport;
@@ -142,7 +142,7 @@ const withoutRaft = {
 };
 
 /** Infers a cluster's features from its status: a null `commitIndex` means Redis with Sentinel instead of Raft. */
-export function supportOf({ nodes }: Status): Supporting {
+export function supportOf({ nodes }: Status): Capabilities {
   return nodes.some(({ commitIndex }) => commitIndex === null) ? { supports: [] } : {};
 }
 

@@ -31,14 +31,14 @@ const features = {
 
 export type Capability = Intent['type'] | Question['type'] | keyof typeof features;
 
-export interface Supporting {
+export interface Capabilities {
   /** The features that the cluster supports. Absent when it supports all of them. */
   readonly supports?: readonly Capability[];
   /** The engine's name in "does not support" errors, such as `the engine sentinel`. */
   readonly engineName?: string;
 }
 
-export function isSupported({ supports }: Supporting, capability: Capability): boolean {
+export function isSupported({ supports }: Capabilities, capability: Capability): boolean {
   return supports?.includes(capability) ?? true;
 }
 
@@ -51,12 +51,12 @@ const questions = {
 const names = new Map(Object.entries({ ...features, ...questions }));
 
 /** Formats a "does not support" message. `what` is a capability or free text. */
-export function unsupportedText(what: string, { engineName }: Supporting = {}): string {
+export function unsupportedText(what: string, { engineName }: Capabilities = {}): string {
   return `${engineName ?? 'this cluster'} does not support ${names.get(what) ?? what}`;
 }
 
 /** @throws {LetoError} LETO_BAD_OPTION */
-export function checkSupported(view: Supporting, capability: Capability): void {
+export function checkSupported(view: Capabilities, capability: Capability): void {
   if (!isSupported(view, capability)) throw badOption(unsupportedText(capability, view));
 }
 
@@ -71,7 +71,7 @@ const redisWords: Readonly<Record<string, string>> = {
 };
 
 /** Rewords UI text for a real Redis cluster: "leader" becomes "master", etc. Never pass text from a user. */
-export function inEngineWords(view: Supporting, text: string): string {
+export function inEngineWords(view: Capabilities, text: string): string {
   if (isSupported(view, 'raft')) return text;
   return text.replace(
     /\b(transfer leadership|leader|follower|(?:a )?candidate|term)\b/g,

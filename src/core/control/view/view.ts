@@ -16,7 +16,7 @@ import {
 } from '../events/message-note.ts';
 import { type NodeReport, withRow } from '../shared/node-report.ts';
 import { decodeRow, type NumberedRow } from '../shared/node-row.ts';
-import type { Biography } from '../why/entry-history.ts';
+import type { EntryHistory } from '../why/entry-history.ts';
 import type { ArmedFaults } from './armed-faults.ts';
 import { type ClientSide, withConnectionsLost } from './client-side.ts';
 import { type Capability, isSupported } from './support.ts';
@@ -51,7 +51,7 @@ export interface ClusterView {
   /** The messages and timers that wait while the cluster's clock is stopped, next first. Otherwise empty. */
   readonly held: readonly HeldEvent[];
   /** What happened at each log index where a node recently removed an entry from its log, oldest first. */
-  readonly dropped: readonly Biography[];
+  readonly dropped: readonly EntryHistory[];
 }
 
 /** The maximum length of `ClusterView.dropped`, which tells what happened to entries that nodes have discarded. */
@@ -105,8 +105,8 @@ export type Telemetry =
   | { readonly type: 'act'; readonly act: Act }
   | { readonly type: 'speed'; readonly speed: number }
   | { readonly type: 'held'; readonly held: readonly HeldEvent[] }
-  /** A node has removed an entry from its log. `biography` is the history of that index, and replaces any older one. */
-  | { readonly type: 'dropped'; readonly biography: Biography }
+  /** A node has removed an entry from its log. `biography`, as recordings call it, is the history of that index, and replaces any older one. */
+  | { readonly type: 'dropped'; readonly biography: EntryHistory }
   | { readonly type: 'traffic'; readonly from: NodeId; readonly report: TrafficReport }
   | { readonly type: 'event'; readonly event: ClusterEvent };
 

@@ -6,19 +6,19 @@
 import type { NodeId } from '../../raft/index.ts';
 import { type EntryTrace, leaderCommitOf } from './entry-trace.ts';
 import { type Fate, reasonFor } from './history-reasons.ts';
-import { type Replacement, type StoryStep, stepsOf } from './history-steps.ts';
-import type { NodeAccount } from './node-account.ts';
+import { type HistoryStep, type Replacement, stepsOf } from './history-steps.ts';
+import type { NodeEvidence } from './node-evidence.ts';
 
 /** The history of one log index, as returned by `why`. Times are ISO 8601. */
-export interface Biography {
+export interface EntryHistory {
   readonly index: number;
   /** The entries that have occupied the index, oldest term first. */
-  readonly entries: readonly EntryBiography[];
+  readonly entries: readonly EntryLifecycle[];
   /** What is missing from the history. Null when it is complete. */
   readonly note: string | null;
 }
 
-export interface EntryBiography {
+export interface EntryLifecycle {
   /** A heading such as "entry 5 of term 2 was dropped". */
   readonly title: string;
   readonly term: number;
@@ -33,7 +33,7 @@ export interface EntryBiography {
   readonly committedBy: readonly NodeId[];
   readonly replacedBy: Replacement | null;
   /** What happened to the entry, in chronological order. */
-  readonly steps: readonly StoryStep[];
+  readonly steps: readonly HistoryStep[];
   /** The Raft rule that explains the outcome, with its section of the dissertation. */
   readonly because: string;
 }
@@ -41,21 +41,21 @@ export interface EntryBiography {
 /** What the nodes recorded about one log entry. There may be several records from the same node. */
 type TraceGroup = readonly EntryTrace[];
 
-type Facts = Omit<EntryBiography, 'title' | 'steps' | 'because'>;
+type Facts = Omit<EntryLifecycle, 'title' | 'steps' | 'because'>;
 
 /** Builds the history of a log index from what each node recorded. `toDate` formats a timestamp as ISO 8601. */
 export function entryHistoryOf(
   index: number,
-  accounts: readonly NodeAccount[],
+  accounts: readonly NodeEvidence[],
   toDate: (atMs: number) => string,
-): Biography {
+): EntryHistory {
   const traces = accounts.flatMap((account) => account.traces);
   const snapshots = accounts.flatMap(({ snapshot }) => snapshot ?? []);
   const terms = [...new Set(traces.map(({ term }) => term))].sort((a, b) => a - b);
   const groups = terms.map((term) => traces.filter((trace) => trace.term === term));
   const committed =
     groups.find((group) => isCommitted(group) && !isOverwritten(group, terms)) ?? null;
-  const entries = groups.map((group, at): EntryBiography => {
+  const entries = groups.map((group, at): EntryLifecycle => {
     const facts = factsOf(group, committed, groups[at + 1] ?? null);
     const steps = stepsOf(group, group === committed ? snapshots : [], facts.replacedBy, toDate);
     const voterCount = Math.max(...group.map(({ voters }) => voters.length));
@@ -134,7 +134,7 @@ function fateOf(group: TraceGroup, committed: TraceGroup | null): Fate {
 function noteOn(
   index: number,
   traces: readonly EntryTrace[],
-  accounts: readonly NodeAccount[],
+  accounts: readonly NodeEvidence[],
 ): string | null {
   const firstIndex = Math.min(...accounts.map((account) => account.firstIndex));
   const lastIndex = Math.max(...accounts.map((account) => account.lastIndex));

@@ -23,7 +23,7 @@ const stepTypes = [
 type StepType = (typeof stepTypes)[number];
 
 /** One step in the history of an entry. */
-export interface StoryStep {
+export interface HistoryStep {
   /** An ISO time. Null where it is not known. */
   readonly at: string | null;
   readonly type: StepType;
@@ -62,7 +62,7 @@ export function stepsOf(
   snapshots: readonly CoveringSnapshot[],
   replacedBy: Replacement | null,
   toDate: (atMs: number) => string,
-): StoryStep[] {
+): HistoryStep[] {
   const commit = commitStep(traces);
   const singles = [
     ...traces.flatMap((trace) => [...stepsIn(trace, replacedBy)]),

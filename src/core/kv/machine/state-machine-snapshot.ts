@@ -116,7 +116,7 @@ export class StateMachineSnapshot {
   }
 
   /** @internal Estimates the microseconds that the next slice spends on flattening a long value, which may be a rope. */
-  get foreseenUs(): number {
+  get estimatedUs(): number {
     return this.#at === 0 ? longCopyUs(this.#item[this.#piece]?.length ?? 0) : 0;
   }
 
@@ -128,7 +128,7 @@ export class StateMachineSnapshot {
     let room = bytesMax;
     while (room > 0 && parts.length < slicePiecesMax && this.#items !== null) {
       const piece = this.#item[this.#piece] as ByteString;
-      // A long value starts a slice, so that `foreseenUs` can report it first.
+      // A long value starts a slice, so that `estimatedUs` can report it first.
       if (piece.length >= longCopyBytesMin && parts.length > 0) break;
       const part = piece.slice(this.#at, this.#at + room);
       parts.push(part);

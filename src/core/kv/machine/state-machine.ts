@@ -43,11 +43,11 @@ export class StateMachine {
   commandName: string | null = null;
   /** Counts reads, so that two in the same millisecond get different random seeds. Not replicated. */
   #readCount = 0;
-  /** The last entry that `foreseeEntry` decoded, cached so that applying it does not decode it again. */
-  #foreseen: { readonly data: ByteString; readonly command: Command & CommandMetadata } | null =
+  /** The last entry that `estimateEntryUs` decoded, cached so that applying it does not decode it again. */
+  #decoded: { readonly data: ByteString; readonly command: Command & CommandMetadata } | null =
     null;
   /** The entry that `applyIfShort` postponed as too slow, with its estimated duration. */
-  #long: { readonly data: ByteString; readonly foreseenUs: number } | null = null;
+  #long: { readonly data: ByteString; readonly estimatedUs: number } | null = null;
 
   constructor(
     keyspace = new Keyspace(),
@@ -85,7 +85,7 @@ export class StateMachine {
 
   /**
    * Like `apply`, but if the entry turns out to need more than `stepsMax` steps, changes nothing and returns null.
-   * After that, `foreseeEntry` reports the entry as slow, and the next call applies it however long it takes.
+   * After that, `estimateEntryUs` reports the entry as slow, and the next call applies it however long it takes.
    * @example const reply = machine.applyIfShort(entry.data, null, 500_000);
    */
   applyIfShort(data: ByteString, known: Command | null, stepsMax: number): Reply | null {
@@ -95,10 +95,10 @@ export class StateMachine {
   #apply(data: ByteString, known: Command | null, stepsMax: number | null): Reply | null {
     this.keyspace.dateAheadMs = null;
     this.#long = null;
-    const foreseen = this.#foreseen;
-    this.#foreseen = null;
-    if (foreseen?.data === data)
-      return this.#tryCommand(data, foreseen.command, foreseen.command, stepsMax);
+    const decoded = this.#decoded;
+    this.#decoded = null;
+    if (decoded?.data === data)
+      return this.#tryCommand(data, decoded.command, decoded.command, stepsMax);
     const timeMs = decodeTime(data);
     if (timeMs !== null) return this.#applyTime(timeMs);
     const part = decodePart(data);
@@ -112,10 +112,10 @@ export class StateMachine {
     if (parts === null) return this.#applyTime(part.logTimeMs);
     const command = decodePieces(parts);
     this.commandName = command.spec.name;
-    // `foreseeEntry` has reported `decodingUs`. If that covers the command, a postponement would only decode it twice.
+    // `estimateEntryUs` has reported `decodingUs`. If that covers the command, a postponement would only decode it twice.
     const isLong =
       stepsMax !== null &&
-      this.foresee(command) > Math.max(stepsMax / stepsPerSlowVisit, decodingUs);
+      this.estimateUs(command) > Math.max(stepsMax / stepsPerSlowVisit, decodingUs);
     const reply = isLong
       ? this.#postpone(data, command)
       : this.#tryCommand(data, command, command, stepsMax);
@@ -159,7 +159,7 @@ export class StateMachine {
   }
 
   #postpone(data: ByteString, command: Command): null {
-    this.#long = { data, foreseenUs: this.foresee(command, true) };
+    this.#long = { data, estimatedUs: this.estimateUs(command, true) };
     return null;
   }
 
@@ -300,9 +300,9 @@ export class StateMachine {
    * Estimates a command's duration in microseconds, or returns 0 for a cheap one. A script counts as 0 if
    * `applyIfShort` can interrupt it. If not, or if it was already interrupted (`wasLong`), it is assumed to run to its
    * step limit.
-   * @example const foreseenUs = machine.foresee({ spec, args: ['lamp'] });
+   * @example const estimatedUs = machine.estimateUs({ spec, args: ['lamp'] });
    */
-  foresee(command: Command, wasLong = false): number {
+  estimateUs(command: Command, wasLong = false): number {
     const { spec, args, database = 0 } = command;
     const store = this.keyspace.database(database);
     const commands = transactionWords(spec.name, args);
@@ -326,22 +326,22 @@ export class StateMachine {
 
   /**
    * Estimates how many microseconds a log entry takes to apply. Pass its command as `known` to skip decoding it.
-   * @example const foreseenUs = machine.foreseeEntry(entry);
+   * @example const estimatedUs = machine.estimateEntryUs(entry);
    */
-  foreseeEntry(
+  estimateEntryUs(
     { kind, data }: { readonly kind: string; readonly data: ByteString },
     known?: Command,
   ): number {
     // Decoding a split command copies its short arguments, which may be all of it.
     const decodingUs = kind === 'command' ? longCopyUs(this.parts.bytesCompletedBy(data)) : 0;
-    if (this.#long?.data === data) return Math.max(this.#long.foreseenUs, decodingUs);
+    if (this.#long?.data === data) return Math.max(this.#long.estimatedUs, decodingUs);
     this.commandName = known?.spec.name ?? null;
-    if (known) return Math.max(this.foresee(known), decodingUs);
+    if (known) return Math.max(this.estimateUs(known), decodingUs);
     const isWhole = kind === 'command' && decodeTime(data) === null && decodePart(data) === null;
     if (!isWhole) return decodingUs;
-    this.#foreseen = { data, command: decodeCommand(data) };
-    this.commandName = this.#foreseen.command.spec.name;
-    return this.foresee(this.#foreseen.command);
+    this.#decoded = { data, command: decodeCommand(data) };
+    this.commandName = this.#decoded.command.spec.name;
+    return this.estimateUs(this.#decoded.command);
   }
 
   /**

@@ -9,7 +9,7 @@
 
 import type { ByteString } from '../../base/index.ts';
 
-/** A copy of at least this many bytes is announced. Its estimate just exceeds the default of `foreseenUsMax`. */
+/** A copy of at least this many bytes is announced. Its estimate just exceeds the default of `estimatedUsMax`. */
 export const longCopyBytesMin = 8 * 1024 * 1024 + 256;
 
 /** Page faults dominate a copy into new memory. This is the speed of a virtual machine that must fetch the pages. */

@@ -162,9 +162,9 @@ export class ConnectedCluster implements TestCluster {
   #subscribe(unsubscribe: () => void): () => void {
     const follow = () => {
       const linesOf = [...this.#lineListeners].flatMap(([id, { size }]) => (size > 0 ? id : []));
-      const wish = { isWatching: this.#watchers.size > 0, linesOf };
+      const subscription = { isWatching: this.#watchers.size > 0, linesOf };
       // This fails only if the cluster has ended, which the listeners learn from its last event.
-      this.#client.call(methods().follow, wish).catch(() => {});
+      this.#client.call(methods().follow, subscription).catch(() => {});
     };
     follow();
     return () => {

@@ -6,7 +6,7 @@
 import type { Socket } from 'node:net';
 import type { MessageConnection, NotificationType } from 'vscode-jsonrpc/node';
 import type { HostedCluster, Telemetry, WatchLevel } from '../../../core/control/index.ts';
-import { type FollowWish, methods } from './control-protocol.ts';
+import { type FeedSubscription, methods } from './control-protocol.ts';
 
 /** The number of unread events, lines and changes at which a slow reader is disconnected. */
 export const unreadMax = 10_000;
@@ -60,7 +60,7 @@ export class ControlFeed {
     this.#watch(cluster, 'none');
   }
 
-  follow(cluster: HostedCluster, { isWatching, linesOf }: FollowWish): void {
+  follow(cluster: HostedCluster, { isWatching, linesOf }: FeedSubscription): void {
     this.#isStreamingChanges = true;
     this.#watch(cluster, isWatching ? 'heartbeats' : 'none');
     const stops = cluster

@@ -51,7 +51,7 @@ export interface JoinedCluster extends DatedView {
 }
 
 /** What a client of the library wants besides the changes of the view. */
-export interface FollowWish {
+export interface FeedSubscription {
   /** True if the changes should include the nodes' messages. */
   readonly isWatching: boolean;
   /** The nodes whose log lines are sent as `nodeLines` notifications. */
@@ -67,7 +67,7 @@ function defineLibraryMethods() {
     join: new RequestType<Joiner, JoinedCluster, ErrorData>('join'),
     /** Counts the joined threads, apart from the caller's. */
     countOtherUsers: new RequestType<null, number, ErrorData>('countOtherUsers'),
-    follow: new RequestType<FollowWish, void, ErrorData>('follow'),
+    follow: new RequestType<FeedSubscription, void, ErrorData>('follow'),
     /** Sends the changes that are still waiting. */
     refresh: new RequestType<null, void, ErrorData>('refresh'),
     /** Executes an action. If it is a fault, the result has a number for `undoFault`. */

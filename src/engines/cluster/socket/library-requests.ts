@@ -40,7 +40,7 @@ export function answerLibraryRequests(
     return { view: cluster.view(), nowMs: cluster.nowMs(), dataDir, isTemporary, clientSettings };
   });
   answer(methods().countOtherUsers, (cluster) => cluster.joinedThreads.countBeside(thread));
-  answer(methods().follow, (cluster, wish) => feed.follow(cluster, wish));
+  answer(methods().follow, (cluster, subscription) => feed.follow(cluster, subscription));
   answer(methods().refresh, (cluster) => cluster.board.refreshRows());
   answer(methods().untilReady, (cluster, { timeoutMs }) => cluster.waitForReady(timeoutMs));
   answer(methods().endFaults, (cluster) => cluster.endFaults());

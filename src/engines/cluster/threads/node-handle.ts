@@ -1,6 +1,6 @@
 /**
  * A node across restarts: its settings, its disk, and which actions each state allows. Each incarnation, from start to
- * death, is a `NodeLife` (node-life.ts).
+ * death, is a `Incarnation` (incarnation.ts).
  */
 
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
@@ -12,30 +12,30 @@ import {
   type FaultyLink,
   type FromNode,
   type Ledger,
-  type LifeState,
-  lifeError,
   type NodeAnswer,
   type NodeId,
   type NodeIntent,
   type NodePorts,
   type NodeQuestion,
   type NodeSettings,
+  type RunState,
+  runStateError,
   stateError,
   type ToNode,
 } from '../../../core/control/index.ts';
 import { sharedNowMs } from '../watch/board.ts';
 import type { DiskHandle } from './disk-handle.ts';
-import { type Death, type LifeResources, NodeLife } from './node-life.ts';
+import { type Death, Incarnation, type IncarnationResources } from './incarnation.ts';
 
 export interface NodeLifecycleHandlers {
   /** Called when the node starts or restarts, before its first message. */
-  onLifeStart(node: NodeHandle, isFirst: boolean): void;
+  onIncarnationStart(node: NodeHandle, isFirst: boolean): void;
   onMessage(node: NodeHandle, message: FromNode): void;
   onDeath(node: NodeHandle, death: Death): void;
 }
 
 /** The resources that all incarnations of a node share, and how to open its disk. */
-interface NodeResources extends LifeResources {
+interface NodeResources extends IncarnationResources {
   openDisk(): DiskHandle;
 }
 
@@ -50,12 +50,12 @@ export class NodeHandle {
   #linkFaultsApplied: Promise<void> | undefined;
   /** Resolves when the disk has finished the work of the latest incarnation that died. */
   #diskQuiet: Promise<void> | undefined;
-  #life: NodeLife | null = null;
+  #incarnation: Incarnation | null = null;
   /** True if a disk failure caused the node's latest death, even if `#disk` has not reported the failure yet. */
   #wasEndedByDisk = false;
   #repairing: Promise<void> | null = null;
   #isClosed = false;
-  #livesBegun = 0;
+  #incarnationCount = 0;
   /** True once the node has reported that the cluster has ACL users. */
   hasUsers = false;
   #running: Promise<void> = Promise.resolve();
@@ -77,23 +77,23 @@ export class NodeHandle {
   }
 
   get isAlive(): boolean {
-    return this.#life !== null;
+    return this.#incarnation !== null;
   }
 
-  get state(): LifeState {
+  get state(): RunState {
     if (this.isPaused) return 'paused';
-    return this.#life ? 'running' : 'dead';
+    return this.#incarnation ? 'running' : 'dead';
   }
 
   /** Throws unless the node's state allows the action `type`. Returns the live node, or null if it is dead. */
-  #checked(type: NodeIntent['type']): NodeLife | null {
-    const error = lifeError(type, this.id, this.state);
+  #checked(type: NodeIntent['type']): Incarnation | null {
+    const error = runStateError(type, this.id, this.state);
     if (error) throw error;
-    return this.#life;
+    return this.#incarnation;
   }
 
   post(message: ToNode<MessagePort>): void {
-    this.#life?.post(message);
+    this.#incarnation?.post(message);
   }
 
   /**
@@ -109,11 +109,11 @@ export class NodeHandle {
    * @throws {LetoError} LETO_NODE_STATE when the node is alive, or the error that made the start fail
    */
   async start(): Promise<void> {
-    const error = lifeError('restart', this.id, this.#repairing ? 'running' : this.state);
+    const error = runStateError('restart', this.id, this.#repairing ? 'running' : this.state);
     if (error) throw error;
     if (this.#disk.hasFailed || this.#wasEndedByDisk) await this.#repairDisk();
     if (this.#isClosed) throw stateError(`${this.id} can't start: it is being stopped`);
-    this.#beginLife();
+    this.#beginIncarnation();
     await this.#running;
   }
 
@@ -132,27 +132,27 @@ export class NodeHandle {
     await this.#disk.opened;
   }
 
-  #beginLife(): void {
+  #beginIncarnation(): void {
     const { port1, port2 } = new MessageChannel();
     // The last write of a killed node may still fail, or its failure may not have been reported yet.
     this.#disk.attach(port1, { clearsFailure: true });
     const settings = {
       ...this.#settings,
-      prngSeed: this.#settings.prngSeed + this.#livesBegun,
+      prngSeed: this.#settings.prngSeed + this.#incarnationCount,
       ...(this.hasUsers && { joinsClusterWithUsers: false }),
     };
-    this.#livesBegun += 1;
+    this.#incarnationCount += 1;
     this.#running = new Promise((resolve, reject) => {
       const awaited = new Set<FromNode['type']>(['running', 'report']);
-      const life = new NodeLife(this.#resources, settings, port2, (message) => {
+      const incarnation = new Incarnation(this.#resources, settings, port2, (message) => {
         if (message.type === 'running') this.#keepPorts(message);
         if (message.type === 'hasUsers') this.hasUsers = true;
         if (awaited.delete(message.type) && awaited.size === 0) resolve();
         this.#handlers.onMessage(this, message);
       });
-      this.#life = life;
-      void life.death.then((death) => {
-        this.#life = null;
+      this.#incarnation = incarnation;
+      void incarnation.death.then((death) => {
+        this.#incarnation = null;
         this.#diskQuiet = this.#disk.nodeEnded();
         this.#wasEndedByDisk = death.type === 'crashed' && death.error.code === 'LETO_DISK_FAILED';
         this.ledger.mark('ended', 0, 0, sharedNowMs());
@@ -160,7 +160,7 @@ export class NodeHandle {
         reject(deathError(this.id, death));
       });
     });
-    this.#handlers.onLifeStart(this, this.#livesBegun === 1);
+    this.#handlers.onIncarnationStart(this, this.#incarnationCount === 1);
   }
 
   /**
@@ -169,25 +169,25 @@ export class NodeHandle {
    */
   async admin(command: AdminCommand): Promise<AdminOutcome> {
     this.checkAnswers();
-    const outcome = await this.#life?.admin(command);
+    const outcome = await this.#incarnation?.admin(command);
     return outcome ?? this.#failToAnswer();
   }
 
   /** @throws {LetoError} LETO_NODE_STATE if the node is dead or paused, LETO_TIMED_OUT if it answers too slowly */
   async ask(question: NodeQuestion): Promise<NodeAnswer> {
     this.checkAnswers();
-    const answer = await this.#life?.ask(question);
+    const answer = await this.#incarnation?.ask(question);
     return answer ?? this.#failToAnswer();
   }
 
   /** Resolves with false unless the node leads and has restored the default user. */
   async restoreDefaultUser(): Promise<boolean> {
-    return !this.isPaused && ((await this.#life?.restoreDefaultUser()) ?? false);
+    return !this.isPaused && ((await this.#incarnation?.restoreDefaultUser()) ?? false);
   }
 
   /** Resolves once the node has run the commands that it holds, or cannot, because it is paused or dead. */
   async drainClients(): Promise<void> {
-    if (!this.isPaused) await this.#life?.drainClients();
+    if (!this.isPaused) await this.#incarnation?.drainClients();
   }
 
   /** Throws the error for a request that went unanswered because the node was paused or died, even briefly. */
@@ -203,7 +203,7 @@ export class NodeHandle {
   }
 
   get isPaused(): boolean {
-    return this.#life?.isPaused ?? false;
+    return this.#incarnation?.isPaused ?? false;
   }
 
   /**
@@ -211,16 +211,18 @@ export class NodeHandle {
    * @throws {LetoError} LETO_NODE_STATE when the node is dead or paused, or dies meanwhile
    */
   async pause(): Promise<void> {
-    const life = this.#checked('pause');
-    await life?.pause();
-    if (this.#life !== life) throw stateError(`${this.id} died before it could be paused`);
+    const incarnation = this.#checked('pause');
+    await incarnation?.pause();
+    if (this.#incarnation !== incarnation)
+      throw stateError(`${this.id} died before it could be paused`);
   }
 
   /** @throws {LetoError} LETO_NODE_STATE when the node is not paused, or dies meanwhile */
   async resume(): Promise<void> {
-    const life = this.#checked('resume');
-    await life?.resume();
-    if (this.#life !== life) throw stateError(`${this.id} died before it could resume`);
+    const incarnation = this.#checked('resume');
+    await incarnation?.resume();
+    if (this.#incarnation !== incarnation)
+      throw stateError(`${this.id} died before it could resume`);
   }
 
   /** Sets the disk fault, which survives kills, restarts and the reopening of the disk. */
@@ -231,7 +233,7 @@ export class NodeHandle {
 
   /** Sends the node the faults of its outgoing links. It needs them again after each restart. */
   setLinkFaults(links: readonly FaultyLink[]): void {
-    this.#linkFaultsApplied = this.#life?.setLinkFaults(
+    this.#linkFaultsApplied = this.#incarnation?.setLinkFaults(
       links.filter(({ from }) => from === this.id),
     );
   }
@@ -272,8 +274,12 @@ export class NodeHandle {
   async close(isForced: boolean, keepsData = false): Promise<void> {
     this.#isClosed = true;
     await this.#repairing?.catch(() => {});
-    if (isForced) await this.#life?.kill();
-    else await this.#life?.stop({ handsOver: false, keepsData: keepsData && this.#isDiskHealthy });
+    if (isForced) await this.#incarnation?.kill();
+    else
+      await this.#incarnation?.stop({
+        handsOver: false,
+        keepsData: keepsData && this.#isDiskHealthy,
+      });
     await this.#disk.close();
   }
 

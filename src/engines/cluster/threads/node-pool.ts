@@ -52,7 +52,7 @@ export class NodePool {
     });
     // Only the MessagePorts of nodes and disks should keep the process alive, not the pool.
     unrefPool(this.threads);
-    // Ignore thread errors here: `NodeLife` handles those of a node's thread, and idle threads do not matter.
+    // Ignore thread errors here: `Incarnation` handles those of a node's thread, and idle threads do not matter.
     this.threads.on('error', () => {});
   }
 

@@ -4,11 +4,11 @@
  */
 
 import {
-  type Biography,
+  type EntryHistory,
   entryHistoryOf,
   type LogEntryView,
   type NodeId,
-  nodeAccountOf,
+  nodeEvidenceOf,
   type Question,
   resolveNodeOrLeader,
 } from '../../../core/control/index.ts';
@@ -35,7 +35,7 @@ export class EntryHistories {
   async historyOf({
     index,
     node,
-  }: Extract<Question, { readonly type: 'why' }>): Promise<Biography> {
+  }: Extract<Question, { readonly type: 'why' }>): Promise<EntryHistory> {
     const { view } = this.#board;
     const named = node && resolveNodeOrLeader(view, node);
     const asked = [...this.#nodes.values()].filter(({ id }) => named === null || id === named);
@@ -43,7 +43,7 @@ export class EntryHistories {
     const accounts = asked.flatMap(({ id, ledger }, at) => {
       const nodeView = this.#board.node(id);
       return nodeView
-        ? [nodeAccountOf(nodeView, index, ledger.read(index), entries[at] ?? null)]
+        ? [nodeEvidenceOf(nodeView, index, ledger.read(index), entries[at] ?? null)]
         : [];
     });
     return entryHistoryOf(index, accounts, (atMs) => this.#board.dateOf(atMs));

@@ -1,6 +1,6 @@
 /**
  * Routes the nodes' lifecycle events and messages to the supervisor's components. Replies to requests are handled
- * earlier, in threads/node-life.ts.
+ * earlier, in threads/incarnation.ts.
  */
 
 import { unreachable } from '../../../core/base/index.ts';
@@ -8,14 +8,14 @@ import {
   describeEvent,
   type FromNode,
   isReady,
-  type LifeEvent,
+  type LifecycleEvent,
   type NodeId,
   type NodePorts,
   type TransportKind,
 } from '../../../core/control/index.ts';
+import type { Death } from '../threads/incarnation.ts';
 import { linkByChannels, shareAddresses } from '../threads/mesh.ts';
 import type { NodeHandle, NodeLifecycleHandlers } from '../threads/node-handle.ts';
-import type { Death } from '../threads/node-life.ts';
 import type { StepRequests } from '../time/step-requests.ts';
 import type { ClusterTime } from '../time/time.ts';
 import { type Board, sharedNowMs } from './board.ts';
@@ -43,7 +43,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
     recordReady(listeners.board);
   }
 
-  onLifeStart(node: NodeHandle, isFirst: boolean): void {
+  onIncarnationStart(node: NodeHandle, isFirst: boolean): void {
     const { board, watchers, nodes, transport } = this.#listeners;
     const startedAtMs = sharedNowMs();
     board.change(node.id, { state: 'starting', error: null, startedAtMs, report: null });
@@ -126,10 +126,10 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
   }
 
   /** Publishes a lifecycle event, such as `killed`, and adds a line about it to the node's log output. */
-  record(id: NodeId, lifeEvent: LifeEvent, order?: number): void {
+  record(id: NodeId, lifecycleEvent: LifecycleEvent, order?: number): void {
     const { board, lines } = this.#listeners;
-    board.record(id, lifeEvent, order);
-    lines.add(id, [`${new Date().toISOString()} ${describeEvent(id, lifeEvent)}`]);
+    board.record(id, lifecycleEvent, order);
+    lines.add(id, [`${new Date().toISOString()} ${describeEvent(id, lifecycleEvent)}`]);
   }
 
   #onRunning(node: NodeHandle, { respPort, raftPort, httpPort }: NodePorts): void {

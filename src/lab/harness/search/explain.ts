@@ -14,7 +14,7 @@ import { Explorer, type HarmTest } from './explorer.ts';
 import { InputBudget } from './input-budget.ts';
 import { runAtRandom } from './random-run.ts';
 import { Shrinker } from './shrinker.ts';
-import type { SearchPowers } from './stages.ts';
+import type { SearchActions } from './stages.ts';
 
 const explainInputsMax = 20_000;
 const clearerInputsMax = 30_000;
@@ -41,7 +41,7 @@ function harmsLike(found: Harm): HarmTest {
 }
 
 /** Returns which features a test run used. Searches avoid other features, which the student's node may lack. */
-function powersUsedIn({ steps }: LabTrace): SearchPowers {
+function powersUsedIn({ steps }: LabTrace): SearchActions {
   const kinds = steps.map((step) => (step.type === 'calm' ? step.goal : step.type));
   const retries = kinds.includes('retry');
   const reads = retries || kinds.includes('get') || kinds.includes('read');
@@ -73,7 +73,7 @@ function* searchAgain(
   { trace: { nodes, seed, steps }, records }: JudgedRun,
   isWanted: HarmTest,
   attempt: number,
-  powers: SearchPowers,
+  powers: SearchActions,
 ): LabTask<JudgedRun | null> {
   const prng = new Prng(seed + attempt);
   const isComeback = powers.writes && attempt % continuationEvery !== 0;
@@ -107,7 +107,7 @@ function isPromising(run: JudgedRun, best: JudgedRun): boolean {
 /** Looks for a failing run that is clearer than `first`: short, and ideally losing a write. Falls back to `first`. */
 function* findClearerRun(
   first: JudgedRun,
-  powers: SearchPowers,
+  powers: SearchActions,
   budget: InputBudget,
 ): LabTask<JudgedRun> {
   // The attempts have no retries or snapshots, and would not meet a mistake that needs them.

@@ -15,7 +15,7 @@ import { retryStepOf } from '../judge/calm-goal.ts';
 import { mayVoteFor } from '../judge/entries.ts';
 import type { Harm } from '../judge/harm.ts';
 import { JudgedRun } from '../judge/judged-run.ts';
-import { goalOfPowers, type SearchPowers } from './stages.ts';
+import { goalOfPowers, type SearchActions } from './stages.ts';
 
 export type HarmTest = (harm: Harm) => boolean;
 type Delivery = Pick<DeliverStep, 'entriesMax' | 'keepsCopy'>;
@@ -33,7 +33,7 @@ const settleStepsMax = 24;
 const snapshotPartsMax = 16;
 
 export class Explorer {
-  readonly powers: SearchPowers;
+  readonly powers: SearchActions;
   /** How many inputs, such as messages and timeouts, the nodes have been given so far. */
   inputs = 0;
   /** While true, every delivered message is duplicated, so that the copy can arrive much later. */
@@ -49,7 +49,7 @@ export class Explorer {
   readonly run: JudgedRun;
   readonly #isWanted: HarmTest;
 
-  constructor({ nodes, seed }: Omit<LabTrace, 'steps'>, powers: SearchPowers, isWanted: HarmTest) {
+  constructor({ nodes, seed }: Omit<LabTrace, 'steps'>, powers: SearchActions, isWanted: HarmTest) {
     this.powers = powers;
     this.run = new JudgedRun(nodes, seed);
     this.#isWanted = isWanted;

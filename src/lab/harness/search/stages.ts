@@ -31,7 +31,7 @@ export const stageDescriptions: Readonly<Record<LabStage, string>> = {
 };
 
 /** The optional actions that a search for bugs may use. Timeouts, message faults and kills are always allowed. */
-export interface SearchPowers {
+export interface SearchActions {
   readonly writes: boolean;
   readonly restarts: boolean;
   readonly reads: boolean;
@@ -39,7 +39,7 @@ export interface SearchPowers {
   readonly snapshots: boolean;
 }
 
-export function powersOfStage(stage: LabStage): SearchPowers {
+export function powersOfStage(stage: LabStage): SearchActions {
   const isFrom = (first: LabStage) => labStages.indexOf(stage) >= labStages.indexOf(first);
   return {
     writes: isFrom('replication'),
@@ -51,7 +51,7 @@ export function powersOfStage(stage: LabStage): SearchPowers {
 }
 
 /** Returns what the nodes must achieve once faults end. */
-export function goalOfPowers({ writes, reads, retries }: SearchPowers): CalmStep['goal'] {
+export function goalOfPowers({ writes, reads, retries }: SearchActions): CalmStep['goal'] {
   if (retries) return 'retry';
   if (reads) return 'read';
   return writes ? 'write' : 'leader';

@@ -27,7 +27,7 @@ export function withPassword(stored: User | undefined, configured: Passwords): U
 }
 
 /** Like `withPassword`, for any user. */
-export function userAsMet(name: ByteString, stored: User | undefined, configured: Passwords) {
+export function effectiveUser(name: ByteString, stored: User | undefined, configured: Passwords) {
   return name === defaultUserName ? withPassword(stored, configured) : stored;
 }
 

@@ -15,7 +15,7 @@ import {
   type Users,
 } from '../../../core/kv/index.ts';
 import type { RawRequest } from '../../resp/index.ts';
-import { type Passwords, sha256, userAsMet, withPassword } from './default-password.ts';
+import { effectiveUser, type Passwords, sha256, withPassword } from './default-password.ts';
 import {
   accepts,
   acceptsAsConfigured,
@@ -94,7 +94,7 @@ export function readClaims(
     time === timeWords.provisional ? [users.get(name)] : users.versionsSince(name, Number(time));
   const wasValid = versions.some((stored) => {
     if (acceptsAsConfigured(stored, login)) return true;
-    const user = userAsMet(name, stored, configured);
+    const user = effectiveUser(name, stored, configured);
     const passwords = user?.passwords.map((hash) => disguised(hash, users)) ?? [];
     return user !== undefined && accepts({ ...user, passwords }, login);
   });

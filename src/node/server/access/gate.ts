@@ -13,7 +13,7 @@ import {
 import type { RawRequest } from '../../resp/index.ts';
 import type { RequestOrigin } from '../node-request.ts';
 import type { ConfirmationWait } from './confirmation-wait.ts';
-import { type Passwords, userAsMet } from './default-password.ts';
+import { effectiveUser, type Passwords } from './default-password.ts';
 import { type ForwardedClient, permissionsDigest, requestsBehind } from './forwarded-client.ts';
 import type { KnownUsers } from './known-users.ts';
 import { accepts, currentUser, type Login, loginNameIn, nodeUserName } from './login.ts';
@@ -161,7 +161,9 @@ export class Gate {
   }
 
   #versionsOf(name: ByteString): (User | undefined)[] {
-    return this.#known.versionsOf(name).map((stored) => userAsMet(name, stored, this.#configured));
+    return this.#known
+      .versionsOf(name)
+      .map((stored) => effectiveUser(name, stored, this.#configured));
   }
 }
 

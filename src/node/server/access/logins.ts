@@ -7,7 +7,7 @@ import {
   type User,
   usesConfiguredPassword,
 } from '../../../core/kv/index.ts';
-import { type Passwords, sha256, userAsMet } from './default-password.ts';
+import { effectiveUser, type Passwords, sha256 } from './default-password.ts';
 import type { KnownUsers } from './known-users.ts';
 import { accepts, type Login, nodeUserName } from './login.ts';
 import { PasswordGuesses } from './password-guesses.ts';
@@ -27,7 +27,7 @@ export class Logins {
 
   /** Looks up a user. The default user always exists, even if it has never been stored. */
   userOf(name: ByteString): User | undefined {
-    return userAsMet(name, this.#known.users.get(name), this.#configured);
+    return effectiveUser(name, this.#known.users.get(name), this.#configured);
   }
 
   /** True when new clients need no password. */

@@ -4,7 +4,7 @@ import type { ByteString } from '../../../core/base/index.ts';
 import { mayUseChannel, type User } from '../../../core/kv/index.ts';
 import type { RequestOrigin } from '../node-request.ts';
 import type { SubscribedNames } from '../pubsub/subscriptions.ts';
-import { type Passwords, userAsMet } from './default-password.ts';
+import { effectiveUser, type Passwords } from './default-password.ts';
 import { type Caller, denialIn, type KnownCommands } from './gate.ts';
 import type { Admission, Moment, UsersChange } from './known-users.ts';
 import { accepts, acceptsAsConfigured, currentUser, nodeUserName, ownUser } from './login.ts';
@@ -57,7 +57,7 @@ export class OpenConnections {
   #wasInTime(client: CheckedConnection['client'], change: UsersChange): boolean {
     const { login, monitorSince } = client;
     const keepsLogin = (stored: UserVersion) => {
-      const user = userAsMet(login.name, stored, this.#configured);
+      const user = effectiveUser(login.name, stored, this.#configured);
       return acceptsAsConfigured(stored, login) || (user !== undefined && accepts(user, login));
     };
     const mayMonitor = (stored: UserVersion) => {

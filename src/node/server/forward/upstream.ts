@@ -233,10 +233,10 @@ export class Upstream implements TurnTaker {
    * decoder need not wait for the warning: a follower's later messages do not cancel the previous one.
    */
   #maybeAnnounce(): void {
-    const foreseenUs = longCopyUs(this.#decoder.pendingBytes);
-    if (foreseenUs === 0 || this.#isAnnouncing) return;
+    const estimatedUs = longCopyUs(this.#decoder.pendingBytes);
+    if (estimatedUs === 0 || this.#isAnnouncing) return;
     this.#isAnnouncing = true;
-    this.#runLong(foreseenUs, () => {
+    this.#runLong(estimatedUs, () => {
       this.#isAnnouncing = false;
     });
   }

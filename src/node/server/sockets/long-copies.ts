@@ -6,8 +6,8 @@
 import type { ByteString } from '../../../core/base/index.ts';
 import { flatten, longCopyUs } from '../../../core/kv/index.ts';
 
-/** Calls `run` later, right after warning the peers that this node will be silent for `foreseenUs` microseconds. */
-export type RunLong = (foreseenUs: number, run: () => void) => void;
+/** Calls `run` later, right after warning the peers that this node will be silent for `estimatedUs` microseconds. */
+export type RunLong = (estimatedUs: number, run: () => void) => void;
 
 /** Holds up one direction of a connection until its strings are flat. */
 export class LongCopies {
@@ -22,10 +22,10 @@ export class LongCopies {
 
   /** Does nothing if the copy is too short to announce. Otherwise `isPending` is true until `onDone` is called. */
   flatten(texts: readonly ByteString[]): void {
-    const foreseenUs = longCopyUs(texts.reduce((sum, { length }) => sum + length, 0));
-    if (foreseenUs === 0) return;
+    const estimatedUs = longCopyUs(texts.reduce((sum, { length }) => sum + length, 0));
+    if (estimatedUs === 0) return;
     this.isPending = true;
-    this.#runLong(foreseenUs, () => {
+    this.#runLong(estimatedUs, () => {
       texts.forEach(flatten);
       this.isPending = false;
       this.#onDone();

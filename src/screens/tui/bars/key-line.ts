@@ -1,6 +1,7 @@
 /** The bottom line: the keys that matter most at the moment. The help lists all keys. */
 
 import {
+  type Capabilities,
   inEngineWords,
   type KeyAction,
   type KeyMode,
@@ -8,7 +9,6 @@ import {
   keyOf,
   keyRefusal,
   leaderOf,
-  type Supporting,
 } from '../../../core/control/index.ts';
 import { cut, dropsOf, widthOf } from '../../picture/index.ts';
 import { hasHeldCursor } from '../input/decide-held.ts';
@@ -132,7 +132,7 @@ function offered({ view, isReadOnly }: Scene, offers: readonly Offer[]): string[
     .map(([action, words]) => `${keyOf(action, 'cluster')} ${inEngineWords(view, words)}`);
 }
 
-function hintsOfMode(mode: KeyMode, view: Supporting): string[] {
+function hintsOfMode(mode: KeyMode, view: Capabilities): string[] {
   return keyBindings(mode, 'terminal', view).flatMap((binding) => binding.hint ?? []);
 }
 

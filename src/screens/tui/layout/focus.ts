@@ -1,4 +1,4 @@
-import type { Supporting } from '../../../core/control/index.ts';
+import type { Capabilities } from '../../../core/control/index.ts';
 import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.ts';
 
 /** Focuses a panel, which is shown for as long as it has the focus. An entry's history closes when the logs lose it. */
@@ -42,7 +42,7 @@ export function showBelow(ui: UiState, name: PanelName): UiState {
 }
 
 /** Focuses the next or previous panel, wrapping around. */
-export function focusOnNext(ui: UiState, step: 1 | -1, view: Supporting): UiState {
+export function focusOnNext(ui: UiState, step: 1 | -1, view: Capabilities): UiState {
   const names = panelNames.filter((name) => hasPanel(view, name));
   const next = names[(names.indexOf(ui.focus) + step + names.length) % names.length];
   return focusOn(ui, next ?? ui.focus);

@@ -1,11 +1,11 @@
 /** The help: the keys of the focused panel, all other keys, and a legend. */
 
 import {
+  type Capabilities,
   isSupported,
   type KeyBinding,
   type KeyTopic,
   keyBindings,
-  type Supporting,
 } from '../../../core/control/index.ts';
 import { isViewOnly } from '../input/read-only.ts';
 import type { PanelName, QuitMode, Scene } from '../scene.ts';
@@ -34,7 +34,7 @@ const plainDescriptions: Partial<Record<PanelName, string>> = {
   inspector: 'one node in detail',
 };
 
-function descriptionOf(panel: PanelName, view: Supporting): string {
+function descriptionOf(panel: PanelName, view: Capabilities): string {
   return (!isSupported(view, 'messages') && plainDescriptions[panel]) || panelDescriptions[panel];
 }
 
@@ -68,7 +68,7 @@ export function isKeyOfPanel({ topic = 'screen' }: KeyBinding, panel: PanelName)
   return panelsOfTopics[topic].includes(panel);
 }
 
-const clusterKeys = (view: Supporting) => keyBindings('cluster', 'terminal', view);
+const clusterKeys = (view: Capabilities) => keyBindings('cluster', 'terminal', view);
 
 function liveKeys({ view, ui: { focus }, isGuided }: Scene, columns: number): Line[] {
   const lesson = inColumns(keyBindings('lesson', 'terminal'), columns);
@@ -84,7 +84,7 @@ function liveKeys({ view, ui: { focus }, isGuided }: Scene, columns: number): Li
   ];
 }
 
-function keysInPlayback(view: Supporting, columns: number): Line[] {
+function keysInPlayback(view: Capabilities, columns: number): Line[] {
   const viewing = clusterKeys(view).filter(({ action }) => isViewOnly(action));
   return [
     [strong('a recording: '), { text: 'it can be played but not changed' }],
@@ -122,7 +122,7 @@ const quitTexts: Readonly<Record<QuitMode, string>> = {
   detach: 'q leaves the cluster running',
 };
 
-const legend = (view: Supporting, quit: string): readonly Line[] => [
+const legend = (view: Capabilities, quit: string): readonly Line[] => [
   [{ text: quit }],
   [{ text: '' }],
   [{ text: glyphLegend(view) }],

@@ -1,6 +1,6 @@
 /** The panel below the log that shows what happened to one entry. core/control/why builds that history. */
 
-import type { Biography, EntryBiography } from '../../../core/control/index.ts';
+import type { EntryHistory, EntryLifecycle } from '../../../core/control/index.ts';
 import { exactTimeOfDay, wrap } from '../../picture/index.ts';
 import type { Scene } from '../scene.ts';
 import type { Line } from '../terminal/paint.ts';
@@ -25,12 +25,12 @@ function draw({ ui }: Scene, columns: number, rows: number): Frame {
   };
 }
 
-function linesOf({ entries, note }: Biography, columns: number): Line[] {
+function linesOf({ entries, note }: EntryHistory, columns: number): Line[] {
   const notes = note === null ? [] : textLines(note, '', columns);
   return [...entries.flatMap((entry) => entryLines(entry, columns)), ...notes];
 }
 
-function entryLines({ title, fate, steps, because }: EntryBiography, columns: number): Line[] {
+function entryLines({ title, fate, steps, because }: EntryLifecycle, columns: number): Line[] {
   const tone = fate === 'dropped' || fate === 'lost' ? 'alert' : 'strong';
   return [
     ...wrap(oneLine(title), columns, linesPerTextMax).map((text): Line => [{ text, tone }]),

@@ -1,13 +1,13 @@
 /** Formats a node's details for the inspector panel: state, ports, election, log, members and peers. */
 
 import {
+  type Capabilities,
   type ElectionTimer,
   isOutdated,
   isSupported,
   type NodeReport,
   type NodeView,
   type PeerReport,
-  type Supporting,
 } from '../../../core/control/index.ts';
 import { phaseText, pluralize, wrap } from '../../picture/index.ts';
 import type { Line } from '../terminal/paint.ts';
@@ -25,7 +25,7 @@ export function factLines(
   node: NodeView,
   nowMs: number,
   columns: number,
-  view: Supporting = {},
+  view: Capabilities = {},
 ): Line[] {
   const facts = factsOf(node, nowMs, view);
   const width = Math.max(nameColumns, ...facts.map(([name]) => name.length + 1));
@@ -38,7 +38,7 @@ export function factLines(
 
 const errorName = 'error';
 
-function factsOf(node: NodeView, nowMs: number, view: Supporting): Fact[] {
+function factsOf(node: NodeView, nowMs: number, view: Capabilities): Fact[] {
   const { report, error } = node;
   const hasInternals = isSupported(view, 'internals');
   const sentinel = node.sentinelPort ? `, Sentinel ${node.sentinelPort}` : '';
@@ -54,7 +54,7 @@ function factsOf(node: NodeView, nowMs: number, view: Supporting): Fact[] {
 function stateText(
   { state, startedAtMs, report }: NodeView,
   nowMs: number,
-  view: Supporting,
+  view: Capabilities,
 ): string {
   const up = startedAtMs === null ? '' : `, up ${durationText(Math.max(0, nowMs - startedAtMs))}`;
   const role = isOutdated({ state }) || !report ? '' : `, ${phaseText(report.role, view)}`;
@@ -74,7 +74,7 @@ function redisFacts({ term, leader, lastLogIndex }: NodeReport): Fact[] {
   ];
 }
 
-function reportFacts(report: NodeReport, view: Supporting): Fact[] {
+function reportFacts(report: NodeReport, view: Capabilities): Fact[] {
   const hasInternals = isSupported(view, 'internals');
   const snapshot = isSupported(view, 'snapshot') ? `, snapshot ${report.snapshotIndex}` : '';
   const members = `voters ${listOf(report.voters)}; learners ${listOf(report.learners)}`;

@@ -3,7 +3,7 @@
  * input/inspector.ts fetches its keys and log output.
  */
 
-import { isSupported, type NodeView, type Supporting } from '../../../core/control/index.ts';
+import { type Capabilities, isSupported, type NodeView } from '../../../core/control/index.ts';
 import { cut, pluralize } from '../../picture/index.ts';
 import { type Inspection, type Scene, selectedNode } from '../scene.ts';
 import type { Line } from '../terminal/paint.ts';
@@ -32,7 +32,7 @@ function draw(scene: Scene, columns: number, rows: number): Frame {
 }
 
 interface InspectedNode {
-  readonly view: Supporting;
+  readonly view: Capabilities;
   readonly node: NodeView;
   readonly inspection: Inspection | null;
   readonly back: number;

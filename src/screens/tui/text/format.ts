@@ -1,11 +1,11 @@
 /** Formats cluster state as text, and fits text into columns. quantities.ts formats numbers. */
 
 import {
+  type Capabilities,
   formatAddress,
   isSupported,
   type NodeState,
   type NodeView,
-  type Supporting,
 } from '../../../core/control/index.ts';
 import { cut, phaseText, widthOf } from '../../picture/index.ts';
 import type { Line, Span, Tone } from '../terminal/paint.ts';
@@ -17,7 +17,7 @@ export function stateWord(state: NodeState): string {
 }
 
 /** Returns the help screen's legend of the symbols that stand for Raft roles. */
-export function glyphLegend(view: Supporting): string {
+export function glyphLegend(view: Capabilities): string {
   const roles = [
     ...(['leader', 'follower', 'candidate'] as const),
     ...(isSupported(view, 'preVote') ? (['preCandidate'] as const) : []),

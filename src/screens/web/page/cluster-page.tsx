@@ -10,7 +10,7 @@ import {
   keyTip,
   lessonActionOf,
 } from '../../../core/control/index.ts';
-import type { DeskState } from '../../lesson/index.ts';
+import type { ControllerState } from '../../lesson/index.ts';
 import {
   type WriteTally,
   withBackgroundWritesNamed,
@@ -85,7 +85,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   );
 }
 
-function hasSlide(lessons: DeskState | null): boolean {
+function hasSlide(lessons: ControllerState | null): boolean {
   return Boolean(lessons?.isDirected && !lessons.card?.direction?.layers.includes('dashboard'));
 }
 
@@ -156,7 +156,7 @@ function usePicture(
 }
 
 /** A lesson that does not direct the picture can still say that its step is about the nodes or the keys. */
-function layersOf(view: ClusterView, lessons: DeskState | null, isDetailed: boolean) {
+function layersOf(view: ClusterView, lessons: ControllerState | null, isDetailed: boolean) {
   const { subject, layers } = dashboardLayers(view, isDetailed);
   const look = isDetailed ? null : lessons?.card?.look;
   if (look === 'keys') return { subject, layers: [...layers, 'keys' as const] };

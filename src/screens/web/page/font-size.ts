@@ -14,12 +14,12 @@ export interface WantedFont {
 }
 
 /** The width of the dashboard's picture in em. A larger font would leave the messages no room for their labels. */
-const dashboardWidthEms = { projector: 58, desk: 61 } as const;
+const dashboardWidthEms = { projector: 58, controller: 61 } as const;
 /** On a projector, a narrow picture gives up some of that room to keep a font of this many pixels. */
 const projectorEmMin = 16;
 
 export function dashboardFont(pictureWidth: number, isProjected: boolean): WantedFont {
-  if (!isProjected) return { em: pictureWidth / dashboardWidthEms.desk, isProjected };
+  if (!isProjected) return { em: pictureWidth / dashboardWidthEms.controller, isProjected };
   const least = Math.min(projectorEmMin, pictureWidth / slideWidthEms);
   return { em: Math.max(least, pictureWidth / dashboardWidthEms.projector), isProjected };
 }

@@ -76,7 +76,11 @@ export class AdminRequests {
   /** Called when an answer reaches its operator. */
   afterAnswer(node: SimNode, { request: answered, outcome }: AdminAnswer): void {
     const request = answered as SimAdminRequest;
-    if (request.node !== node || request.life !== node.life || request.outcome !== null) {
+    if (
+      request.node !== node ||
+      request.incarnation !== node.incarnation ||
+      request.outcome !== null
+    ) {
       violate('answered-once', `${node.id} answers ${adminRequestText(request)} again`);
     }
     request.outcome = outcome;

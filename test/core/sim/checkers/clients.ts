@@ -129,7 +129,11 @@ export class Clients {
   afterAnswer(node: SimNode, { request, outcome }: Answer): void {
     const operation = request as Operation;
     const { connection, status } = operation;
-    if (connection.node !== node || connection.life !== node.life || status !== 'open') {
+    if (
+      connection.node !== node ||
+      connection.incarnation !== node.incarnation ||
+      status !== 'open'
+    ) {
       violate('answered-once', `${node.id} answers ${operation.number}, which is ${status}`);
     }
     operation.outcome = outcome;

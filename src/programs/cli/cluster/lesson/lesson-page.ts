@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import {
-  LessonDesk,
+  LessonController,
   type LessonOutcome,
   type LessonPace,
   type TimedLessonEvent,
@@ -37,23 +37,23 @@ export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome
   const own = readLessons();
   const lessons = own.some(({ name }) => name === lesson.name) ? own : [...own, lesson];
   const cluster = toLessonCluster(host, shutdown.signal);
-  const desk = new LessonDesk({ lessons, cluster, pace, onEvent });
+  const controller = new LessonController({ lessons, cluster, pace, onEvent });
   const page = await startPage(flags, {
     cluster: host,
     sendCommand: (line) => host.sendCommand(line),
-    lessons: desk,
+    lessons: controller,
   });
   try {
     for (const line of await announcePage(page, flags)) showPageLine(line, flags);
-    const first = desk.teach(lesson, teaching.isWorkshop, teaching.firstStep);
+    const first = controller.teach(lesson, teaching.isWorkshop, teaching.firstStep);
     await Promise.race([shutdown.untilRequested(), pace ? first : untilFailed(first)]);
     for (; pace && !shutdown.signal.aborted; await pause(endIntervalMs)) {
-      const { isWorkshop, isOver, current } = desk.state();
+      const { isWorkshop, isOver, current } = controller.state();
       if (!pace.isOver() || (isWorkshop && !isOver)) continue;
       if (!isWorkshop || current === (later.at(-1) ?? lesson).name) break;
-      desk.take({ type: 'ask', request: 'go' });
+      controller.take({ type: 'ask', request: 'go' });
     }
-    return (await desk.close()) ?? (await first);
+    return (await controller.close()) ?? (await first);
   } finally {
     await page?.close();
   }

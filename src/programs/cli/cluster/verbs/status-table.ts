@@ -1,6 +1,7 @@
 /** Formats what `status` prints, and aligns the columns of all tables of `leto-cluster`. */
 
 import {
+  type Capabilities,
   describeDisk,
   describeLeader,
   describeLink,
@@ -10,7 +11,6 @@ import {
   isSupported,
   type NodeStatus,
   type Status,
-  type Supporting,
   serviceOf,
   shownProblemOf,
   supportOf,
@@ -43,7 +43,7 @@ function respCell({ respPort, tls }: NodeStatus): string {
   return respPort === null ? '-' : `${tls ? 'rediss://' : ''}127.0.0.1:${respPort}`;
 }
 
-function columnsFor(support: Supporting): Column[] {
+function columnsFor(support: Capabilities): Column[] {
   return [
     ['NODE', (node) => node.id],
     ['STATE', (node) => node.state],

@@ -2,9 +2,9 @@
 
 import type { Command } from 'commander';
 import {
-  type Biography,
   checkSupported,
-  type EntryBiography,
+  type EntryHistory,
+  type EntryLifecycle,
 } from '../../../../core/control/index.ts';
 import { exactTimeOfDay, wrapIndented } from '../../../../screens/picture/index.ts';
 import { print, printJson } from '../../shell/output.ts';
@@ -40,7 +40,7 @@ async function showDropped({ name, json }: GlobalOptions): Promise<void> {
     print([...lost.map(({ title }) => title), 'why <index> shows the history of one'].join('\n'));
 }
 
-function isGone(fate: EntryBiography['fate']): boolean {
+function isGone(fate: EntryLifecycle['fate']): boolean {
   return fate === 'dropped' || fate === 'lost';
 }
 
@@ -54,12 +54,12 @@ async function why(
   else print(historyLines(history).join('\n'));
 }
 
-function historyLines({ entries, note }: Biography): string[] {
+function historyLines({ entries, note }: EntryHistory): string[] {
   const notes = note === null ? [] : wrapIndented(note, '');
   return [...entries.flatMap(entryLines), ...notes];
 }
 
-function entryLines({ title, steps, because }: EntryBiography): string[] {
+function entryLines({ title, steps, because }: EntryLifecycle): string[] {
   const times = steps.map(({ at }) => (at === null ? '' : exactTimeOfDay(at)));
   return [
     title,

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { actionOf, lessonActionOf } from '../../../../core/control/index.ts';
-import type { DeskState } from '../../../lesson/index.ts';
+import type { ControllerState } from '../../../lesson/index.ts';
 import { useKeys } from './use-keys.ts';
 
 /** A panel that covers the rest of the column. `entry` tells what happened to the log entries at `index`. */
@@ -20,7 +20,7 @@ interface SideState {
 const closed: SideState = { hasNode: false, isDetailed: false, cover: null };
 const detailed: SideState = { hasNode: true, isDetailed: true, cover: null };
 
-export function useSide(lessons: DeskState | null) {
+export function useSide(lessons: ControllerState | null) {
   const lesson = lessons?.current ?? null;
   const step = lesson === null ? null : lessons?.step;
   const ref = useRef<HTMLElement>(null);

@@ -2,11 +2,11 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { actionOf, keyOf, lessonActionOf } from '../../../../core/control/index.ts';
-import type { DeskState } from '../../../lesson/index.ts';
+import type { ControllerState } from '../../../lesson/index.ts';
 import { useKeys } from '../input/use-keys.ts';
 
 interface LeftLessonProps {
-  readonly left: NonNullable<DeskState['left']>;
+  readonly left: NonNullable<ControllerState['left']>;
   /** The result of the user's latest action on the cluster. */
   readonly note: object | null;
   readonly onContinue: () => void;

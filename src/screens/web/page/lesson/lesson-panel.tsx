@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState, useSyncExternalStore } from 'react';
 import { actionOf, keyTip, lessonActionOf } from '../../../../core/control/index.ts';
-import type { CardAction, DeskState, LessonCard } from '../../../lesson/index.ts';
+import type { CardAction, ControllerState, LessonCard } from '../../../lesson/index.ts';
 import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
 import { useKeys } from '../input/use-keys.ts';
 import type { TeachingCluster } from '../sources/shown-cluster.ts';
@@ -27,7 +27,7 @@ export function LessonPanel(props: LessonPanelProps): ReactNode {
   return lessons?.current == null ? null : <Panel {...props} lessons={lessons} />;
 }
 
-function Panel(props: LessonPanelProps & { lessons: DeskState }): ReactNode {
+function Panel(props: LessonPanelProps & { lessons: ControllerState }): ReactNode {
   const { lessons, cluster, isSlide, onShowSlide } = props;
   const { card, current, audience } = lessons;
   const mayAct = useSyncExternalStore(cluster.subscribe, () => cluster.state().mayAct);
@@ -104,7 +104,7 @@ function Panel(props: LessonPanelProps & { lessons: DeskState }): ReactNode {
 }
 
 /** Chooses the one rebuttal that is shown. `showNextRebuttal` is null if there is no other. */
-function useRebuttal({ card, current, audience }: DeskState) {
+function useRebuttal({ card, current, audience }: ControllerState) {
   const place = `${current} ${card?.number} ${card?.phase}`;
   const [turned, setTurned] = useState({ place, count: 0 });
   if (turned.place !== place) setTurned({ place, count: 0 });
@@ -170,13 +170,13 @@ function scaleOf(card: LessonCard | null): number {
 }
 
 /** Returns the presenter's notes that the lesson panel does not already show, or none once the step is answered. */
-function unshownNotes({ card, notes }: DeskState): DeskState['notes'] {
+function unshownNotes({ card, notes }: ControllerState): ControllerState['notes'] {
   const shown = card ? [card.question, card.text, ...card.news.map(({ text }) => text)] : [];
   const isAnswered = card?.phase === 'answered';
   return isAnswered ? [] : notes.filter((note) => !shown.some((text) => text.includes(note.text)));
 }
 
-function Notes({ notes }: Pick<DeskState, 'notes'>): ReactNode {
+function Notes({ notes }: Pick<ControllerState, 'notes'>): ReactNode {
   return (
     <dl className="presenter" aria-label="Presenter's notes">
       {notes.map(({ label, text }) => (
@@ -192,7 +192,7 @@ function Notes({ notes }: Pick<DeskState, 'notes'>): ReactNode {
 }
 
 interface TitleProps {
-  readonly lessons: DeskState;
+  readonly lessons: ControllerState;
   readonly way: CardAction | undefined;
   readonly onTake: (action: CardAction) => void;
 }

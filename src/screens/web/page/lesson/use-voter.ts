@@ -1,7 +1,7 @@
 /** Lets a read-only viewer vote in a lesson, under a random id that survives reconnects and reloads. */
 
 import { useEffect } from 'react';
-import type { DeskState } from '../../../lesson/index.ts';
+import type { ControllerState } from '../../../lesson/index.ts';
 import type { TeachingCluster } from '../sources/shown-cluster.ts';
 
 const storageKey = 'leto-cluster voter';
@@ -11,7 +11,7 @@ let voter: string | null = null;
 /** Returns a function that votes on the lesson's current question. Null unless this page is a read-only viewer. */
 export function useVoter(
   cluster: TeachingCluster,
-  { audience, card }: DeskState,
+  { audience, card }: ControllerState,
 ): ((choice: number) => void) | null {
   // Join the lesson's poll. Every server update changes `audience` and reruns this effect, so the request is repeated
   // until the server confirms it, and again after a reconnect.

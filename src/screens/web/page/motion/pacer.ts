@@ -85,7 +85,7 @@ export class Pacer {
     else if (isFaultChanged && left) this.#begin(left, nowMs);
     else if (isFaultChanged) {
       // What is left to show happened before this change, and would seem to have happened after it.
-      this.#progress = { view: withLivesOf(before, this.#latest) };
+      this.#progress = { view: withIncarnationsOf(before, this.#latest) };
       this.#proceed(nowMs, drawn);
     } else if (!current || nowMs >= this.#endMs) this.#continue(nowMs, drawn);
     const [transition, moment] = [this.#transition, this.#moment];
@@ -248,14 +248,14 @@ function nextEntry(progress: Progress, actual: ClusterView, mayWait: boolean): T
   return null;
 }
 
-function lifeOf({ id, state, startedAtMs }: NodeView): string {
+function incarnationOf({ id, state, startedAtMs }: NodeView): string {
   return `${id} ${state} ${startedAtMs}`;
 }
 
 /** Returns a text that changes when a node joins, dies, pauses or comes back, and when a link or disk changes. */
 function faultsOf({ nodes, links, faults }: ClusterView): string {
   return JSON.stringify([
-    nodes.map((node) => [lifeOf(node), node.report === null]),
+    nodes.map((node) => [incarnationOf(node), node.report === null]),
     links,
     faults.disks,
   ]);
@@ -272,11 +272,11 @@ function isRepair(before: ClusterView, after: ClusterView): boolean {
 }
 
 /** Brings in the nodes that have joined, died or come back. One that is back keeps its old log, to catch up in view. */
-function withLivesOf(shown: ClusterView, actual: ClusterView): ClusterView {
+function withIncarnationsOf(shown: ClusterView, actual: ClusterView): ClusterView {
   const nodes = actual.nodes.map((node) => {
     const before = shown.nodes.find(({ id }) => id === node.id);
     if (!before?.report || !node.report) return node;
-    if (lifeOf(before) === lifeOf(node)) return before;
+    if (incarnationOf(before) === incarnationOf(node)) return before;
     const isBack =
       node.state === 'running' && node.report.lastLogIndex >= before.report.lastLogIndex;
     if (!isBack || !isSupported(actual, 'guarantees')) return node;

@@ -1,7 +1,7 @@
 /** The panel with the history of the entries at one log index: what happened to each, and why. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Biography, EntryBiography } from '../../../../core/control/index.ts';
+import type { EntryHistory, EntryLifecycle } from '../../../../core/control/index.ts';
 import { HistoryReader, termColour } from '../../../picture/index.ts';
 import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
 import { useFittedText } from '../lesson/use-fitted-text.ts';
@@ -39,7 +39,7 @@ export function EntryHistoryPanel(props: EntryHistoryPanelProps): ReactNode {
 }
 
 interface EntryStepsProps {
-  readonly entry: EntryBiography;
+  readonly entry: EntryLifecycle;
   readonly timeText: ShownCluster['timeText'];
 }
 
@@ -64,9 +64,9 @@ function EntrySteps({ entry, timeText }: EntryStepsProps): ReactNode {
  * The nodes can only say how an entry stands now. So the page catches up when the panel opens, and a later answer is
  * withheld until the picture has reached its last step.
  */
-function useEntryHistory(props: EntryHistoryPanelProps): Biography | null {
+function useEntryHistory(props: EntryHistoryPanelProps): EntryHistory | null {
   const { cluster, index, untilMs, catchUp } = props;
-  const [latest, setLatest] = useState<Biography | null>(null);
+  const [latest, setLatest] = useState<EntryHistory | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only opening an entry ends the lag.
   useEffect(() => {
     catchUp();

@@ -2,20 +2,20 @@
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import {
+  type Capabilities,
   isSupported,
   type KeyBinding,
   keyBindings,
   keyTopicTitles,
-  type Supporting,
 } from '../../../../core/control/index.ts';
 
 interface HelpProps {
-  readonly view: Supporting;
+  readonly view: Capabilities;
   readonly isReplay: boolean;
   readonly onClose: () => void;
 }
 
-function sectionsOf(view: Supporting, isReplay: boolean): KeysProps[] {
+function sectionsOf(view: Capabilities, isReplay: boolean): KeysProps[] {
   const all = keyBindings('cluster', 'page', view);
   const topics = Object.entries(keyTopicTitles).map(([topic, title]) => ({
     title,

@@ -1,7 +1,7 @@
 /** The legend of colours and symbols. It replaces the details in the sidebar, so it does not cover the cluster. */
 
 import type { ReactNode } from 'react';
-import { isSupported, type Supporting } from '../../../../core/control/index.ts';
+import { type Capabilities, isSupported } from '../../../../core/control/index.ts';
 import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
 import { LogCell } from '../stage/log-cell.tsx';
 import { StageLegend } from '../stage/stage-legend.tsx';
@@ -17,7 +17,7 @@ const logMarks = [
 ] as const;
 
 interface LegendProps {
-  readonly view: Supporting;
+  readonly view: Capabilities;
   readonly onClose: () => void;
 }
 

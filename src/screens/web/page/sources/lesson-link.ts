@@ -5,7 +5,7 @@
  */
 
 import { badOption, checkFormatVersion, shortened } from '../../../../core/base/index.ts';
-import { type DeskState, type Lesson, workshop, workshopIn } from '../../../lesson/index.ts';
+import { type ControllerState, type Lesson, workshop, workshopIn } from '../../../lesson/index.ts';
 import { fieldsOfLink } from '../../../picture/index.ts';
 
 const lessonLinkVersion = 5;
@@ -17,7 +17,7 @@ export interface LessonBookmark {
   readonly name: string;
   /** The step number, starting at 1. */
   readonly step: number;
-  readonly predictions: DeskState['predictions'];
+  readonly predictions: ControllerState['predictions'];
   readonly isWorkshop?: true;
 }
 

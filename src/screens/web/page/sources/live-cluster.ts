@@ -12,7 +12,7 @@ import {
   type Telemetry,
   verbLineOf,
 } from '../../../../core/control/index.ts';
-import type { DeskRequest } from '../../../lesson/index.ts';
+import type { ControllerRequest } from '../../../lesson/index.ts';
 import { type LineReply, timeOfDay } from '../../../picture/index.ts';
 import {
   badTokenCode,
@@ -104,8 +104,8 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
   }
 
   /** Sends a lesson request. Errors are ignored, because the page already reports a lost connection. */
-  teach(request: DeskRequest): void {
-    this.#request({ type: 'lesson', wish: request }).catch(() => {});
+  teach(request: ControllerRequest): void {
+    this.#request({ type: 'lesson', action: request }).catch(() => {});
   }
 
   #connect(): void {
@@ -136,8 +136,10 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     this.#lostAt ??= { nowMs: performance.now(), dateMs: Date.now() };
     this.#tape?.stop();
     const view = this.#state.view && { ...this.#state.view, held: [], rates: [] };
-    const desk = this.#state.lessons;
-    const lessons = desk?.card ? { ...desk, card: { ...desk.card, isOpen: false } } : desk;
+    const controller = this.#state.lessons;
+    const lessons = controller?.card
+      ? { ...controller, card: { ...controller.card, isOpen: false } }
+      : controller;
     this.#change({ view, lessons, trouble, mayAct: false, timersRun: false });
   }
 

@@ -1,7 +1,7 @@
 /** The interface through which the page shows and controls a live, recorded or simulated cluster. */
 
 import type { ClusterHandle, ClusterView } from '../../../../core/control/index.ts';
-import type { DeskRequest, DeskState } from '../../../lesson/index.ts';
+import type { ControllerRequest, ControllerState } from '../../../lesson/index.ts';
 import type { LineReply } from '../../../picture/index.ts';
 
 export interface ShownState {
@@ -19,7 +19,7 @@ export interface ShownState {
   readonly run: unknown;
   readonly isRecording: boolean;
   /** The available lessons, and the state of the one that is open. Null if this cluster offers none. */
-  readonly lessons: DeskState | null;
+  readonly lessons: ControllerState | null;
   /** Descriptions of the simulation's upcoming events, if any. Null unless the user has asked for a prediction. */
   readonly prediction: readonly string[] | null;
 }
@@ -38,7 +38,7 @@ export const blankState: ShownState = {
 };
 
 export interface TeachingCluster extends Pick<ShownCluster, 'state' | 'subscribe'> {
-  teach(request: DeskRequest): void;
+  teach(request: ControllerRequest): void;
 }
 
 /** A cluster handle, extended with the state that React renders. */

@@ -15,9 +15,9 @@ import {
 } from '../../../../core/control/index.ts';
 import { actsMax, createWorld, forkInSteps, type World } from '../../../../engines/world/index.ts';
 import {
-  type DeskRequest,
+  type ControllerRequest,
   type Lesson,
-  LessonDesk,
+  LessonController,
   type StudentAction,
 } from '../../../lesson/index.ts';
 import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.ts';
@@ -65,7 +65,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   /** Counts rewinds and timeline switches. The count is used in a React key to discard stale component state. */
   #jumps = 0;
   readonly #predictor = new Predictor();
-  readonly #desk: LessonDesk | null;
+  readonly #controller: LessonController | null;
   #studentActions: StudentAction[] = [];
   /** The last setup action, kept to detect whether the user has acted since. Null if restored from a shared link. */
   readonly #firstAct: ClusterView['lastAct'];
@@ -73,7 +73,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
 
   /** `shared` is a simulation restored from a link, or null to start a new one. */
   constructor(shared: World | null, lessons: readonly Lesson[]) {
-    this.#desk = lessons.length === 0 ? null : this.#newDesk(lessons);
+    this.#controller = lessons.length === 0 ? null : this.#newController(lessons);
     this.#branch = { world: shared ? stopped(shared) : newWorld(), fromMs: 0 };
     this.#branches = [this.#branch];
     this.#firstAct = shared ? null : this.#branch.world.view.lastAct;
@@ -116,7 +116,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   /** True for a new simulation until the user acts on it or starts a lesson. */
   get isUntouched(): boolean {
     const isAsNew = this.#firstAct !== null && this.#branch.world.view.lastAct === this.#firstAct;
-    return isAsNew && this.#branches.length === 1 && this.#desk?.state().current == null;
+    return isAsNew && this.#branches.length === 1 && this.#controller?.state().current == null;
   }
 
   get isPast(): boolean {
@@ -130,7 +130,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
 
   /** The student's position in the current lesson, or null if no lesson is open. */
   get bookmark(): LessonBookmark | null {
-    const lessons = this.#desk?.state();
+    const lessons = this.#controller?.state();
     if (lessons?.current == null) return null;
     const { current: name, step, predictions, isWorkshop } = lessons;
     return { name, step, predictions, ...(isWorkshop && { isWorkshop }) };
@@ -138,7 +138,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
 
   /** True while a lesson is in progress, even if the user has rewound the simulation to an earlier time. */
   get isTaught(): boolean {
-    const lessons = this.#desk?.state();
+    const lessons = this.#controller?.state();
     return lessons?.current != null && !lessons.isOver;
   }
 
@@ -148,8 +148,8 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     this.#changed();
   };
 
-  teach(request: DeskRequest): void {
-    this.#desk?.take(request);
+  teach(request: ControllerRequest): void {
+    this.#controller?.take(request);
   }
 
   /** Rewinds the view to `ms` of simulated time on the current branch. */
@@ -224,7 +224,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     }
   }
 
-  #newDesk(lessons: readonly Lesson[]): LessonDesk {
+  #newController(lessons: readonly Lesson[]): LessonController {
     const cluster = new SimulatedLessonCluster({
       world: () => this.#branch.world,
       replaceWorld: (world) => this.#replace(world),
@@ -234,9 +234,9 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
       },
       takeStudentActions: () => this.#studentActions.splice(0),
     });
-    const desk = new LessonDesk({ lessons, cluster, pace: null });
-    desk.subscribe(() => this.#changed());
-    return desk;
+    const controller = new LessonController({ lessons, cluster, pace: null });
+    controller.subscribe(() => this.#changed());
+    return controller;
   }
 
   #replace(world: World): void {
@@ -284,7 +284,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
       timersRun: !this.#past && !this.#sought,
       run: this.#branch,
       course: `simulated ${this.#jumps}`,
-      lessons: this.#desk?.state() ?? null,
+      lessons: this.#controller?.state() ?? null,
       prediction: this.#predictor.forecastFor(this.#shown),
     };
   }

@@ -15,7 +15,7 @@ import {
 import { carriedCells } from './carried-cells.ts';
 import { laneBetween, type StageLayout } from './stage-layout.ts';
 
-export type MessageOnHold = Extract<HeldEvent, { readonly type: 'message' }>;
+export type HeldMessageEvent = Extract<HeldEvent, { readonly type: 'message' }>;
 
 export interface Spot extends Box {
   /** The longest version of the message's label that fits. */
@@ -46,7 +46,7 @@ const labelLengths = ['label', 'short', 'none'] as const;
  */
 export function spotsOf(
   layout: StageLayout,
-  waiting: readonly MessageOnHold[],
+  waiting: readonly HeldMessageEvent[],
   before: ReadonlyMap<number, Spot>,
   arrows: readonly (readonly Point[])[] = [],
 ): Map<number, Spot> {
@@ -65,7 +65,7 @@ export function spotsOf(
 
 interface Scene {
   readonly layout: StageLayout;
-  readonly waiting: readonly MessageOnHold[];
+  readonly waiting: readonly HeldMessageEvent[];
   /** Whether a position is clear of the client's arrows. */
   readonly isClear: (spot: Spot) => boolean;
 }

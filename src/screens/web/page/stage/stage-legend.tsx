@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react';
 import {
+  type Capabilities,
   type Capability,
   inEngineWords,
   isSupported,
-  type Supporting,
 } from '../../../../core/control/index.ts';
 import { type NodePhase, termColour } from '../../../picture/index.ts';
 import { LogCell } from './log-cell.tsx';
@@ -65,7 +65,7 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
 
 const unreachable = ['unreachable', node('unreachable')] as const;
 
-export function StageLegend({ view }: { readonly view: Supporting }): ReactNode {
+export function StageLegend({ view }: { readonly view: Capabilities }): ReactNode {
   const knowsDeath = isSupported(view, 'kill') || isSupported(view, 'messages');
   const shown = meanings
     .filter(([, , needs]) => !needs || isSupported(view, needs))

@@ -8,7 +8,7 @@ import type { Transition } from '../motion/transition.ts';
 import { prefersReducedMotion } from '../motion/use-paced-view.ts';
 import { type Flight, flightsFor, flightsMax, isLeftToTransitions, newNotes } from './flights.ts';
 import { isDead } from './is-dead.ts';
-import { type MessageOnHold, type Spot, spotsOf } from './message-spots.ts';
+import { type HeldMessageEvent, type Spot, spotsOf } from './message-spots.ts';
 import { clientWayTo, type StageLayout } from './stage-layout.ts';
 
 /** While the cluster's clock is stopped, messages wait between the nodes. They take this long to slide there. */
@@ -22,7 +22,7 @@ export interface NumberedFlight extends Flight {
 }
 
 interface Traffic {
-  readonly waiting: readonly (MessageOnHold & { readonly spot: Spot })[];
+  readonly waiting: readonly (HeldMessageEvent & { readonly spot: Spot })[];
   readonly flights: readonly NumberedFlight[];
   /** Must be called when a message's animation has finished. */
   readonly land: (key: number) => void;
@@ -43,7 +43,7 @@ export function useFlights(scene: Scene): Traffic {
   const last = useRef({ ...scene, spots: new Map<number, Spot>() });
   const begun = useRef<readonly NumberedFlight[]>([]);
   const held = view.held.filter(
-    (event): event is MessageOnHold =>
+    (event): event is HeldMessageEvent =>
       event.type === 'message' &&
       slide.messages.includes(event.message) &&
       !transition?.messages?.some(({ number }) => number === event.number),

@@ -7,7 +7,7 @@ import { createWorld } from '../../../src/engines/world/index.ts';
 import {
   type Lesson,
   type LessonCard,
-  LessonDesk,
+  LessonController,
   parseLesson,
   type StudentAction,
   workshop,
@@ -27,7 +27,7 @@ export const write = [...frame, ...question];
 /** One of the writes that the key `w` starts. */
 export const backgroundWrite = 'SADD trickle:0123abcd 1';
 
-export function openDesk(
+export function openController(
   version: number,
   t: TestContext,
   ...steps: readonly (readonly string[])[]
@@ -45,24 +45,24 @@ export function openDesk(
         name,
       ),
     );
-  const { desk, ...controls } = deskWith(t, lessons);
-  desk.take({ type: 'begin', name: 'basics', isWorkshop: true });
+  const { controller, ...controls } = deskWith(t, lessons);
+  controller.take({ type: 'begin', name: 'basics', isWorkshop: true });
   const press = (afterMs = 5000) => {
     t.mock.timers.tick(afterMs);
-    desk.take({ type: 'ask', request: 'go' });
+    controller.take({ type: 'ask', request: 'go' });
   };
   const offers = async (text: string): Promise<LessonCard> => {
     for (;;) {
       await turn();
       t.signal.throwIfAborted();
-      const { card } = desk.state();
+      const { card } = controller.state();
       if (card?.actions[0]?.text === text) return card;
     }
   };
-  return { desk, lessons, press, offers, ...controls };
+  return { controller, lessons, press, offers, ...controls };
 }
 
-/** Returns a desk on which no lesson has begun, and the student's ways to act on its cluster. */
+/** Returns a controller on which no lesson has begun, and the student's ways to act on its cluster. */
 export function deskWith(t: TestContext, lessons: readonly Lesson[]) {
   let world = createWorld();
   const typed: StudentAction[] = [];
@@ -74,7 +74,7 @@ export function deskWith(t: TestContext, lessons: readonly Lesson[]) {
     untilChange: () => turn(),
     takeStudentActions: () => typed.splice(0),
   });
-  const desk = endWithTest(t, new LessonDesk({ lessons, cluster, pace: null }));
+  const controller = endWithTest(t, new LessonController({ lessons, cluster, pace: null }));
   const act = (verb: string) => {
     world.act(parseVerbLine(verb));
     typed.push({ command: `leto-cluster ${verb}`, reply: null });
@@ -83,5 +83,5 @@ export function deskWith(t: TestContext, lessons: readonly Lesson[]) {
     world.request(node, line);
     typed.push({ command: `${node}> ${line}`, reply: null });
   };
-  return { desk, act, send, typed, view: () => world.view };
+  return { controller, act, send, typed, view: () => world.view };
 }

@@ -12,7 +12,7 @@ interface KnownNode {
   readonly report: NodeReport | null;
 }
 
-export interface NodeAccount {
+export interface NodeEvidence {
   readonly traces: readonly EntryTrace[];
   /** The node's earliest snapshot that includes the queried log index, or null if none does. */
   readonly snapshot: CoveringSnapshot | null;
@@ -23,12 +23,12 @@ export interface NodeAccount {
 }
 
 /** Collects what a node knows about a log index. `entry` is its entry there: null if absent or the node is down. */
-export function nodeAccountOf(
+export function nodeEvidenceOf(
   node: KnownNode,
   index: number,
   excerpt: LedgerExcerpt,
   entry: LogEntry | null,
-): NodeAccount {
+): NodeEvidence {
   const traces = tracesInLedger(node, index, excerpt);
   return {
     traces: entry ? withLogEntry(traces, node.id, entry) : traces,

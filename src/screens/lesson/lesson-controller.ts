@@ -19,7 +19,7 @@ import { runLesson } from './run-lesson.ts';
 import { workshopIn } from './workshop.ts';
 
 /** The lesson state that the web page renders. */
-export interface DeskState {
+export interface ControllerState {
   readonly lessons: Course;
   readonly current: string | null;
   /** True if the current lesson is taken as part of the workshop. */
@@ -49,7 +49,7 @@ export interface DeskState {
 }
 
 /** A request from the web page to begin, control, vote in or leave a lesson. */
-export type DeskRequest =
+export type ControllerRequest =
   /** Starts a lesson. To resume one, pass the `step` reached and the student's answers so far (`predictions`). */
   | {
       readonly type: 'begin';
@@ -65,7 +65,7 @@ export type DeskRequest =
   | { readonly type: 'continue' }
   | ViewerRequest;
 
-interface DeskOptions {
+interface ControllerOptions {
   readonly lessons: readonly Lesson[];
   readonly cluster: LessonCluster;
   /** The timer that advances the lesson with `--auto`. Null when the student advances it by hand. */
@@ -83,24 +83,24 @@ interface Visit {
   readonly isWorkshop: boolean;
 }
 
-type Start = Omit<Extract<DeskRequest, { type: 'begin' }>, 'type' | 'name'> & {
+type Start = Omit<Extract<ControllerRequest, { type: 'begin' }>, 'type' | 'name'> & {
   readonly votes?: ClassVotes;
 };
 
 /** How long a lesson step may take to complete once its command has been run on the student's behalf. */
 const stepTimeoutMs = 120_000;
 
-export class LessonDesk {
-  readonly #options: DeskOptions;
+export class LessonController {
+  readonly #options: ControllerOptions;
   readonly #listeners = new Listeners();
   #visit: Visit | null = null;
   /** The lesson that was left before its end, until another one begins. */
   #left: (Start & { readonly lesson: Lesson; readonly step: number }) | null = null;
   /** Settles once no lesson is running on the cluster. The next lesson waits for it. */
   #work: Promise<LessonOutcome | null> = Promise.resolve(null);
-  #state: DeskState;
+  #state: ControllerState;
 
-  constructor(options: DeskOptions) {
+  constructor(options: ControllerOptions) {
     this.#options = options;
     this.#state = this.#current();
   }
@@ -112,7 +112,7 @@ export class LessonDesk {
   readonly subscribe = this.#listeners.subscribe;
 
   /** @throws {LetoError} LETO_BAD_OPTION for an unknown lesson */
-  take(request: DeskRequest): void {
+  take(request: ControllerRequest): void {
     switch (request.type) {
       case 'begin':
         this.#begin(this.#find(request.name), request);
@@ -139,7 +139,7 @@ export class LessonDesk {
   }
 
   /** Returns the state for a view-only participant, without anything that would reveal an answer early. */
-  viewerState(voter: string | null): DeskState {
+  viewerState(voter: string | null): ControllerState {
     const card = this.#visit?.display.viewerCard(voter) ?? null;
     return { ...this.#state, card, predictions: {}, notes: [], report: null };
   }
@@ -237,7 +237,7 @@ export class LessonDesk {
     this.#listeners.emit();
   }
 
-  #current(): DeskState {
+  #current(): ControllerState {
     const lessons = this.#options.lessons.map(({ name, title, track }) => ({ name, title, track }));
     if (!this.#visit)
       return {

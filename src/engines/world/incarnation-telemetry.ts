@@ -13,7 +13,7 @@ import {
   toNodeReport,
 } from '../../core/telemetry/index.ts';
 
-export class LifeTelemetry {
+export class IncarnationTelemetry {
   readonly clientNews: ClientNews;
   readonly #replica: Replica;
   readonly #nowMs: () => number;

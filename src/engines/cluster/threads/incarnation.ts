@@ -32,7 +32,7 @@ import { PendingRequests } from './pending-requests.ts';
 const stopMsMax = 5000;
 
 /** The resources that a node needs to run, besides its disk. */
-export interface LifeResources {
+export interface IncarnationResources {
   readonly pool: Piscina;
   readonly worker: URL;
   /** True when the process may end while the node runs. */
@@ -60,7 +60,7 @@ export type Death =
  * A task that occupies one thread of the pool until the node stops, crashes or is killed. `death`
  * resolves once the thread has released its sockets, and never before.
  */
-export class NodeLife {
+export class Incarnation {
   readonly death: Promise<Death>;
   readonly #pool: Piscina;
   readonly #clock: ClusterClock;
@@ -91,7 +91,7 @@ export class NodeLife {
   #killedOrder: number | null = null;
 
   constructor(
-    { pool, worker, letProcessEnd, counters, rows, clock, ledger }: LifeResources,
+    { pool, worker, letProcessEnd, counters, rows, clock, ledger }: IncarnationResources,
     settings: NodeSettings,
     disk: MessagePort,
     onMessage: (message: FromNode) => void,
