@@ -349,7 +349,7 @@ class Supervisor implements ClusterEngine {
   async #changeNodes({ type, nodes }: NodeOrder): Promise<void> {
     const method = type === 'restart' ? 'start' : type;
     await allDone(nodes.map((id) => this.#node(id)[method]()));
-    // The view shows a pause only once the thread has blocked, and a resume only once it runs. Incarnation ends the hang.
+    // The view shows a pause only once the thread has blocked, and a resume only once it runs. `Incarnation` ends the hang.
     const nodesNow = [...this.board.view.nodes, ...this.#nodes.values()];
     if (nodesNow.every(({ state }) => state !== 'running')) this.#time.clock.setHung(true);
   }

@@ -422,7 +422,7 @@ export class Cluster extends ClusterVerbs {
    */
   async during<T>(
     fault: AffectedNodes | PromiseLike<AffectedNodes>,
-    fn: (met: AffectedNodes) => T | PromiseLike<T>,
+    fn: (affected: AffectedNodes) => T | PromiseLike<T>,
   ): Promise<T> {
     const affected = await fault;
     const undo = this.#undos.get(affected);

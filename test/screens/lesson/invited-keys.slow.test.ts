@@ -11,7 +11,7 @@ import {
 } from '../../../src/core/control/index.ts';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
 import { type Lesson, needsRedis } from '../../../src/screens/lesson/index.ts';
-import { backgroundWrite, deskWith } from './simulated-controller.ts';
+import { backgroundWrite, controllerWith } from './simulated-controller.ts';
 
 type Key = DirectAction | 'backgroundWrites';
 
@@ -35,7 +35,7 @@ function keysInvitedBy(text: string): Key[] {
 
 /** Presses the key once for each command of the step, with that command's node selected. */
 async function doStepWith(key: Key, t: TestContext, lesson: Lesson, step: number) {
-  const { controller, act, send, view } = deskWith(t, [lesson]);
+  const { controller, act, send, view } = controllerWith(t, [lesson]);
   const cardAfter = async (...phases: string[]) => {
     for (;;) {
       await turn();

@@ -45,7 +45,7 @@ export function openController(
         name,
       ),
     );
-  const { controller, ...controls } = deskWith(t, lessons);
+  const { controller, ...controls } = controllerWith(t, lessons);
   controller.take({ type: 'begin', name: 'basics', isWorkshop: true });
   const press = (afterMs = 5000) => {
     t.mock.timers.tick(afterMs);
@@ -63,7 +63,7 @@ export function openController(
 }
 
 /** Returns a controller on which no lesson has begun, and the student's ways to act on its cluster. */
-export function deskWith(t: TestContext, lessons: readonly Lesson[]) {
+export function controllerWith(t: TestContext, lessons: readonly Lesson[]) {
   let world = createWorld();
   const typed: StudentAction[] = [];
   const cluster = new SimulatedLessonCluster({

@@ -105,7 +105,10 @@ export type Telemetry =
   | { readonly type: 'act'; readonly act: Act }
   | { readonly type: 'speed'; readonly speed: number }
   | { readonly type: 'held'; readonly held: readonly HeldEvent[] }
-  /** A node has removed an entry from its log. `biography`, as recordings call it, is the history of that index, and replaces any older one. */
+  /**
+   * A node has removed an entry from its log. The history of that index replaces any older one. Its field has the name
+   * that recordings store.
+   */
   | { readonly type: 'dropped'; readonly biography: EntryHistory }
   | { readonly type: 'traffic'; readonly from: NodeId; readonly report: TrafficReport }
   | { readonly type: 'event'; readonly event: ClusterEvent };

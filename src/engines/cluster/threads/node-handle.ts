@@ -1,6 +1,6 @@
 /**
  * A node across restarts: its settings, its disk, and which actions each state allows. Each incarnation, from start to
- * death, is a `Incarnation` (incarnation.ts).
+ * death, is an `Incarnation`.
  */
 
 import { MessageChannel, type MessagePort } from 'node:worker_threads';

@@ -61,8 +61,8 @@ export class EntryHistories {
     const indexes = Array.from({ length: count }, (_, at) => ledger.droppedIndex(seen + at));
     this.#published = this.#published.then(async () => {
       for (const index of indexes) {
-        const biography = await this.historyOf({ type: 'why', index, node: null });
-        this.#board.publish({ type: 'dropped', biography });
+        const history = await this.historyOf({ type: 'why', index, node: null });
+        this.#board.publish({ type: 'dropped', biography: history });
       }
     });
     return this.#published;
