@@ -24,7 +24,8 @@ function serve(t: TestContext, react: (port: number, command: string[]) => Reply
     const askAll = async (commands: string[][]) =>
       Array(commands.length).fill(await ask(commands[0] ?? []));
     open.add(ask);
-    return { ask, askAll, close: () => open.delete(ask) };
+    const close = () => open.delete(ask);
+    return { ask, askAll, close, [Symbol.dispose]: close };
   });
   return open;
 }
