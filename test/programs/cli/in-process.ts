@@ -1,6 +1,7 @@
 /** Runs `leto-cluster` and `leto` inside the test's process, one at a time. That takes milliseconds, unlike a new process. */
 
 import assert from 'node:assert/strict';
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { join } from 'node:path';
 import { ControlServer, type LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { main } from '../../../src/programs/cli/cluster/main.ts';
@@ -9,12 +10,17 @@ import { atEnd, type CleanupScope, Cleanups, temporaryFolder } from '../../helpe
 
 type Listener = (...args: unknown[]) => void;
 
+/** Tells a program's output from that of Node's test reporter, which writes to stdout at the same time. */
+const inProgram = new AsyncLocalStorage<true>();
+
 /** Collects what `work` prints, and undoes all that a program may do to its process. */
 export function capture(work: () => unknown) {
   const output = { stdout: '', stderr: '' };
   const scope = new Cleanups();
   for (const name of ['stdout', 'stderr'] as const) {
-    const write = (text: string) => {
+    const passOn = process[name].write.bind(process[name]);
+    const write = (text: string, ...rest: []) => {
+      if (!inProgram.getStore()) return passOn(text, ...rest);
       output[name] += text;
       return true;
     };
@@ -30,13 +36,13 @@ export function capture(work: () => unknown) {
     'exitCode' in message || 'pageLines' in message || toRunner?.(message, ...rest);
   override(scope, process, { send, disconnect() {}, umask() {}, exitCode: 0 });
   const ended = Promise.resolve()
-    .then(work)
+    .then(() => inProgram.run(true, work))
     .then(() => ({ code: process.exitCode, ...output }))
     .finally(() => scope.run());
   /** Acts as Ctrl-C does, and waits for the end. */
   const interrupt = () => {
     for (const listener of process.listeners('SIGINT'))
-      if (!others.includes(listener)) listener('SIGINT');
+      if (!others.includes(listener)) inProgram.run(true, listener, 'SIGINT');
     return ended;
   };
   return { output, ended, interrupt };
