@@ -92,7 +92,7 @@ const files: readonly Row[] = [
   [
     'Recording from a pipe, or dropped onto the page',
     bytes(limits.recordingInMemoryBytesMax),
-    'It is refused. `replay` and `report` stream a regular file of any size.',
+    'It is refused. `replay` and `report` stream a regular file in UTF-8, which may have any size.',
   ],
 ];
 

@@ -16,7 +16,8 @@ export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be'
 
 /**
  * Returns the text of a file, with `\n` at the end of lines. Null if the bytes are invalid, or hold a NUL, as UTF-16
- * without a byte order mark does. With `mayBeCut`, the file may end as a crash leaves it: inside a character, or in zeros.
+ * without a byte order mark does. With `mayBeCut`, the file may be as a crash leaves it: it may end inside a character,
+ * and hold zeros, which its parser can report with their line.
  */
 export function decodeText(bytes: Uint8Array, { mayBeCut = false } = {}): string | null {
   const encoding = encodingOf(bytes);
@@ -25,7 +26,7 @@ export function decodeText(bytes: Uint8Array, { mayBeCut = false } = {}): string
   const end = mayEndInZeros ? bytes.findLastIndex((byte) => byte !== 0) + 1 : bytes.length;
   try {
     const text = decoder.decode(bytes.subarray(0, end), { stream: mayBeCut });
-    if (text.includes('\0')) return null;
+    if (!mayBeCut && text.includes('\0')) return null;
     // Files that were joined have a byte order mark each.
     return text.replace(/\r\r\n|\r\n?/g, '\n').replace(/^\ufeff+/gm, '');
   } catch {

@@ -94,7 +94,7 @@ function parse(text: string): Fields | string {
 }
 
 export function notARecordingError(path: string): LetoError {
-  const message = `${path}, line 1: not a recording; give a file written by \`leto-cluster up --record\``;
+  const message = `${path}, line 1: not a recording; give a file written by \`leto-cluster up --record\`, saved as UTF-8`;
   return new LetoError('LETO_DATA_FOREIGN', message);
 }
 

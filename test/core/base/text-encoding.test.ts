@@ -29,7 +29,8 @@ test('bytes in another encoding, or in a mix of encodings, are not guessed at', 
     utf16('\ufeff\ud800 '),
     gzipSync('text'),
   ])
-    for (const mayBeCut of [false, true]) assert.equal(decodeText(file, { mayBeCut }), null);
+    assert.equal(decodeText(file), null);
+  assert.equal(decodeText(bytes('caf\xe9\n'), { mayBeCut: true }), null);
 });
 
 test('only a file that may be cut can end inside a character, or in zeros', () => {

@@ -295,3 +295,28 @@ test('a recording of version 1 gets its events in order and in words, and the di
   );
   assert.deepEqual(faults.disks, [{ node: 'n1', type: 'slow', delayMs: 70 }]);
 });
+
+for (const [encoding, mark] of [
+  ['utf8', ''],
+  ['utf16le', '\ufeff'],
+] as const) {
+  test(`zeros that a power loss left in a recording in ${encoding} are ignored at its end, and elsewhere reported with their line`, (t) => {
+    const path = join(folderFor(t), 'run.jsonl');
+    const text = mark + textOf(manyLines(5));
+    const zeros = '\0'.repeat(700);
+    writeFileSync(path, text + zeros, encoding);
+    endWithTest(t, openRecording(path));
+    writeFileSync(
+      path,
+      `${text}${zeros}}\n${JSON.stringify(eventLine(50, 'n2', 'paused'))}\n`,
+      encoding,
+    );
+    assert.throws(() => openRecording(path), /line 8: this is not JSON; `head -n 7`/);
+  });
+}
+
+test('a recording in UTF-16 without a byte order mark is refused with the advice to save it as UTF-8', (t) => {
+  const path = join(folderFor(t), 'run.jsonl');
+  writeFileSync(path, textOf([beginning]), 'utf16le');
+  assert.throws(() => openRecording(path), /line 1: .*saved as UTF-8/);
+});
