@@ -16,6 +16,7 @@ import {
   withClient,
   writeToLeader,
 } from './fault-cluster.ts';
+import { nextOf, rolesOf } from './time-words.ts';
 
 const transports: readonly TransportKind[] = ['message-port', 'tcp'];
 /** More steps than any of these tests needs. */
@@ -62,19 +63,6 @@ async function stopTime(cluster: LocalCluster): Promise<string> {
     return false;
   });
   return leaderAfter(cluster, null);
-}
-
-function rolesOf(cluster: LocalCluster): string {
-  const roles = cluster.status().nodes.flatMap(({ id, role }) => (role ? [`${id} ${role}`] : []));
-  return roles.join(', ');
-}
-
-/** Describes the next message or timer that waits while time is stopped, as `n1 <- PreVote` or `n1 timer`. */
-function nextOf(cluster: LocalCluster): string {
-  const [first] = cluster.view().held;
-  if (!first) return 'nothing';
-  const { node } = first;
-  return first.type === 'timer' ? `${node} timer` : `${node} <- ${first.message.type}`;
 }
 
 async function stepUntil(cluster: LocalCluster, holds: () => boolean): Promise<void> {

@@ -10,6 +10,7 @@ import {
   waitTimeoutMs,
   withClient,
 } from '../../engines/cluster/fault-cluster.ts';
+import { nextOf, rolesOf } from '../../engines/cluster/time-words.ts';
 import { endWithTest } from '../../helpers/resources.ts';
 import { leaderAfter } from './faults.ts';
 
@@ -20,19 +21,6 @@ async function readyCluster(t: TestContext): Promise<Cluster> {
   const cluster = await endWithTest(t, startCluster());
   await cluster.waitForReady();
   return cluster;
-}
-
-function rolesOf(cluster: Cluster): string {
-  const roles = cluster.status().nodes.flatMap(({ id, role }) => (role ? [`${id} ${role}`] : []));
-  return roles.join(', ');
-}
-
-/** The first of what waits, as `n1 <- PreVote` or `n1 timer`. */
-function nextOf(cluster: Cluster): string {
-  const [first] = cluster.view().held;
-  if (!first) return 'nothing';
-  const { node } = first;
-  return first.type === 'timer' ? `${node} timer` : `${node} <- ${first.message.type}`;
 }
 
 async function stepUntil(cluster: Cluster, holds: () => boolean): Promise<void> {
