@@ -2,7 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
@@ -40,7 +47,7 @@ test('nodes whose password and secret files use different encodings form a worki
 test('a node works with one of release 0.7.0 that has the same password and secret files in UTF-16', async (t) => {
   const flags = [...filesIn(t, utf16), '-follower', 'proxy'];
   const nodes = await LetoNodes.create(t, { flags, client: { password } });
-  const program = join(await releaseBuild('e0aef39c'), 'bin', 'leto.js');
+  const program = join(await releaseBuild('03b5fc3'), 'bin', 'leto.js');
   nodes.runProgram(program, 1);
   await nodes.leader(1);
   await nodes.join(2, 1);
@@ -51,18 +58,22 @@ test('a node works with one of release 0.7.0 that has the same password and secr
 test('leto names the wrongly named folder in which release 0.1.0 stored its data, and opens it once it is quoted', async (t) => {
   const nodes = await LetoNodes.create(t);
   const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
-  writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);
   const [args, cwd] = [['-config', 'leto.conf'], nodes.folder];
-  const program = join(await releaseBuild('eeee35a'), 'bin', 'leto.js');
-  const old = new LetoProcess(t, args, { cwd, program });
+  const setFolder = (value: string) =>
+    writeFileSync(join(cwd, 'leto.conf'), `id id1\n${ports}\nraftdir ${value}\n`);
+  setFolder('stored');
+  const first = new LetoProcess(t, args, { cwd });
   await nodes.command(1, 'set', 'a', 'kept');
-  await old.end('SIGTERM');
+  await first.end('SIGTERM');
+  // That release took the comment for a part of the name.
+  renameSync(join(cwd, 'stored'), join(cwd, '. # my keys'));
+  setFolder('. # my keys');
   const { stderr } = shell(cwd, 'leto -config leto.conf');
   assert.match(
     stderr,
     /leto\.conf:4: a node's data is in ".* # my keys"; write that path in single/,
   );
-  writeFileSync(join(cwd, 'leto.conf'), `id id1\n${ports}\nraftdir '. # my keys'\n`);
+  setFolder("'. # my keys'");
   const node = new LetoProcess(t, args, { cwd });
   await nodes.waitForReply(1, 'kept', 'get', 'a');
   await node.end('SIGTERM');

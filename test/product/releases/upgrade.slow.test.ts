@@ -14,7 +14,7 @@ import { releaseBuild } from './release-build.ts';
 
 const numbers = [1, 2, 3];
 /** The oldest release that this one accepts as a peer. */
-const release070 = 'e0aef39c';
+const release070 = '03b5fc3';
 /** The first 0.1.0. Its data must be converted, and its `leto` has no -election-timeout. */
 const firstRelease = '7d4de23';
 
