@@ -10,11 +10,13 @@ import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
  * MiB.
  */
 const halfStackKiB = 492;
+/** Keeps all code in V8's interpreter. `--jitless` would also turn off WebAssembly, with which Node strips types. */
+const interpreted = ['--no-sparkplug', '--no-maglev', '--no-turbofan'];
 
 for (const ruleSet of [1, latestRuleSet.number])
   test(`deeply nested scripts hit Lua's depth limit instead of overflowing the JavaScript stack, even at half the default stack size (rule set ${ruleSet})`, async () => {
     const program = fileURLToPath(new URL('run-deepest-scripts.ts', import.meta.url));
-    const flags = ['--jitless', `--stack-size=${halfStackKiB}`];
+    const flags = [...interpreted, `--stack-size=${halfStackKiB}`];
     const { stdout } = await promisify(execFile)(process.execPath, [
       ...flags,
       program,

@@ -113,12 +113,12 @@ for (const [name, start] of Object.entries(engines)) {
     for (const [fact, steps] of Object.entries(scenarios))
       await t.test(fact, () => play(subject, steps));
 
-    await t.test(
-      'a cluster rejects internal action types as unsupported when a user sends them',
-      async () => {
-        for (const type of ['links', 'disarm'])
-          await assert.rejects(subject.dispatch({ type } as Intent), /does not support/);
-      },
-    );
+    await t.test('a cluster rejects internal action types when a user sends them', async () => {
+      for (const type of ['links', 'disarm'])
+        await assert.rejects(
+          subject.dispatch({ type } as Intent),
+          /there is no action of the type/,
+        );
+    });
   });
 }
