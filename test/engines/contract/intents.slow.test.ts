@@ -114,11 +114,10 @@ for (const [name, start] of Object.entries(engines)) {
       await t.test(fact, () => play(subject, steps));
 
     await t.test('a cluster rejects internal action types when a user sends them', async () => {
+      // An engine that lists what it supports refuses them before the planner sees them.
+      const refusal = /does not support|there is no action of the type/;
       for (const type of ['links', 'disarm'])
-        await assert.rejects(
-          subject.dispatch({ type } as Intent),
-          /there is no action of the type/,
-        );
+        await assert.rejects(subject.dispatch({ type } as Intent), refusal);
     });
   });
 }
