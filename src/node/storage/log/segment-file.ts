@@ -73,9 +73,14 @@ export async function listSegments(folder: string): Promise<SegmentSize[]> {
 
 /** Reads the first `length` bytes of a segment. */
 export async function readSegment(folder: string, number: number, length: number): Promise<Buffer> {
-  await using handle = await open(segmentPath(folder, number), 'r');
-  const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafeSlow(length), 0, length, 0);
-  return buffer.subarray(0, bytesRead);
+  // Not `await using`, because Yarn's Plug'n'Play replaces file handles with its own, which are not disposable.
+  const handle = await open(segmentPath(folder, number), 'r');
+  try {
+    const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafeSlow(length), 0, length, 0);
+    return buffer.subarray(0, bytesRead);
+  } finally {
+    await handle.close();
+  }
 }
 
 /** Creates the folder and first segment of an empty log. The caller must sync the parent folder. */

@@ -96,14 +96,19 @@ export async function* readChunkFile(
   const path = join(location, chunkFileNames[slot]);
   if (count <= 0 || !exists(path)) return;
   const { size } = await stat(path);
-  await using handle = await open(path, 'r');
+  // Not `await using`: see `readSegment`.
+  const handle = await open(path, 'r');
   const read = async (at: number, length: number) =>
     (await handle.read(Buffer.alloc(length), 0, length, at)).buffer;
-  for (let left = count, end = 0; left > 0; left -= 1) {
-    const length = (await read(end, chunkLengthBytes)).readUInt32LE();
-    const position = end + chunkLengthBytes;
-    end = position + length;
-    if (end > size) return;
-    yield { slot, position, bytes: await read(position, length) };
+  try {
+    for (let left = count, end = 0; left > 0; left -= 1) {
+      const length = (await read(end, chunkLengthBytes)).readUInt32LE();
+      const position = end + chunkLengthBytes;
+      end = position + length;
+      if (end > size) return;
+      yield { slot, position, bytes: await read(position, length) };
+    }
+  } finally {
+    await handle.close();
   }
 }
