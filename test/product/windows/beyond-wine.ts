@@ -1,15 +1,12 @@
 /** The quick tests that Wine 10 cannot run, by reason and file. On GitHub, the workflow `laptops` runs them on Windows. */
 
 export const beyondWine: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
-  'node_modules comes from Linux, so it lacks the Windows builds of Biome, tsc and esbuild': {
+  'node_modules comes from Linux, so it lacks the Windows builds of Biome and tsc': {
     'product/style/lint.test.ts': ['all code is formatted and passes the linter'],
     'product/style/types.test.ts': [
       'the source type-checks',
       "the I/O-free core and simulators type-check without Node's types",
       'the cluster and lab web pages type-check with browser types',
-    ],
-    'engines/world/page.test.ts': [
-      'a simulated cluster runs without Node APIs, DOM APIs or SharedArrayBuffer',
     ],
   },
   "Wine lets two servers listen on one named pipe, so a folder's lock holds nobody out": {
@@ -25,6 +22,7 @@ export const beyondWine: Readonly<Record<string, Readonly<Record<string, readonl
     ],
     'engines/cluster/new-cluster-data.test.ts': [
       'a data folder cannot be opened during a restore from backup, or after the restore was killed midway',
+      'a partly created data folder cannot be opened until its creator has closed it',
     ],
     'engines/cluster/node-setup.test.ts': [
       "a data folder keeps its id and size, has one owner, and is deleted without the user's own files",
