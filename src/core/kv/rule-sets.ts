@@ -101,6 +101,37 @@ export interface RuleSet {
    * @internal
    */
   readonly parsesKeywords: boolean;
+  /**
+   * Whether the commands on strings and collections have lost their last differences from Redis 7.2, such as scores of
+   * 17 digits and the sign of a zero.
+   * @internal
+   */
+  readonly repliesAs72: boolean;
+  /**
+   * Whether scripts have lost their last differences from Redis 7.2, and have Valkey's global `server`.
+   * @internal
+   */
+  readonly runsScriptsAs72: boolean;
+  /**
+   * Whether a stream keeps all that Redis 7.2 shows of it, such as when a consumer last tried to read.
+   * @internal
+   */
+  readonly keepsStreamsAs72: boolean;
+  /**
+   * Whether WATCH notices a write that leaves a key as it was. If not, it compares a string's value and expiry time.
+   * @internal
+   */
+  readonly watchesEveryWrite: boolean;
+  /**
+   * Whether every command that changes a part of a long string keeps it in chunks. If not, only the bit commands do.
+   * @internal
+   */
+  readonly chunksLongStrings: boolean;
+  /**
+   * Whether a retry in a forgotten session gets an error. If not, it runs again.
+   * @internal
+   */
+  readonly refusesForgottenSessions: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -126,6 +157,12 @@ export const firstRuleSet: RuleSet = {
   hasScriptOwners: false,
   hasExactOperands: false,
   parsesKeywords: false,
+  repliesAs72: false,
+  runsScriptsAs72: false,
+  keepsStreamsAs72: false,
+  watchesEveryWrite: false,
+  chunksLongStrings: false,
+  refusesForgottenSessions: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -168,7 +205,18 @@ const sixthRuleSet: RuleSet = {
   hasExactOperands: true,
 };
 
-export const latestRuleSet: RuleSet = { ...sixthRuleSet, number: 7, parsesKeywords: true };
+const seventhRuleSet: RuleSet = { ...sixthRuleSet, number: 7, parsesKeywords: true };
+
+export const latestRuleSet: RuleSet = {
+  ...seventhRuleSet,
+  number: 8,
+  repliesAs72: true,
+  runsScriptsAs72: true,
+  keepsStreamsAs72: true,
+  watchesEveryWrite: true,
+  chunksLongStrings: true,
+  refusesForgottenSessions: true,
+};
 
 export const allRuleSets: readonly RuleSet[] = [
   firstRuleSet,
@@ -177,6 +225,7 @@ export const allRuleSets: readonly RuleSet[] = [
   fourthRuleSet,
   fifthRuleSet,
   sixthRuleSet,
+  seventhRuleSet,
   latestRuleSet,
 ];
 

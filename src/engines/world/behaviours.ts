@@ -30,16 +30,17 @@ export interface Behaviour {
   readonly passesStoppedTime: boolean;
 }
 
-const version7: Behaviour = {
+const version8: Behaviour = {
   replicaClass: Replica,
   requestPolicy: defaultRequestPolicy,
-  ruleSets: allRuleSets,
+  ruleSets: allRuleSets.slice(0, 8),
   transferTarget: bestTransferTarget,
   endsDelays: true,
   reportsDiskWaits: true,
   checksChanges: true,
   passesStoppedTime: true,
 };
+const version7: Behaviour = { ...version8, ruleSets: allRuleSets.slice(0, 7) };
 const version6: Behaviour = {
   ...version7,
   replicaClass: Version6Replica,
@@ -61,7 +62,7 @@ const version3: Behaviour = { ...version4, reportsDiskWaits: false, checksChange
 const version2: Behaviour = { ...version3, passesStoppedTime: false };
 const version1: Behaviour = { ...version2, replicaClass: Version1Replica };
 
-const behaviours = [version1, version2, version3, version4, version5, version6, version7];
+const behaviours = [version1, version2, version3, version4, version5, version6, version7, version8];
 
 /** The format version of a new recipe. */
 export const recipeVersion = behaviours.length;

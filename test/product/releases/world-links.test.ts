@@ -6,6 +6,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { allRuleSets } from '../../../src/core/kv/index.ts';
+import { behaviourOf, recipeVersion } from '../../../src/engines/world/behaviours.ts';
 import {
   createWorld,
   replayWorld,
@@ -81,4 +83,14 @@ test('simulator and lesson links with a newer version are rejected with an upgra
   await assert.rejects(open(toWorldLink({ version: 99 } as WorldRecipe)), newerError);
   await assert.rejects(open('#world=99.x'), newerError);
   assert.throws(() => fromLessonLink('#lesson=x&v=99', []), newerError);
+});
+
+test('each version of a recipe keeps its rule sets when a new rule set is added, and new recipes get the latest', () => {
+  const counts = Array.from(
+    { length: recipeVersion },
+    (_, at) => behaviourOf(at + 1).ruleSets.length,
+  );
+  // A new rule set needs a new version of the recipe. Append its number here, and change no other.
+  assert.deepEqual(counts, [5, 5, 5, 5, 5, 5, 7, 8]);
+  assert.equal(counts.at(-1), allRuleSets.length);
 });

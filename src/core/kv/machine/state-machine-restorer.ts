@@ -34,6 +34,7 @@ import { restoreUsers } from './saved-users.ts';
 import { replyToKeep, Sessions, sessionIdBytesMax, sessionsMax } from './sessions.ts';
 import { StateMachine } from './state-machine.ts';
 import {
+  latestSnapshotFormatVersion,
   snapshotFormatVersion,
   snapshotFormatVersionWithDatabases,
   snapshotFormatVersionWithFunctions,
@@ -89,10 +90,10 @@ function* restoreMachine(
 ): Restoration<StateMachine> {
   const version = parseDigits(yield);
   checkSnapshot(version >= snapshotFormatVersion, 'it has no format version');
-  if (version > snapshotFormatVersionWithOwners)
+  if (version > latestSnapshotFormatVersion)
     throw newerVersion(`the snapshot of the keys has format version ${version}`);
   const isKnown =
-    version <= snapshotFormatVersionWithRuleSet || version === snapshotFormatVersionWithOwners;
+    version <= snapshotFormatVersionWithRuleSet || version >= snapshotFormatVersionWithOwners;
   checkSnapshot(isKnown, `no release writes its format version, ${version}`);
   const rules = yield* restoreRuleSet(version, ruleSets);
   const logTimeMs = parseDigits(yield);

@@ -86,6 +86,9 @@ export const snapshotFormatVersionWithRuleSet = 10;
  */
 export const snapshotFormatVersionWithOwners = 12;
 
+/** The snapshot format from rule set 8 on. */
+export const latestSnapshotFormatVersion = 13;
+
 /** The most strings joined into one slice of a snapshot. A byte limit alone would let tiny strings take too long. */
 const slicePiecesMax = 32_768;
 
@@ -170,6 +173,7 @@ function versionFor(
   hasShards: boolean,
   hasDatabases: boolean,
 ): number {
+  if (rules.refusesForgottenSessions) return latestSnapshotFormatVersion;
   if (rules.hasSessionOwners) return snapshotFormatVersionWithOwners;
   if (rules.number > firstRuleSet.number || !users.all().every(fitsLine))
     return snapshotFormatVersionWithRuleSet;
