@@ -4,11 +4,14 @@ import type { ByteString } from '../../base/index.ts';
 import { formatGeneral } from '../../lua/index.ts';
 import type { RuleSet } from '../rule-sets.ts';
 import { afterBlanks, beforeNul, parseHex, roundBinary } from './c-text.ts';
+import { type Decimal, grisu2 } from './grisu.ts';
 
 /** The number of significant digits needed to distinguish any two doubles. */
 const digitsMax = 17;
 /** Integers below this limit print without an exponent. */
 const plainIntegerMax = 10 ** digitsMax;
+/** Redis 7.2 writes every digit of an integer up to this limit. */
+const exactIntegerMax = 2 ** 62;
 /** Matches a floating point number. Each digit can match in only one way, which avoids quadratic backtracking. */
 const numberPattern =
   /^[+-]?(?:(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:e[+-]?[0-9]+)?|0x[0-9a-f]+|inf|infinity)$/i;
@@ -58,8 +61,29 @@ function powerOfTwo(exponent: number): number {
   return 1 / powerOfTwo(-half) / powerOfTwo(half - exponent);
 }
 
+/** Writes a number as Redis does in replies, such as a score. */
+export function formatDouble(value: number, rules: RuleSet): ByteString {
+  if (!rules.repliesAs72 || value === 0 || !Number.isFinite(value)) return formatAllDigits(value);
+  if (Number.isSafeInteger(value)) return String(value);
+  if (Number.isInteger(value) && Math.abs(value) <= exactIntegerMax) return String(BigInt(value));
+  return (value < 0 ? '-' : '') + layOut(grisu2(Math.abs(value)));
+}
+
+/** Places the point, or adds an exponent, by the thresholds of Redis 7.2. */
+function layOut({ digits, power }: Decimal): ByteString {
+  const wholeDigits = digits.length + power;
+  const exponent = wholeDigits - 1;
+  if (power >= 0 && power <= 7) return digits + '0'.repeat(power);
+  if (power < 0 && (power > -7 || Math.abs(exponent) < 4))
+    return wholeDigits > 0
+      ? `${digits.slice(0, wholeDigits)}.${digits.slice(wholeDigits)}`
+      : `0.${'0'.repeat(-wholeDigits)}${digits}`;
+  const fraction = digits.length > 1 ? `.${digits.slice(1)}` : '';
+  return `${digits[0]}${fraction}e${exponent < 0 ? '' : '+'}${exponent}`;
+}
+
 /** Writes a number as C's `%.17g` does. */
-export function formatDouble(value: number): ByteString {
+export function formatAllDigits(value: number): ByteString {
   if (Number.isInteger(value) && Math.abs(value) < plainIntegerMax)
     return Object.is(value, -0) ? '-0' : String(value);
   return formatGeneral(value, digitsMax);

@@ -2,7 +2,7 @@
 
 import type { ByteString } from '../../base/index.ts';
 import { combine, digestOfNumber } from '../hashing/digest.ts';
-import { formatDouble, parseDouble } from '../numbers/doubles.ts';
+import { formatAllDigits, parseDouble } from '../numbers/doubles.ts';
 import { firstRuleSet } from '../rule-sets.ts';
 import { bytesOfPart, Collection, compactPartBytesMax } from './collection.ts';
 import { Dictionary, type DictionaryEntry, withValue } from './dictionary.ts';
@@ -125,7 +125,7 @@ export class SortedSet extends Collection {
 
   *save(): Generator<readonly ByteString[], undefined> {
     for (const part of this.#byScore.parts())
-      yield part.flatMap(({ key, value }) => [key, formatDouble(value)]);
+      yield part.flatMap(({ key, value }) => [key, formatAllDigits(value)]);
   }
 
   load(fields: readonly ByteString[]): boolean {

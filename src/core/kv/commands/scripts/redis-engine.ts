@@ -32,17 +32,17 @@ export class RedisEngine {
   /** `find` resolves the command names passed to redis.call. `extend` adds functions to the Lua `redis` table. */
   constructor(
     find: FindCommand,
-    { number, redisVersion, hasExactOperands }: RuleSet,
+    rules: RuleSet,
     extend: (engine: Engine, redis: LuaTable) => void = () => {},
   ) {
     // `#scope` is null while FUNCTION LOAD runs a library's top-level code, which must not call Redis commands.
     const scope = () => this.#scope ?? this.#refuseCalls();
     this.engine = new Engine((engine) => {
-      const redis = redisLibrary(engine, scope, find, redisVersion);
+      const redis = redisLibrary(engine, scope, find, rules);
       extend(engine, redis);
       return { redis };
-    }, hasExactOperands);
-    this.ruleSet = number;
+    }, rules.hasExactOperands);
+    this.ruleSet = rules.number;
   }
 
   #refuseCalls(): never {
@@ -108,7 +108,7 @@ export class RedisEngine {
     };
     try {
       const value = start(limitsOf(store))[0];
-      return new ReplyMaker(this.engine, this.#scope.protocol).make(value);
+      return new ReplyMaker(this.engine, this.#scope.protocol, store.owner.rules).make(value);
     } catch (error) {
       if (!(error instanceof LuaError)) throw error;
       return errorReply(errorText(error, name, this.engine));

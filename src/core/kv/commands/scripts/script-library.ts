@@ -20,7 +20,7 @@ import {
 } from '../../command-spec/command.ts';
 import { outOfMemoryReply } from '../../costs/growth.ts';
 import { isLimitReply } from '../../replies/refusal.ts';
-import type { RedisVersion } from '../../rule-sets.ts';
+import type { RedisVersion, RuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
 import type { User } from '../../store/user.ts';
 import { hasBlockBeforeStreams } from '../keyword-search.ts';
@@ -85,7 +85,7 @@ export function redisLibrary(
   engine: Engine,
   scope: () => ScriptScope,
   find: FindCommand,
-  version: RedisVersion,
+  rules: RuleSet,
 ): LuaTable {
   const { interpreter } = engine;
   const raise = (text: string): never => {
@@ -95,8 +95,8 @@ export function redisLibrary(
   const run = (values: readonly LuaValue[]): LuaValue => {
     if (values.length === 0)
       return errorTable(engine, 'Please specify at least one argument for this redis lib call');
-    const name = wordOf(engine, values[0]);
-    const args = name === undefined ? null : argsOf(engine, name, values);
+    const name = wordOf(engine, values[0], rules);
+    const args = name === undefined ? null : argsOf(engine, name, values, rules);
     if (name === undefined || args === null)
       return errorTable(engine, 'Lua redis lib command arguments must be strings or integers');
     if (name.length > nameBytesMax) interpreter.meter.surcharge(name.length >> 2);
@@ -144,7 +144,7 @@ export function redisLibrary(
     breakpoint: () => [false],
     debug: () => [],
   };
-  return engine.library(functions, { ...constants, ...versionConstants(version) });
+  return engine.library(functions, { ...constants, ...versionConstants(rules.redisVersion) });
 }
 
 function errorTable(engine: Engine, text: string): LuaTable {
@@ -182,17 +182,24 @@ function isLineEnd(char: string | undefined): boolean {
 }
 
 /** Converts an argument of redis.call to a string. Returns undefined if it is invalid. */
-function wordOf(engine: Engine, value: LuaValue): ByteString | undefined {
+function wordOf(engine: Engine, value: LuaValue, rules: RuleSet): ByteString | undefined {
   if (typeof value === 'string') return value;
-  return typeof value === 'number' ? showDouble(engine, value) : undefined;
+  if (typeof value !== 'number') return undefined;
+  // Redis 7.2 passes a whole number as an integer, which has no negative zero.
+  return showDouble(engine, value === 0 && rules.repliesAs72 ? 0 : value, rules);
 }
 
 /** Converts the arguments of redis.call that follow the command's name. Returns null if one is invalid. */
-function argsOf(engine: Engine, name: ByteString, values: readonly LuaValue[]): Args | null {
+function argsOf(
+  engine: Engine,
+  name: ByteString,
+  values: readonly LuaValue[],
+  rules: RuleSet,
+): Args | null {
   const args = values.slice(1);
   let bytes = name.length;
   for (let at = 0; at < args.length; at += 1) {
-    const word = wordOf(engine, args[at]);
+    const word = wordOf(engine, args[at], rules);
     if (word === undefined) return null;
     args[at] = word;
     bytes += word.length;

@@ -22,7 +22,7 @@ import {
   textOfCodes,
 } from '../../../lua/index.ts';
 import { formatDouble, toDouble } from '../../numbers/doubles.ts';
-import { firstRuleSet } from '../../rule-sets.ts';
+import { firstRuleSet, type RuleSet } from '../../rule-sets.ts';
 
 /** The RESP version set by redis.setresp. Under RESP2, maps reach Lua as flat arrays and null as `false`. */
 export type ScriptProtocol = 2 | 3;
@@ -129,12 +129,14 @@ export function field(engine: Engine, name: ByteString, value: LuaValue): LuaTab
 export class ReplyMaker {
   readonly #engine: Engine;
   readonly #protocol: ScriptProtocol;
+  readonly #rules: RuleSet;
   #textBytes = 0;
 
   /** Use a new instance for each reply, because it accumulates the reply's size. */
-  constructor(engine: Engine, protocol: ScriptProtocol) {
+  constructor(engine: Engine, protocol: ScriptProtocol, rules: RuleSet) {
     this.#engine = engine;
     this.#protocol = protocol;
+    this.#rules = rules;
   }
 
   make(value: LuaValue, depth = 0): Reply {
@@ -159,7 +161,8 @@ export class ReplyMaker {
     const status = table.get('ok');
     if (typeof status === 'string') return { type: 'simple', text: this.#line(status) };
     const double = table.get('double');
-    if (typeof double === 'number') return doubleReply(showDouble(this.#engine, double));
+    if (typeof double === 'number')
+      return doubleReply(showDouble(this.#engine, double, this.#rules));
     const bigNumber = table.get('big_number');
     if (typeof bigNumber === 'string') {
       this.#engine.interpreter.meter.surcharge(bigNumber.length);
@@ -227,9 +230,9 @@ export function onOneLine(text: ByteString): ByteString {
 const doubleSteps = 100;
 
 /** Returns a number as Redis writes it in commands and replies. */
-export function showDouble({ interpreter }: Engine, value: number): ByteString {
+export function showDouble({ interpreter }: Engine, value: number, rules: RuleSet): ByteString {
   if (!Number.isSafeInteger(value)) interpreter.meter.surcharge(doubleSteps);
-  return formatDouble(value);
+  return formatDouble(value, rules);
 }
 
 export function isTable(value: LuaValue): value is LuaTable {

@@ -80,7 +80,7 @@ export function addTo(store: Store, key: ByteString, { options, members }: Addit
       if (before === undefined || options.ch) count += 1;
     }
     if (!options.incr) return integerReply(count);
-    return latest === null ? nullReply : scoreReply(latest);
+    return latest === null ? nullReply : scoreReply(latest, store.owner.rules);
   });
 }
 

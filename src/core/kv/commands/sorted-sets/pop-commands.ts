@@ -35,7 +35,9 @@ function popCommand(name: string, end: ScoreEnd, which: string): CommandSpec {
     run: (store, args) => {
       const count = popCountOf(args);
       const popped = pop(store, args[0] ?? '', end, count ?? 1);
-      return count === null ? arrayReply(popped.flatMap(pairOf)) : scoredReply(popped, true);
+      const { rules } = store.owner;
+      if (count !== null) return scoredReply(popped, true, rules);
+      return arrayReply(popped.flatMap((entry) => pairOf(entry, rules)));
     },
   };
 }
@@ -46,7 +48,7 @@ const sortedSets: Popping<ScoreEnd> = {
   ends: ['min', 'max'],
   event: (end) => `zpop${end}`,
   pop: (store, key, end, count) => {
-    const pairs = pop(store, key, end, count ?? 1).map(pairOf);
+    const pairs = pop(store, key, end, count ?? 1).map((entry) => pairOf(entry, store.owner.rules));
     return count === null ? pairs.flat() : [arrayReply(pairs.map((pair) => arrayReply(pair)))];
   },
 };

@@ -109,7 +109,7 @@ function rangeCommand(name: string, since: string, summary: string, form: Form =
     run: (store, args) => {
       const selection = readSelection(args, form, store.owner.rules);
       const found = select(store.read(args[0] ?? '', SortedSet), selection);
-      return scoredReply(found, selection.hasScores);
+      return scoredReply(found, selection.hasScores, store.owner.rules);
     },
   };
 }

@@ -2,19 +2,23 @@
 
 import { arrayReply, bulkReply, doubleReply, nullReply, type Reply } from '../../../base/index.ts';
 import { formatDouble } from '../../numbers/doubles.ts';
+import type { RuleSet } from '../../rule-sets.ts';
 import type { Scored } from '../../values/sorted-set.ts';
 
-export function scoreReply(score: number | undefined): Reply {
-  return score === undefined ? nullReply : doubleReply(formatDouble(score));
+export function scoreReply(score: number | undefined, rules: RuleSet): Reply {
+  return score === undefined ? nullReply : doubleReply(formatDouble(score, rules));
 }
 
 /** Returns an array of members, optionally with scores: interleaved in RESP2, and as pairs in RESP3. */
-export function scoredReply(entries: readonly Scored[], hasScores: boolean): Reply {
+export function scoredReply(entries: readonly Scored[], hasScores: boolean, rules: RuleSet): Reply {
   return hasScores
-    ? arrayReply(entries.flatMap(pairOf), 'pairs')
+    ? arrayReply(
+        entries.flatMap((entry) => pairOf(entry, rules)),
+        'pairs',
+      )
     : arrayReply(entries.map(({ key }) => bulkReply(key)));
 }
 
-export function pairOf({ key, value }: Scored): readonly [Reply, Reply] {
-  return [bulkReply(key), scoreReply(value)];
+export function pairOf({ key, value }: Scored, rules: RuleSet): readonly [Reply, Reply] {
+  return [bulkReply(key), scoreReply(value, rules)];
 }

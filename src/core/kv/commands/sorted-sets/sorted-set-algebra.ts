@@ -177,7 +177,7 @@ function combineCommand(operation: Operation, which: string): CommandSpec {
     run: (store, args) => {
       const combination = readCombination(args, form, store.owner.rules);
       const result = SortedSet.of(combine(store, operation, combination));
-      return scoredReply(result.slice(), combination.hasScores);
+      return scoredReply(result.slice(), combination.hasScores, store.owner.rules);
     },
   };
 }

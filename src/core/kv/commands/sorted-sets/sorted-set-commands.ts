@@ -41,7 +41,7 @@ function rankCommand(name: string, first: 'lowest' | 'highest'): CommandSpec {
       const fromLowest = set?.rankOf(member);
       if (!set || fromLowest === undefined) return option ? nullArrayReply : nullReply;
       const rank = integerReply(first === 'lowest' ? fromLowest : set.size - 1 - fromLowest);
-      return option ? arrayReply([rank, scoreReply(set.scoreOf(member))]) : rank;
+      return option ? arrayReply([rank, scoreReply(set.scoreOf(member), store.owner.rules)]) : rank;
     },
   };
 }
@@ -51,7 +51,9 @@ function runZrandMember(store: Store, args: Args): Reply {
   const set = store.read(args[0] ?? '', SortedSet);
   if (!set) return options ? arrayReply([]) : nullReply;
   const entries = set.pick(drawPositions(store.draws.prng(), set.size, options?.count ?? 1));
-  return options ? scoredReply(entries, options.hasValues) : bulkReply(entries[0]?.key ?? '');
+  return options
+    ? scoredReply(entries, options.hasValues, store.owner.rules)
+    : bulkReply(entries[0]?.key ?? '');
 }
 
 function runZscan(store: Store, [key = '', ...words]: Args): Reply {
@@ -60,7 +62,7 @@ function runZscan(store: Store, [key = '', ...words]: Args): Reply {
   const entries = found.entries.filter((entry) => matches(entry.key));
   return scanReply(
     found.next,
-    entries.flatMap((entry) => [entry.key, formatDouble(entry.value)]),
+    entries.flatMap((entry) => [entry.key, formatDouble(entry.value, store.owner.rules)]),
   );
 }
 
@@ -89,7 +91,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     categories: ['fast'],
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'lookUp'] },
     run: (store, [key = '', member = '']) =>
-      scoreReply(store.read(key, SortedSet)?.scoreOf(member)),
+      scoreReply(store.read(key, SortedSet)?.scoreOf(member), store.owner.rules),
   },
   {
     ...read,
@@ -101,7 +103,9 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree', 'searching'] },
     run: (store, [key = '', ...members]) => {
       const set = store.read(key, SortedSet);
-      return arrayReply(members.map((member) => scoreReply(set?.scoreOf(member))));
+      return arrayReply(
+        members.map((member) => scoreReply(set?.scoreOf(member), store.owner.rules)),
+      );
     },
   },
   rankCommand('zrank', 'lowest'),
