@@ -1,22 +1,14 @@
-/** Compares commands at the boundaries of their arguments with the recorded replies of Redis 7.0. */
+/** Compares commands at the boundaries of their arguments with the recorded replies of Redis 7.2. */
 
 import { test } from 'node:test';
-import { allRuleSets } from '../../../src/core/kv/index.ts';
 import { encodeReply } from '../../../src/node/resp/index.ts';
 import { boundaryCases, boundaryTables, inBothProtocols } from './boundaries.ts';
 import { assertRecorded } from './recordings.ts';
 import { MachineClient } from './transcript.ts';
 
-/** The rules without the changes of Redis 7.2, which redis-versions.test.ts and corrected-results.test.ts cover. */
-const ruleSets = allRuleSets.map((rules) => ({
-  ...rules,
-  redisVersion: '7.0.0' as const,
-  followsStreamsOf72: false,
-}));
-
 for (const table of boundaryTables)
   test(`the commands in ${table} have the same replies and effects as in Redis`, () => {
-    const client = new MachineClient(ruleSets);
+    const client = new MachineClient();
     const answers = boundaryCases(table).map(({ call, setup, compared }) => {
       for (const { words } of setup) client.run(words);
       const replies = compared.map(({ words }) => client.run(words));

@@ -91,14 +91,9 @@ export function spellingCases(table: string): SpellingCase[] {
   });
 }
 
-/** Joins the replies of a case. Scores are rewritten, since Redis 7.0 and 7.2 print them with different digits. */
+/** Joins the replies of a case. */
 export function dataAnswer({ call }: SpellingCase, replies: readonly string[]): Answer {
-  const score = (_: string, digits: string) => (digits === '-0' ? digits : `${Number(digits)}`);
-  const sent = replies[0]?.startsWith('-') ? replies[0] : replies.join('');
-  return {
-    call,
-    answer: /^b?z/.test(call) ? sent.replace(/\$\d+\r\n(-?\d[\d.e+-]*)/g, score) : sent,
-  };
+  return { call, answer: replies[0]?.startsWith('-') ? replies[0] : replies.join('') };
 }
 
 /** Sends the calls of the server's table with `ask`, which returns the bytes of the reply. */

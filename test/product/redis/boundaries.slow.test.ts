@@ -1,5 +1,5 @@
 /**
- * Checks that the replies which the quick tests of boundaries expect are those of redis-server 7.0.
+ * Checks that the replies which the quick tests of boundaries expect are those of redis-server 7.2.
  * `RECORD=1 npm test -- redis/boundaries` records them again.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Checks that the replies which the quick tests of spellings expect are those of redis-server 7.0 or 7.2.
+ * Checks that the replies which the quick tests of spellings expect are those of redis-server 7.2.
  * `RECORD=1 npm test -- redis/spellings` records them again.
  */
 
