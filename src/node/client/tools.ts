@@ -22,7 +22,7 @@ const letoFlags = {
 const clusterFlags = { userFlag: '--user', passwordFlag: '--password-file' };
 
 /** For the read of a dummy key, with which a tool waits until a member has caught up. */
-const catchUp = '%R~leto +exists +raft|status';
+const catchUp = '%R~leto +exists +readonly +raft|status';
 const backup = `${catchUp} +raft|reads +raft|chunk +snapshot`;
 /** RAFT LEADER is sent only to tell two clusters apart, if the one at the URL denies INFO. */
 const copy = '+raft|follower +raft|leader +dbsize +info +time';

@@ -4,12 +4,14 @@
  */
 
 import type { Reply } from '../../core/base/index.ts';
+import { keysOf } from '../../core/kv/index.ts';
 import type { NodeId } from '../../core/raft/index.ts';
 import type { Outcome } from '../../core/replica/index.ts';
 import { requestBehind } from './access/forwarded-client.ts';
 import { withCheckedCalls, withScriptsAs } from './access/script-permissions.ts';
 import type { ClientState } from './client/client-state.ts';
 import type { PendingCommand, Router, WaitingRequest } from './client/pending-command.ts';
+import { redirectsReads } from './forward/cluster-redirects.ts';
 import { ForwardingSessions } from './forward/forwarding-sessions.ts';
 import { leaderWithAddress } from './forward/known-leader.ts';
 import { LeaderRoutes } from './forward/leader-routes.ts';
@@ -34,7 +36,7 @@ export class CommandRouter implements Router {
   handleOutcome(command: PendingCommand, given: Outcome, nowMs: number): void {
     // A read may have waited for this node to catch up, and must not reveal what was written after its user lost access.
     const isChecked = command.isRepeatable && given.type !== 'notLeader';
-    const checked = (isChecked && command.refusal()) || given;
+    const checked = (isChecked && command.refusal()) || this.#unlessRedirected(command, given);
     const outcome = command.client.isKept
       ? this.#node.demotedPrimary.takeOver(command, checked)
       : checked;
@@ -55,6 +57,13 @@ export class CommandRouter implements Router {
     command.mayHaveHappened = outcome.type === 'uncertain';
     if (!routes.isBusy) command.origin.closeIfReset();
     routes.addRefused(command);
+  }
+
+  /** A read that began to wait on the leader must not go on waiting on a follower that would have redirected it. */
+  #unlessRedirected({ client }: PendingCommand, outcome: Outcome): Outcome {
+    if (outcome.type !== 'null' || !outcome.wait || !redirectsReads(this.#node, client))
+      return outcome;
+    return { type: 'notLeader', leader: this.#node.replica.raftState.leaderId };
   }
 
   refuseAfterWait(waiting: WaitingRequest): Reply | null {
@@ -153,8 +162,9 @@ export class CommandRouter implements Router {
     });
   }
 
-  #redirection({ client, command: { spec, args } }: PendingCommand, leaderId: NodeId | null) {
-    const key = spec.keys ? (args[spec.keys.first - 1] ?? null) : null;
+  #redirection({ client, command, parts }: PendingCommand, leaderId: NodeId | null) {
+    const keys = [command, ...parts].values().flatMap(({ spec, args }) => keysOf(spec, args));
+    const key = keys.next().value?.key ?? null;
     const leader = leaderWithAddress(leaderId, this.#node.addresses);
     return { follower: client.followerMode, leader, key };
   }

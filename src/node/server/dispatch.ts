@@ -25,6 +25,7 @@ import { queuedReply, TransactionQueue } from './client/transaction-queue.ts';
 import { refuseRdbCommand } from './commands/operator-commands.ts';
 import type { CommandContext, NodeCommand } from './commands/server-command.ts';
 import { findServerCommand } from './commands/server-commands.ts';
+import { redirectOf, redirectOfRead } from './forward/cluster-redirects.ts';
 import { followerServiceOf, scriptAsRead } from './forward/follower-service.ts';
 import { readonlyReply } from './forward/redirection.ts';
 import type { NodeContext } from './node-context.ts';
@@ -111,7 +112,9 @@ function submitCommand(
   if (database === null) return noDatabaseReply;
   if (verdict.type === 'refuse') return reportRefusal(node.access.log, connection, verdict);
   const command = { spec, args, database };
-  if (!client.transaction)
+  const moved = redirectOf(node, client, command);
+  if (moved) redirect(context, spec.name, moved);
+  else if (!client.transaction)
     submitAlone(context, command, withScriptsAs(verdict.user, command, node.replica));
   else if (node.demotedPrimary.refuses(client, command)) return readonlyReply;
   else connection.answer(client.transaction.add({ command }, args) ?? queuedReply);
@@ -159,10 +162,19 @@ function runServerCommand(
   const malformed = command.checkSubcommand?.(args);
   if (malformed) return malformed;
   if (verdict.type === 'refuse') return reportRefusal(node.access.log, connection, verdict);
-  if (client.transaction && command.inTransaction !== 'runs')
+  const moved = redirectOfRead(node, client, command, args);
+  if (moved) redirect(context, command.name, moved);
+  else if (client.transaction && command.inTransaction !== 'runs')
     return queue(client.transaction, command, context, args);
-  runNow(context, command, args);
+  else runNow(context, command, args);
   return null;
+}
+
+/** Unlike `refuse`, this holds nothing against the connection's next transaction, because the client goes on elsewhere. */
+function redirect({ node, connection }: CommandContext, name: string, moved: Reply): void {
+  node.statistics.commands.refused(name, moved);
+  connection.client.redirected();
+  connection.answer(moved);
 }
 
 /** Runs a non-data command, such as INFO. If it returns no reply, it has arranged to send one later. */

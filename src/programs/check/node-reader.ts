@@ -6,7 +6,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { type ByteString, LetoError } from '../../core/base/index.ts';
 import { type Address, isTransient } from '../../core/control/index.ts';
-import { ClientConnection, type RespReply } from '../../node/client/index.ts';
+import { ClientConnection, type RespReply, readWithoutRedirect } from '../../node/client/index.ts';
 import type { LoggedEntry, NodeLogSlice } from './compare-logs.ts';
 import type { RaftStatus } from './compare-raft-statuses.ts';
 
@@ -83,7 +83,8 @@ export class NodeReader {
       if (!this.#connection?.isOpen) {
         this.#connection = await ClientConnection.open(this.#address, replyTimeoutMs);
       }
-      reply = await this.#connection.ask(command);
+      const connection = this.#connection;
+      reply = await readWithoutRedirect(command, (words) => connection.ask(words));
     } catch (error) {
       return (error as Error).message;
     }

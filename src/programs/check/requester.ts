@@ -5,7 +5,7 @@
 
 import type { Address } from '../../core/control/index.ts';
 import type { Operation } from '../../core/linearizability/index.ts';
-import { ClientConnection } from '../../node/client/index.ts';
+import { ClientConnection, readWithoutRedirect } from '../../node/client/index.ts';
 import type { HistoryRecorder } from './history-recorder.ts';
 import { commandOf, outcomeOf, type PlannedOperation } from './requests.ts';
 
@@ -28,8 +28,9 @@ export class Requester {
     if (connection === null) return null;
     const process = this.#process;
     const startNs = this.#recorder.nowNs();
-    const outcome = await connection
-      .ask(commandOf(plan))
+    const ask = (words: readonly string[]) => connection.ask(words);
+    const command = commandOf(plan);
+    const outcome = await (plan.op === 'get' ? readWithoutRedirect(command, ask) : ask(command))
       .then(outcomeOf)
       .catch((error: Error) => ({ ok: null, result: error.message }));
     const operation = { process, ...plan, ...outcome, startNs, endNs: this.#recorder.nowNs() };

@@ -175,7 +175,7 @@ test('CLUSTER FAILOVER makes a follower the leader, and returns NOPERM to a user
   assert.equal(await admin.ask('acl setuser ops on >o +cluster|failover'), '+OK');
   const client = await second.connect(t);
   // A linearizable read brings the follower up to date.
-  await client.ask('get a');
+  await client.ask('dbsize');
   assert.equal(await client.ask('auth app a'), '+OK');
   for (const line of ['cluster failover', 'sentinel failover mymaster', 'debug sleep 0'])
     assert.match(String(await client.ask(line)), /^-NOPERM /);

@@ -142,7 +142,7 @@ async function startWithLaggard(t: TestContext) {
   await atLeader.check(['wait 2 0', 2]);
   cluster.isolate(n3);
   await atLeader.check(['incr n', 1], ['incr n', 2]);
-  await atFollower.check(['get n', '2']);
+  await atFollower.check(['dbsize', 1]);
   const ids = [];
   for (const node of cluster.nodes) {
     node.driver.stop();

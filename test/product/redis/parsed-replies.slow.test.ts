@@ -1,5 +1,5 @@
 /**
- * Compares the replies that clients parse with those of redis-server 7.0 or 7.2. Our leader and a
+ * Compares the replies that clients parse with those of redis-server 7.2. Our leader and a
  * follower in proxy mode are compared with a master, and a follower in any other mode with a
  * replica.
  */
@@ -68,6 +68,7 @@ async function connectBoth(t: TestContext, place: string) {
   const { leader, follower, master, replica } = await started;
   const ours = await RedisPeer.connect(t, place === 'leader' ? leader : follower);
   if (place !== 'leader') await ours.ask([['raft', 'follower', place]]);
+  if (place === 'moved') await ours.ask([['readonly']]);
   return {
     ours,
     theirs: await (place === 'leader' || place === 'proxy' ? master : replica).another(t),
@@ -191,14 +192,11 @@ test('COMMAND reports the same arity and key positions as Redis', { skip }, asyn
     }),
   );
   const differing = [...(own ?? [])].filter(([name, row]) => row !== (other?.get(name) ?? row));
-  // Some differences are expected. Redis reports the channels of sharded pub/sub commands as keys, and Redis 7.0 has an
-  // older form of ZRANK and ZREVRANK.
-  const newer = (await theirs.version()).startsWith('7.0.') ? ['zrank', 'zrevrank'] : [];
+  // Redis reports the channels of sharded pub/sub commands as keys.
   assert.deepEqual(differing.map(([name]) => name).sort(), [
     'spublish',
     'ssubscribe',
     'sunsubscribe',
-    ...newer,
   ]);
 });
 
@@ -224,9 +222,8 @@ for (const mode of followerModes.filter((each) => each !== 'proxy')) {
       .filter((name) => findCommand(name)?.since !== undefined)
       .flatMap((name) => [generator.draw(name), generator.draw(name), generator.draw(name)])
       .filter(([name = '', ...args]) => name !== 'xread' || !args.includes('block'))
-      // Leave out scripts unless the mode is `readonly`, because followers in the other modes redirect every script
-      // that may write.
-      .filter(([name]) => mode === 'readonly' || (name !== 'eval' && name !== 'evalsha'));
+      // In mode `error`, a follower redirects every script that may write.
+      .filter(([name]) => mode !== 'error' || (name !== 'eval' && name !== 'evalsha'));
     const calls = [...drawn, ...furtherCalls];
     const [own, other] = [await ours.ask(calls), await theirs.ask(calls)];
     const isRefused = (at: number) => /^-(READONLY|MOVED|not leader)/.test(textOf(own[at]));

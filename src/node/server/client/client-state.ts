@@ -55,6 +55,8 @@ export class ClientState implements NodeClient, Caller {
   monitorSince: Admission | null = null;
   /** True if the client came through a primary port with `keepConnections`. Known from its first bytes on. */
   isKept = false;
+  /** True from READONLY until READWRITE. */
+  readsFromReplica = false;
   protocol: Protocol = 2;
   name = '';
   libName = '';
@@ -105,6 +107,7 @@ export class ClientState implements NodeClient, Caller {
     this.writeOrder = writeOrderIn(settings.follower);
     this.isAuthenticated = access.isOpen;
     this.login = access.anonymous;
+    this.readsFromReplica = false;
     this.protocol = 2;
     this.replies = 'on';
     this.name = '';
@@ -148,6 +151,13 @@ export class ClientState implements NodeClient, Caller {
   endTransaction(): void {
     this.transaction = null;
     this.watch = new Watch();
+  }
+
+  /** Call when a command gets MOVED before it has reached the replica. */
+  redirected(): void {
+    this.transaction?.abort();
+    // Such a client sends all its later commands again too, so they must not run here, even if this node leads again.
+    if (this.isForwarder) this.writeOrder = 'broken';
   }
 
   takeSession(): SessionSerial | 'refused' | null {

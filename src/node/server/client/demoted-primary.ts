@@ -21,7 +21,7 @@ import {
 } from '../../../core/kv/index.ts';
 import type { NodeId } from '../../../core/raft/index.ts';
 import type { Outcome } from '../../../core/replica/index.ts';
-import { isHelp, runWithRefusal } from '../forward/follower-service.ts';
+import { isDeclaredWrite, isHelp, runWithRefusal } from '../forward/follower-service.ts';
 import { knownLeader, type MemberContext } from '../forward/known-leader.ts';
 import { noLeaderReply, readonlyReply } from '../forward/redirection.ts';
 import { type NodeRequest, ownRequest } from '../node-request.ts';
@@ -71,19 +71,7 @@ export class DemotedPrimary {
 
   /** True if the client gets READONLY for the command even in a transaction, or while it is subscribed. */
   refuses(client: ClientState, command: Command): boolean {
-    return this.serves(client) && this.#isWrite(command);
-  }
-
-  /** True if Redis counts the command as a write before it runs. */
-  #isWrite(command: Command): boolean {
-    const { scripts } = this.#node.replica.machine.keyspace;
-    const { spec, args } = unwrapped(command);
-    const [first = ''] = args;
-    if (isHelp({ spec, args }) || !mayChangeKeys({ spec, args }, scripts)) return false;
-    if (spec.name === 'fcall') return scripts.libraries.find(first) !== undefined;
-    if (spec.name === 'evalsha') return scripts.get(first.toLowerCase())?.startsWith('#!') ?? false;
-    // A script without a shebang line does not declare whether it writes, so it runs until it tries to.
-    return spec.name !== 'eval' || first.startsWith('#!');
+    return this.serves(client) && isDeclaredWrite(this.#node, unwrapped(command));
   }
 
   /** Returns the outcome to report for a command, or null if this has taken it over and will submit it again. */
@@ -106,7 +94,7 @@ export class DemotedPrimary {
 
   #mayRetry(pending: PendingCommand): boolean {
     if (pending.isRepeatable) return this.#mayWait();
-    return !partsOf(pending).some((part) => this.#isWrite(part));
+    return !partsOf(pending).some((part) => isDeclaredWrite(this.#node, unwrapped(part)));
   }
 
   /** Submits the commands again, in the order in which they arrived. Each is a read by then, so no write is reordered. */

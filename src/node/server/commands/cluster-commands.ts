@@ -187,8 +187,8 @@ function whenEnabled(run: Subcommand['run']): Subcommand['run'] {
     context.connection.client.followerMode === 'moved' ? run(context, args) : disabled;
 }
 
-/** Builds a command that cluster clients send, and that has no effect here. */
-function acceptedCommand(name: string, summary: string): ServerCommand {
+/** Builds a command by which a cluster client says how its connection is used. */
+function modeCommand(name: string, summary: string, readsFromReplica?: boolean): ServerCommand {
   return {
     name,
     group: 'cluster',
@@ -196,7 +196,11 @@ function acceptedCommand(name: string, summary: string): ServerCommand {
     arity: 1,
     summary,
     categories: ['fast', 'connection'],
-    run: whenEnabled(() => okReply),
+    inTransaction: 'queued',
+    run: whenEnabled(({ connection: { client } }) => {
+      client.readsFromReplica = readsFromReplica ?? client.readsFromReplica;
+      return okReply;
+    }),
   };
 }
 
@@ -212,12 +216,13 @@ export const clusterCommands: readonly ServerCommand[] = [
     ...clusterSubcommands,
     run: whenEnabled(clusterSubcommands.run),
   },
-  acceptedCommand(
+  modeCommand(
     'readonly',
-    'Accepted from Redis Cluster clients, and has no effect. RAFT READS chooses where reads run.',
+    "Lets a follower in mode `moved` serve this connection's reads instead of redirecting them.",
+    true,
   ),
-  acceptedCommand('readwrite', 'Accepted from Redis Cluster clients, and has no effect.'),
-  acceptedCommand(
+  modeCommand('readwrite', 'Undoes READONLY.', false),
+  modeCommand(
     'asking',
     'Accepted from Redis Cluster clients, and has no effect, because slots never migrate.',
   ),

@@ -7,6 +7,7 @@ import { noDatabaseReply } from '../client/client-state.ts';
 import { PendingExec, PendingWatch } from '../client/pending-transaction.ts';
 import { reportRefusalAtExec } from '../client/refusals.ts';
 import { TransactionQueue, Watch } from '../client/transaction-queue.ts';
+import { redirectOf } from '../forward/cluster-redirects.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
 const nested = errorReply('ERR MULTI calls can not be nested');
@@ -44,6 +45,13 @@ function runExec({ node, connection, submit, session }: CommandContext): Reply |
   if (!transaction) return execWithoutMulti;
   connection.client.endTransaction();
   if (transaction.isAborted || watch.isRefused) return aborted;
+  // This node may have been the leader when the commands were queued.
+  for (const command of transaction.commands) {
+    const moved = redirectOf(node, connection.client, command);
+    if (!moved) continue;
+    connection.client.redirected();
+    return moved;
+  }
   if (watch.isChanged) return nullArrayReply;
   const { known, gate, log } = node.access;
   // The ACL rules may have changed since a command was queued.

@@ -18,13 +18,15 @@ import { readonlyReply } from './redirection.ts';
 
 type FollowerService = 'asRead' | 'asReadUnlessItWrites' | 'atLeader';
 
+interface FollowerClient {
+  readonly followerMode: FollowerMode;
+  readonly isForwarder: boolean;
+}
+
 /** Decides if a follower runs a command such as EVAL locally or forwards it. Null means route it as usual. */
 export function followerServiceOf(
   node: MemberContext,
-  {
-    followerMode,
-    isForwarder,
-  }: { readonly followerMode: FollowerMode; readonly isForwarder: boolean },
+  { followerMode, isForwarder }: FollowerClient,
   command: Command,
 ): FollowerService | null {
   const { raftState, machine } = node.replica;
@@ -34,9 +36,21 @@ export function followerServiceOf(
   const mayChange = mayChangeKeys(command, machine.keyspace.scripts);
   if (!spec.runsScript?.(args)) return mayChange && !isHelp(command) ? null : 'atLeader';
   if (!mayChange) return 'asRead';
-  // The script may write. In `readonly` mode, do as a Redis replica does: run an EVAL until it writes, but reject an
-  // FCALL up front. In the other modes the client is redirected to the leader, which is best done before anything runs.
-  return followerMode === 'readonly' && spec.name !== 'fcall' ? 'asReadUnlessItWrites' : null;
+  // The script may write. A Redis replica runs it until it does. In mode `error`, the client is sent to the leader, which is
+  // best done before anything runs.
+  return followerMode === 'error' || isDeclaredWrite(node, command) ? null : 'asReadUnlessItWrites';
+}
+
+/** True if Redis counts the command as a write before it runs. */
+export function isDeclaredWrite({ replica }: MemberContext, command: Command): boolean {
+  const { scripts } = replica.machine.keyspace;
+  const { spec, args } = command;
+  const [first = ''] = args;
+  if (isHelp(command) || !mayChangeKeys(command, scripts)) return false;
+  if (spec.name === 'fcall') return scripts.libraries.find(first) !== undefined;
+  if (spec.name === 'evalsha') return scripts.get(first.toLowerCase())?.startsWith('#!') ?? false;
+  // A script without a shebang line does not declare whether it writes, so it runs until it tries to.
+  return spec.name !== 'eval' || first.startsWith('#!');
 }
 
 export function isHelp({ spec, args }: Command): boolean {

@@ -23,6 +23,7 @@ import {
   integerIn,
   logIn,
   type RespReply,
+  readWithoutRedirect,
   tools,
 } from '../../../node/client/index.ts';
 import { probePort, toTlsDialOptions } from '../../../node/runtime/index.ts';
@@ -322,7 +323,10 @@ async function askRespPort(
   let reply = checkFinal(member, login ?? { type: 'null' });
   for (const command of commands) {
     if (reply.type === 'error') break;
-    reply = checkFinal(member, await connection.ask(command));
+    reply = checkFinal(
+      member,
+      await readWithoutRedirect(command, (words) => connection.ask(words)),
+    );
   }
   return reply;
 }

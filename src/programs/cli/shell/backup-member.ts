@@ -19,6 +19,7 @@ import {
   itemsIn,
   logIn,
   type RespReply,
+  readWithoutRedirect,
   type Tool,
   tools,
 } from '../../../node/client/index.ts';
@@ -67,7 +68,8 @@ export async function backupMember(
   const takenAt = new Date().toISOString();
   // A linearizable read waits until the member has applied all acknowledged writes (dissertation 6.4).
   await ask(['raft', 'reads', 'linearizable']);
-  await ask(['exists', 'leto']);
+  const read = await readWithoutRedirect(['exists', 'leto'], send);
+  if (read.type === 'error') refuse(read.text);
   const failure = await takeSnapshot(send);
   if (failure !== null) refuse(failure);
   for (let attempt = 1; attempt <= readAttemptsMax; attempt += 1) {
