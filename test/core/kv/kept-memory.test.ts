@@ -125,7 +125,7 @@ test('a copy of a stream consumer group shares its unchanged consumer objects wi
   const group = new ConsumerGroup(0n, null);
   const deliver = (to: ConsumerGroup, id: bigint) =>
     to.deliver({ id, consumer: 'busy', deliveredMs: 0, deliveries: 1 });
-  for (const name of ['busy', 'idle']) group.see(name, 0);
+  for (const name of ['busy', 'idle']) group.see(name, 0, null);
   deliver(group, 1n);
   const copy = group.fork();
   deliver(copy, 2n);

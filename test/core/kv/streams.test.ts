@@ -1,8 +1,9 @@
-/** Transcripts of the commands on streams; the replies are those of Redis 7.0, except for times. */
+/** Transcripts of the commands on streams; the replies are those of Redis 7.2, except for times. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findCommand } from '../../../src/core/kv/index.ts';
+import { allRuleSets, findCommand } from '../../../src/core/kv/index.ts';
+import { newMachine } from '../../helpers/machines.ts';
 import { restore, slicesOf } from './machine-state.ts';
 import { dated, MachineClient, passTime, play, run, show } from './transcript.ts';
 
@@ -147,7 +148,7 @@ test('XPENDING reports how long each unacknowledged stream entry has been idle',
     > xclaim s g bob 1000 1
     []
     > xinfo consumers s g
-    [{"name": "alice", "pending": (integer) 1, "idle": (integer) 500, "inactive": (integer) 500}, {"name": "bob", "pending": (integer) 0, "idle": (integer) 0, "inactive": (integer) 0}]
+    [{"name": "alice", "pending": (integer) 1, "idle": (integer) 500, "inactive": (integer) 500}, {"name": "bob", "pending": (integer) 0, "idle": (integer) 0, "inactive": (integer) -1}]
     > xadd s * a 2
     "1700000000500-0"
   `);
@@ -248,4 +249,77 @@ test('a long list of pending entries survives a snapshot', () => {
     run(restore(slicesOf(machine.beginSnapshot(), 999)), words),
     run(machine, words),
   );
+});
+
+test('every attempt to read or claim resets idle, and only a newly pending entry resets inactive', () => {
+  for (const [line, inactiveMs] of [
+    ['xreadgroup group g c streams s >', 40],
+    ['xreadgroup group g c block 0 streams s >', 40],
+    ['xreadgroup group g c streams s 0', 40],
+    ['xadd s 9 f v;xreadgroup group g c noack streams s >', 40],
+    ['xclaim s g c 999 1', 40],
+    ['xautoclaim s g c 999 0', 40],
+    ['xadd s 9 f v;xreadgroup group g c streams s >', 0],
+    ['xclaim s g c 0 1 justid', 0],
+    ['xautoclaim s g c 0 0', 0],
+  ] as const) {
+    const { machine } = clientWithPending(2);
+    for (const words of line.split(';')) run(machine, words.split(' '));
+    for (const each of [machine, restore(slicesOf(machine.beginSnapshot(), 999))]) {
+      const shown = show(run(each, ['xinfo', 'consumers', 's', 'g'])).replace(
+        /\(integer\) |"/g,
+        '',
+      );
+      assert.match(shown, new RegExp(`idle: 0, inactive: ${inactiveMs}}`), line);
+    }
+  }
+});
+
+test('XINFO shows Unix times in a transaction, a script and a function that write', () => {
+  const client = clientWithPending(1);
+  const words = ['xinfo', 'stream', 's', 'full'];
+  const call = "return redis.call('xinfo', 'stream', 's', 'full')";
+  const library = `#!lua name=l\nredis.register_function('f', function() ${call} end)`;
+  client.run(['function', 'load', library]);
+  for (const command of [
+    words,
+    ['transaction', '0', '4', ...words],
+    ['eval', call, '0'],
+    ['fcall', 'f', '0'],
+  ]) {
+    const times = show(client.run(command)).match(/\d{13}/g);
+    assert.deepEqual(times, Array(4).fill(`${dated.dateMs + 5}`), command[0]);
+  }
+});
+
+test('deleted entries still fill their node, also after a snapshot', () => {
+  const { machine } = new MachineClient();
+  for (let id = 1; id <= 250; id += 1) run(machine, ['xadd', 's', `${id}`, 'f', 'v']);
+  run(machine, ['xtrim', 's', 'maxlen', '220']);
+  run(machine, ['xdel', 's', '150', '200', '250']);
+  const restored = restore(slicesOf(machine.beginSnapshot(), 999));
+  assert.equal(restored.digest(), machine.digest());
+  for (const each of [machine, restored]) {
+    const ask = (line: string) => show(run(each, line.split(' ')));
+    assert.match(ask('xinfo stream s'), /"radix-tree-keys": \(integer\) 3,/);
+    assert.equal(ask('xtrim s minid ~ 200'), '(integer) 70');
+    assert.equal(ask('xtrim s maxlen ~ 1'), '(integer) 98');
+  }
+});
+
+test('entries from before rule set 8 are trimmed in nodes of their own', () => {
+  const machine = newMachine({ ruleSet: 7 });
+  const latest = { ...dated, ruleSet: allRuleSets.length };
+  for (let id = 1; id <= 280; id += 1)
+    run(machine, ['xadd', 's', `${id}`, 'f', 'v'], id <= 130 ? dated : latest);
+  run(machine, ['xdel', 's', '1', '130', '131']);
+  for (const each of [restore(slicesOf(machine.beginSnapshot(), 999)), machine]) {
+    const trimmed = [100, 99, 99, 99, 99].map((limit) =>
+      show(run(each, ['xtrim', 's', 'maxlen', '~', '0', 'limit', `${limit}`])),
+    );
+    assert.deepEqual(
+      trimmed,
+      [100, 28, 99, 50, 0].map((count) => `(integer) ${count}`),
+    );
+  }
 });

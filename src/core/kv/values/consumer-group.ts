@@ -18,10 +18,12 @@ export interface Pending {
   readonly deliveries: number;
 }
 
-interface Consumer {
+export interface Consumer {
   readonly name: ByteString;
-  /** When the consumer was last seen, in ms on the clock that Raft log entries carry. */
+  /** When the consumer last tried to read or claim, in ms on the cluster's replicated clock. */
   readonly seenMs: number;
+  /** When an entry last became pending for the consumer, on the same clock. Null if none ever has. */
+  readonly activeMs: number | null;
   /** The IDs of the consumer's pending entries, in ascending order. */
   readonly ids: Sequence<bigint>;
 }
@@ -98,11 +100,12 @@ export class ConsumerGroup {
     return this.#consumers.size;
   }
 
-  /** Updates a consumer's last-seen time, creating the consumer if needed. Returns whether it was created. */
-  see(name: ByteString, nowMs: number): boolean {
+  /** Sets a consumer's times, creating the consumer if needed. Returns whether it was created. */
+  see(name: ByteString, seenMs: number, activeMs: number | null): boolean {
     const known = this.#consumers.get(name);
+    if (known?.seenMs === seenMs && known.activeMs === activeMs) return false;
     const ids = known?.ids ?? new Sequence<bigint>();
-    this.#consumers.set(name, { name: known?.name ?? name, seenMs: nowMs, ids });
+    this.#consumers.set(name, { name: known?.name ?? name, seenMs, activeMs, ids });
     if (!known) this.#consumersBytes += consumerBytes + bytesOfPart(name);
     return known === undefined;
   }

@@ -4,12 +4,7 @@ import type { ByteString } from '../../base/index.ts';
 import { firstRuleSet } from '../rule-sets.ts';
 import { ConsumerGroup } from './consumer-group.ts';
 import { formatId, parseId } from './stream-id.ts';
-
-export interface StreamEntry {
-  readonly id: bigint;
-  /** Alternating field names and values. */
-  readonly fields: readonly ByteString[];
-}
+import type { StreamEntry, StreamNode } from './stream-node.ts';
 
 /** The subset of Stream (stream.ts) that saving and loading need. */
 interface SavedStream {
@@ -19,7 +14,8 @@ interface SavedStream {
   readonly addedCount: bigint;
   readonly groupNames: readonly ByteString[];
   group(name: ByteString): ConsumerGroup | undefined;
-  append(entry: StreamEntry): void;
+  append(entry: StreamEntry, recordsNode: boolean): void;
+  restoreNode(node: StreamNode): boolean;
   reset(lastId: bigint, deletedIdMax: bigint, addedCount: bigint): void;
   addGroup(name: ByteString, group: ConsumerGroup): boolean;
   changeGroup<T>(name: ByteString, change: (group: ConsumerGroup) => T): T;
@@ -31,12 +27,18 @@ type Parts = Generator<readonly ByteString[], undefined>;
 const pendingPerPart = 64;
 
 /**
- * Yields a stream's entries (`e`: the ID, field count and fields of each), its XSETID metadata (`s`), and for each
- * group its state (`g`), consumers (`c`) and pending entries (`p`).
+ * Yields a stream's entries (`e`: the ID, field count and fields of each), its nodes (`n`), its XSETID metadata
+ * (`s`), and for each group its state (`g`), consumers (`c`) and pending entries (`p`). Nodes, and a consumer's second
+ * time, came with snapshot version 13. They are written only where they exist, which is from rule set 8 on.
  */
-export function* savedParts(stream: SavedStream, entries: Iterable<readonly StreamEntry[]>): Parts {
+export function* savedParts(
+  stream: SavedStream,
+  entries: Iterable<readonly StreamEntry[]>,
+  nodes: Iterable<readonly StreamNode[]>,
+): Parts {
   for (const part of entries)
     yield ['e', ...part.flatMap(({ id, fields }) => [formatId(id), `${fields.length}`, ...fields])];
+  for (const part of nodes) yield ['n', ...part.flatMap(savedNode)];
   const { lastId, deletedIdMax, addedCount } = stream;
   yield ['s', formatId(lastId), formatId(deletedIdMax), `${addedCount}`];
   for (const name of stream.groupNames) {
@@ -45,9 +47,15 @@ export function* savedParts(stream: SavedStream, entries: Iterable<readonly Stre
   }
 }
 
+function savedNode({ firstId, lastId, size, addedCount, bytes, names }: StreamNode): ByteString[] {
+  const counts = [size, addedCount, bytes, names.length].map(String);
+  return [formatId(firstId), formatId(lastId), ...counts, ...names];
+}
+
 function* savedGroup(name: ByteString, group: ConsumerGroup): Parts {
   yield ['g', name, formatId(group.lastId), `${group.entriesRead ?? ''}`];
-  for (const consumer of group.consumers) yield ['c', name, consumer.name, `${consumer.seenMs}`];
+  for (const { name: consumer, seenMs, activeMs } of group.consumers)
+    yield ['c', name, consumer, `${seenMs}`, ...(activeMs === seenMs ? [] : [`${activeMs ?? ''}`])];
   let part: ByteString[] = [];
   for (const { id, consumer, deliveredMs, deliveries } of group.pendingFrom(0n)) {
     part.push(formatId(id), consumer, `${deliveredMs}`, `${deliveries}`);
@@ -88,6 +96,25 @@ class PartFields {
     return this.#known(/^(0|[1-9][0-9]{0,19})$/.test(digits) ? BigInt(digits) : null) ?? 0n;
   }
 
+  number(): number {
+    return Number(this.integer());
+  }
+
+  /** Reads an integer, or an empty field as null. */
+  optionalInteger(): bigint | null {
+    if (this.fields[this.#at] !== '') return this.integer();
+    this.#at += 1;
+    return null;
+  }
+
+  /** Reads a count, and that many fields. */
+  list(): ByteString[] {
+    const count = this.number();
+    this.isValid &&= count <= this.left;
+    this.#at += count;
+    return this.fields.slice(this.#at - count, this.#at);
+  }
+
   #known<T>(value: T | null): T | null {
     this.isValid &&= value !== null;
     return value;
@@ -107,9 +134,17 @@ const loaders: Readonly<Record<ByteString, Loader | undefined>> = {
   e: (stream, fields) => {
     while (fields.left > 0 && fields.isValid) {
       const id = fields.id();
-      const count = Number(fields.integer());
-      if (count > fields.left || (stream.size > 0 && id <= stream.lastId)) return false;
-      stream.append({ id, fields: Array.from({ length: count }, () => fields.text()) });
+      if (stream.size > 0 && id <= stream.lastId) return false;
+      stream.append({ id, fields: fields.list() }, false);
+    }
+    return true;
+  },
+  n: (stream, fields) => {
+    while (fields.left > 0 && fields.isValid) {
+      const [firstId, lastId] = [fields.id(), fields.id()];
+      const [size, addedCount, bytes] = [fields.number(), fields.number(), fields.number()];
+      const names = fields.list();
+      if (!stream.restoreNode({ firstId, lastId, size, addedCount, bytes, names })) return false;
     }
     return true;
   },
@@ -119,14 +154,15 @@ const loaders: Readonly<Record<ByteString, Loader | undefined>> = {
   },
   g: (stream, fields) => {
     const [name, lastId] = [fields.text(), fields.id()];
-    const entriesRead = fields.fields.at(-1) === '' ? null : fields.integer();
-    if (entriesRead === null) fields.text();
-    return stream.addGroup(name, new ConsumerGroup(lastId, entriesRead));
+    return stream.addGroup(name, new ConsumerGroup(lastId, fields.optionalInteger()));
   },
   c: (stream, fields) => {
     const name = fields.text();
     if (!stream.group(name)) return false;
-    return stream.changeGroup(name, (group) => group.see(fields.text(), Number(fields.integer())));
+    const [consumer, seenMs] = [fields.text(), fields.number()];
+    const active = fields.left > 0 ? fields.optionalInteger() : seenMs;
+    const activeMs = active === null ? null : Number(active);
+    return stream.changeGroup(name, (group) => group.see(consumer, seenMs, activeMs));
   },
   p: (stream, fields) => {
     const name = fields.text();
@@ -139,7 +175,7 @@ function loadPending(group: ConsumerGroup, fields: PartFields): boolean {
   while (fields.left > 0 && fields.isValid) {
     const [id, consumer] = [fields.id(), fields.text()];
     if (!group.consumer(consumer) || group.find(id)) return false;
-    const [deliveredMs, deliveries] = [Number(fields.integer()), Number(fields.integer())];
+    const [deliveredMs, deliveries] = [fields.number(), fields.number()];
     group.deliver({ id, consumer, deliveredMs, deliveries });
   }
   return true;

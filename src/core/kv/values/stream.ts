@@ -5,10 +5,18 @@ import { combine, digestOf, digestOfBigInt, keyTerm } from '../hashing/digest.ts
 import { bytesOfPart, Collection } from './collection.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import { Named } from './named.ts';
-import { loadPart, type StreamEntry, savedParts } from './saved-stream.ts';
+import { loadPart, savedParts } from './saved-stream.ts';
 import { Sequence } from './sequence.ts';
 import { idMax } from './stream-id.ts';
-import { emptyNode, filledNode, nodeEntriesMax, type StreamNode } from './stream-nodes.ts';
+import {
+  filled,
+  type InferredNode,
+  inferredFrom,
+  nodeEntriesMax,
+  type StreamEntry,
+  type StreamNode,
+} from './stream-node.ts';
+import { StreamNodes } from './stream-nodes.ts';
 
 const entryBytes = 80;
 
@@ -54,12 +62,15 @@ export class Stream extends Collection {
   #addedCount = 0n;
   #wideFields = 0;
   #memberBytes = 0;
-  /** What has been measured of the first node. It is only a cache, which spares each capped XADD from measuring it again. */
-  #firstNode = emptyNode;
+  /** The nodes of the entries that were added from rule set 8 on. Any older entries come before them. */
+  readonly #nodes: StreamNodes;
+  /** What has been inferred of the first node. It is only a cache, which spares each capped XADD from measuring it again. */
+  #firstInferred: InferredNode | null = null;
 
-  constructor(entries = new Sequence<StreamEntry>()) {
+  constructor(entries = new Sequence<StreamEntry>(), nodes = new StreamNodes()) {
     super(zeroIdDigest);
     this.#entries = entries;
+    this.#nodes = nodes;
   }
 
   get size(): number {
@@ -103,6 +114,25 @@ export class Stream extends Collection {
     return this.#entries.at(this.size - 1);
   }
 
+  /** How many nodes Redis would have. Those from before rule set 8 are estimated, to avoid reading all their entries. */
+  get nodeCount(): number {
+    return Math.ceil(this.#olderCount / nodeEntriesMax) + this.#nodes.size;
+  }
+
+  /** True if trimming could remove a node without removing an entry. */
+  get hasEmptyNode(): boolean {
+    return this.#nodes.first?.size === 0;
+  }
+
+  /** How many entries have no recorded node. */
+  get #olderCount(): number {
+    return this.size - this.#nodes.entryCount;
+  }
+
+  get groupCount(): number {
+    return this.#groups.size;
+  }
+
   /** The names of the consumer groups, sorted. */
   get groupNames(): readonly ByteString[] {
     return this.#groups.entries().map(({ name }) => name);
@@ -113,12 +143,19 @@ export class Stream extends Collection {
   }
 
   /** Adds an entry, whose ID must be higher than the last one. */
-  append(entry: StreamEntry): void {
+  append(entry: StreamEntry, recordsNode: boolean): void {
+    if (recordsNode) this.#changeNodes((nodes) => nodes.append(entry));
     this.#entries.insert(this.size, entry);
     this.#setLastId(entry.id);
     this.#addedCount += 1n;
     this.#wideFields += wideFieldsOf(entry);
     this.changed(bytesOf(entry), digestOfEntry(entry, this.#lastIdDigest));
+  }
+
+  /** Adds a node from a snapshot, after all entries. Returns false if there are too few entries for it. */
+  restoreNode(node: StreamNode): boolean {
+    this.#changeNodes((nodes) => nodes.push(node));
+    return this.#olderCount >= 0;
   }
 
   /** Overwrites the stream's ID metadata and its count of added entries, as XSETID does. */
@@ -143,20 +180,31 @@ export class Stream extends Collection {
   /** Deletes the entry with this ID, and returns whether it existed. */
   delete(id: bigint): boolean {
     if (!this.find(id)) return false;
-    this.#remove(this.countBefore(id), 1);
+    const position = this.countBefore(id);
+    if (position >= this.#olderCount) this.#changeNodes((nodes) => nodes.delete(id));
+    this.#remove(position, 1);
     if (id > this.#deletedIdMax) this.#deletedIdMax = id;
     return true;
   }
 
-  removeFirst(count: number): void {
+  /** Removes the oldest entries. `keptId` is the lowest ID that the trim has to keep, if it goes by IDs. */
+  removeFirst(count: number, keptId: bigint): void {
+    const recordedCount = count - this.#olderCount;
+    if (recordedCount >= 0) this.#changeNodes((nodes) => nodes.removeFirst(recordedCount, keptId));
     if (count > 0) this.#remove(0, count);
   }
 
-  /** Returns how many entries Redis would store in a node that starts at `position`; 0 if no entry is there. */
-  nodeSizeAt(position: number): number {
-    if (position > 0) return this.#filled(emptyNode, position).size;
-    this.#firstNode = this.#filled(this.#firstNode, 0);
-    return this.#firstNode.size;
+  /** Returns the node whose first remaining entry is at `position`, which must exist. An inferred one has no `lastId`. */
+  nodeAt(position: number): { readonly size: number; readonly lastId?: bigint } {
+    const first = this.#entries.at(position) as StreamEntry;
+    if (position >= this.#olderCount) return this.#nodes.holding(first.id);
+    const known = (position === 0 && this.#firstInferred) || inferredFrom(first);
+    const end = Math.min(position + nodeEntriesMax + 1, this.#olderCount);
+    const node = known.open
+      ? filled(known, this.#entries.parts(position + known.size, end))
+      : known;
+    if (position === 0) this.#firstInferred = node;
+    return node;
   }
 
   countBefore(id: bigint): number {
@@ -201,7 +249,7 @@ export class Stream extends Collection {
   }
 
   save(): Generator<readonly ByteString[], undefined> {
-    return savedParts(this, this.#entries.parts());
+    return savedParts(this, this.#entries.parts(), this.#nodes.parts());
   }
 
   load(fields: readonly ByteString[]): boolean {
@@ -209,7 +257,7 @@ export class Stream extends Collection {
   }
 
   protected copy(): this {
-    const copy = new Stream(this.#entries.fork());
+    const copy = new Stream(this.#entries.fork(), this.#nodes.fork());
     copy.#groups = this.#groups;
     this.#ownedGroups = null;
     copy.#lastId = this.#lastId;
@@ -218,7 +266,7 @@ export class Stream extends Collection {
     copy.#addedCount = this.#addedCount;
     copy.#wideFields = this.#wideFields;
     copy.#memberBytes = this.#memberBytes;
-    copy.#firstNode = this.#firstNode;
+    copy.#firstInferred = this.#firstInferred;
     return copy as this;
   }
 
@@ -239,16 +287,17 @@ export class Stream extends Collection {
     return copy;
   }
 
-  #filled(node: StreamNode, position: number): StreamNode {
-    const first = node.isClosed ? undefined : this.#entries.at(position);
-    if (!first) return node;
-    const next = this.#entries.parts(position + node.size, position + nodeEntriesMax + 1);
-    return filledNode(node, first, next);
+  #changeNodes(change: (nodes: StreamNodes) => void): void {
+    const nodes = this.#nodes;
+    const { usedBytes, digest } = nodes;
+    change(nodes);
+    if (nodes.usedBytes !== usedBytes || nodes.digest !== digest)
+      this.changed(nodes.usedBytes - usedBytes, nodes.digest - digest);
   }
 
   #remove(position: number, count: number): void {
     // The entry just after the first node matters too, because its successor may fit where it did not.
-    if (position <= this.#firstNode.size) this.#firstNode = emptyNode;
+    if (position <= (this.#firstInferred?.size ?? 0)) this.#firstInferred = null;
     for (const entry of this.#entries.slice(position, position + count)) {
       this.changed(-bytesOf(entry), -digestOfEntry(entry, digestOfBigInt(entry.id)));
       this.#wideFields -= wideFieldsOf(entry);

@@ -11,9 +11,9 @@ import { fieldsPerVisit } from '../../costs/size-estimates.ts';
 import { refusalIn } from '../../replies/refusal.ts';
 import type { RuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
-import type { StreamEntry } from '../../values/saved-stream.ts';
 import { Stream, wideFieldsOf } from '../../values/stream.ts';
 import { idMax, parseId, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.ts';
+import type { StreamEntry } from '../../values/stream-node.ts';
 import { attemptsPerEntry, autoClaimedDefault } from './entry-estimates.ts';
 import { type Reading, readReading } from './reading.ts';
 

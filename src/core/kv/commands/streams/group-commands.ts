@@ -90,7 +90,7 @@ const subcommands: Readonly<Record<string, GroupSubcommand>> = {
     run: (store, { key, name, rest: [consumer = ''], nowMs }) => {
       if (groupOf(store, key, name).consumer(consumer)) return integerReply(0);
       checkNewName(store, consumer);
-      changeGroup(store, key, name, (group) => group.see(consumer, nowMs));
+      changeGroup(store, key, name, (group) => seeConsumer(store, group, consumer, nowMs));
       return integerReply(1);
     },
   },
@@ -142,7 +142,19 @@ export function changeGroup<T>(
   );
 }
 
-/** Creates the consumer that a read or a claim names, even if it gets no entry. The group must exist. */
+/** Records that a consumer has tried to read or claim, and creates it if it is new. */
+export function seeConsumer(
+  { owner }: Store,
+  group: ConsumerGroup,
+  consumer: ByteString,
+  nowMs: number,
+): void {
+  // Earlier rule sets keep one time for both purposes.
+  const activeMs = owner.rules.keepsStreamsAs72 ? group.consumer(consumer)?.activeMs : nowMs;
+  group.see(consumer, nowMs, activeMs ?? null);
+}
+
+/** Sees the consumer that a read or a claim names, even if it gets no entry. The group must exist. */
 export function meetConsumer(
   store: Store,
   key: ByteString,
@@ -150,8 +162,10 @@ export function meetConsumer(
   consumer: ByteString,
   nowMs: number,
 ): void {
-  if (store.owner.rules.followsStreamsOf72 && !groupOf(store, key, name).consumer(consumer))
-    changeGroup(store, key, name, (group) => group.see(consumer, nowMs));
+  const { followsStreamsOf72, keepsStreamsAs72 } = store.owner.rules;
+  const known = groupOf(store, key, name).consumer(consumer);
+  if (known ? keepsStreamsAs72 && known.seenMs !== nowMs : followsStreamsOf72)
+    changeGroup(store, key, name, (group) => seeConsumer(store, group, consumer, nowMs));
 }
 
 function readGroupOptions(words: Args, mayCreate: boolean) {

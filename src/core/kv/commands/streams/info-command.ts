@@ -6,12 +6,12 @@ import { basesOf, type CommandSpec, type SubcommandSpecs } from '../../command-s
 import { describedMembers, membersOfKey } from '../../costs/size-estimates.ts';
 import { refuseCommand } from '../../replies/refusal.ts';
 import { fieldsReply } from '../../replies/reply-forms.ts';
+import type { RuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
 import type { ConsumerGroup, Pending } from '../../values/consumer-group.ts';
 import { lagOf } from '../../values/group-lag.ts';
 import { Stream } from '../../values/stream.ts';
 import { idMax } from '../../values/stream-id.ts';
-import { nodeEntriesMax } from '../../values/stream-nodes.ts';
 import { withSubcommands } from '../subcommands.ts';
 import { keyAfterSubcommand } from '../users/key-access.ts';
 import { describedEntries } from './entry-estimates.ts';
@@ -21,13 +21,17 @@ import { groupOf } from './group-commands.ts';
 
 const shownDefault = 10;
 
+/** Redis 7.2 reports a consumer's last success besides its last attempt. */
+function hasActivity({ redisVersion }: RuleSet): boolean {
+  return redisVersion !== '7.0.0';
+}
+
 function describeStream(stream: Stream) {
-  // An estimate, because measuring the nodes would read the whole stream.
-  const nodes = Math.ceil(stream.size / nodeEntriesMax);
   return {
     length: stream.size,
-    'radix-tree-keys': nodes,
-    'radix-tree-nodes': nodes + 1,
+    'radix-tree-keys': stream.nodeCount,
+    // An estimate, because there is no radix tree.
+    'radix-tree-nodes': stream.nodeCount + 1,
     'last-generated-id': idReply(stream.lastId),
     'max-deleted-entry-id': idReply(stream.deletedIdMax),
     'entries-added': stream.addedCount,
@@ -36,16 +40,16 @@ function describeStream(stream: Stream) {
 }
 
 function briefly(stream: Stream): Reply {
-  const { first, last, groupNames } = stream;
+  const { first, last, groupCount } = stream;
   return fieldsReply({
     ...describeStream(stream),
-    groups: groupNames.length,
+    groups: groupCount,
     'first-entry': first ? entryReply(first) : nullReply,
     'last-entry': last ? entryReply(last) : nullReply,
   });
 }
 
-function inFull(stream: Stream, countMax: number, hasActivity: boolean, aheadMs: number): Reply {
+function inFull(stream: Stream, countMax: number, rules: RuleSet, aheadMs: number): Reply {
   const pendingReply = (all: Iterable<Pending>, hasNames: boolean): Reply => {
     const shown: Reply[] = [];
     for (const { id, consumer, deliveredMs, deliveries } of all) {
@@ -66,7 +70,7 @@ function inFull(stream: Stream, countMax: number, hasActivity: boolean, aheadMs:
           name,
           'last-delivered-id': idReply(group.lastId),
           'entries-read': group.entriesRead,
-          lag: lagOf(stream, group),
+          lag: lagOf(stream, group, rules),
           'pel-count': group.pendingCount,
           pending: pendingReply(group.pendingFrom(0n), true),
           consumers: arrayReply(
@@ -74,7 +78,9 @@ function inFull(stream: Stream, countMax: number, hasActivity: boolean, aheadMs:
               fieldsReply({
                 name: consumer.name,
                 'seen-time': consumer.seenMs + aheadMs,
-                ...(hasActivity && { 'active-time': consumer.seenMs + aheadMs }),
+                ...(hasActivity(rules) && {
+                  'active-time': consumer.activeMs === null ? -1 : consumer.activeMs + aheadMs,
+                }),
                 'pel-count': consumer.ids.size,
                 pending: pendingReply(group.pendingFrom(0n, consumer), false),
               }),
@@ -86,40 +92,38 @@ function inFull(stream: Stream, countMax: number, hasActivity: boolean, aheadMs:
   });
 }
 
-function describeGroups(stream: Stream): Reply {
+function describeGroups(stream: Stream, rules: RuleSet): Reply {
   return arrayReply(
     stream.groupNames.map((name) => {
       const group = stream.group(name) as ConsumerGroup;
       return fieldsReply({
         name,
-        consumers: group.consumers.length,
+        consumers: group.consumerCount,
         pending: group.pendingCount,
         'last-delivered-id': idReply(group.lastId),
         'entries-read': group.entriesRead,
-        lag: lagOf(stream, group),
+        lag: lagOf(stream, group, rules),
       });
     }),
   );
 }
 
-function describeConsumers(
-  { consumers }: ConsumerGroup,
-  nowMs: number,
-  hasActivity: boolean,
-): Reply {
+function describeConsumers({ consumers }: ConsumerGroup, nowMs: number, rules: RuleSet): Reply {
   return arrayReply(
-    consumers.map(({ name, ids, seenMs }) =>
+    consumers.map(({ name, ids, seenMs, activeMs }) =>
       fieldsReply({
         name,
         pending: ids.size,
         idle: Math.max(0, nowMs - seenMs),
-        ...(hasActivity && { inactive: Math.max(0, nowMs - seenMs) }),
+        ...(hasActivity(rules) && {
+          inactive: activeMs === null ? -1 : Math.max(0, nowMs - activeMs),
+        }),
       }),
     ),
   );
 }
 
-function runStream(stream: Stream, options: Args, hasActivity: boolean, aheadMs: number): Reply {
+function runStream(stream: Stream, options: Args, rules: RuleSet, aheadMs: number): Reply {
   if (options.length === 0) return briefly(stream);
   const [full = '', count = 'count', digits = String(shownDefault)] = options;
   const isKnown = full.toLowerCase() === 'full' && count.toLowerCase() === 'count';
@@ -128,7 +132,7 @@ function runStream(stream: Stream, options: Args, hasActivity: boolean, aheadMs:
       "ERR unknown subcommand or wrong number of arguments for 'STREAM'. Try XINFO HELP.",
     );
   const countMax = numberOf(digits);
-  return inFull(stream, countMax < 0 ? shownDefault : countMax || Infinity, hasActivity, aheadMs);
+  return inFull(stream, countMax < 0 ? shownDefault : countMax || Infinity, rules, aheadMs);
 }
 
 const subcommands: SubcommandSpecs = {
@@ -156,14 +160,12 @@ function runXinfo(store: Store, [word = '', ...args]: Args, nowMs: number): Repl
   const subcommand = word.toLowerCase();
   const [key = '', name = ''] = args;
   const stream = store.read(key, Stream) ?? refuseCommand('ERR no such key');
-  // Redis 7.2 reports a consumer's last successful read (active-time) besides its last attempt (seen-time). We report
-  // one timestamp for both, as Redis does for data from an older version.
-  const hasActivity = store.owner.rules.redisVersion !== '7.0.0';
-  // In a log entry the times stay in log time, since a script may store them and old logs must replay unchanged.
-  const aheadMs = store.owner.isReading ? (store.owner.dateAheadMs ?? 0) : 0;
-  if (subcommand === 'stream') return runStream(stream, args.slice(1), hasActivity, aheadMs);
-  if (subcommand === 'groups') return describeGroups(stream);
-  return describeConsumers(groupOf(store, key, name), nowMs, hasActivity);
+  const { rules, isReading, dateAheadMs } = store.owner;
+  // Earlier rule sets show log time in a log entry, and a script may have stored it.
+  const aheadMs = isReading || rules.keepsStreamsAs72 ? (dateAheadMs ?? 0) : 0;
+  if (subcommand === 'stream') return runStream(stream, args.slice(1), rules, aheadMs);
+  if (subcommand === 'groups') return describeGroups(stream, rules);
+  return describeConsumers(groupOf(store, key, name), nowMs, rules);
 }
 
 export const streamInfoCommand: CommandSpec = {

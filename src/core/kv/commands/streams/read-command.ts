@@ -11,17 +11,18 @@ import type { Args } from '../../arguments/arguments.ts';
 import type { CommandSpec } from '../../command-spec/command.ts';
 import { membersOfFirstStream } from '../../costs/size-estimates.ts';
 import { refuseCommand, unlessRefused } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
 import type { ConsumerGroup } from '../../values/consumer-group.ts';
 import { advance } from '../../values/group-lag.ts';
-import type { StreamEntry } from '../../values/saved-stream.ts';
 import { Stream } from '../../values/stream.ts';
 import { formatId, idMax, readId } from '../../values/stream-id.ts';
+import type { StreamEntry } from '../../values/stream-node.ts';
 import { waitReply } from '../waiting.ts';
 import { readableEntries } from './entry-estimates.ts';
 import { entryReply, idReply } from './entry-reply.ts';
 import { fieldsRead } from './field-estimates.ts';
-import { changeGroup, checkNewName, meetConsumer } from './group-commands.ts';
+import { changeGroup, checkNewName, meetConsumer, seeConsumer } from './group-commands.ts';
 import type { Reading } from './reading.ts';
 import { readReading } from './reading.ts';
 
@@ -35,7 +36,7 @@ function streamsReply(found: readonly (readonly [key: ByteString, entries: Reply
 }
 
 function runXread(store: Store, args: Args): Reply {
-  const { countMax, sources, timeoutMs } = readReading(args, false);
+  const { countMax, sources, timeoutMs } = readReading(args, false, store.owner.rules);
   const positions = sources.map(({ key, from }) => ({ key, after: positionOf(store, key, from) }));
   const found: [ByteString, Reply][] = [];
   for (const { key, after } of positions) {
@@ -63,7 +64,7 @@ function positionOf(store: Store, key: ByteString, from: ByteString): bigint {
 }
 
 function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
-  const reading = readReading(args, true);
+  const reading = readReading(args, true, store.owner.rules);
   const { name = '', consumer = '' } = reading.group ?? {};
   for (const { key, from } of reading.sources) checkGroupSource(store, key, name, from);
   if (reading.sources.some(({ key }) => !store.read(key, Stream)?.group(name)?.consumer(consumer)))
@@ -75,9 +76,11 @@ function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
     const lastId = stream?.group(name)?.lastId ?? 0n;
     if (from === '>' && !(stream?.last && stream.last.id > lastId)) continue;
     const entries = changeGroup(store, key, name, (group, changed) => {
-      group.see(consumer, nowMs);
+      // In Redis 7.2, neither NOACK nor a second reading of pending entries counts as activity.
+      if (from === '>' && !reading.isAcknowledged) group.see(consumer, nowMs, nowMs);
+      else seeConsumer(store, group, consumer, nowMs);
       return from === '>'
-        ? deliverNew(changed, group, consumer, reading, nowMs)
+        ? deliverNew(changed, group, consumer, reading, nowMs, store.owner.rules)
         : deliverAgain(
             changed,
             group,
@@ -116,9 +119,10 @@ function deliverNew(
   consumer: ByteString,
   { countMax, isAcknowledged }: Reading,
   nowMs: number,
+  rules: RuleSet,
 ): Reply[] {
   return stream.range(group.lastId + 1n, idMax, countMax).map((entry) => {
-    advance(stream, group, entry.id);
+    advance(stream, group, entry.id, rules);
     if (!isAcknowledged)
       group.deliver({ id: entry.id, consumer, deliveredMs: nowMs, deliveries: 1 });
     return entryReply(entry);

@@ -4,6 +4,7 @@ import type { ByteString } from '../../../base/index.ts';
 import { type Args, countOf, numberOf, readOptions } from '../../arguments/arguments.ts';
 import type { TimeoutPlace } from '../../command-spec/command.ts';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import { latestRuleSet, type RuleSet } from '../../rule-sets.ts';
 
 export interface Reading {
   readonly countMax: number;
@@ -15,7 +16,7 @@ export interface Reading {
   readonly sources: readonly { readonly key: ByteString; readonly from: ByteString }[];
 }
 
-export function readReading(words: Args, isGroup: boolean): Reading {
+export function readReading(words: Args, isGroup: boolean, rules = latestRuleSet): Reading {
   let group: Reading['group'] = null;
   const given = readOptions(words, {
     count: (next) => Math.max(0, numberOf(next())),
@@ -25,7 +26,11 @@ export function readReading(words: Args, isGroup: boolean): Reading {
       group = { name: next(), consumer: next() };
       if (!isGroup) refuseGroupOption('GROUP');
     },
-    streams: (_, rest) => sourcesOf(rest(), isGroup && !group),
+    streams: (_, rest) => {
+      const sources = sourcesOf(rest()) ?? refuseUnbalanced(isGroup, rules);
+      if (isGroup && !group) refuseCommand('ERR Missing GROUP option for XREADGROUP');
+      return sources;
+    },
   });
   const { noack: isAcknowledged = false, block, streams: sources = [] } = given;
   if (sources.length === 0) refuseSyntax();
@@ -45,12 +50,17 @@ function timeoutIn(text: ByteString): number {
   return countOf(text, 'ERR timeout is negative');
 }
 
-function sourcesOf(words: Args, lacksGroup: boolean): Reading['sources'] {
-  if (words.length % 2 === 1)
-    refuseCommand(
-      "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.",
-    );
-  if (lacksGroup) refuseCommand('ERR Missing GROUP option for XREADGROUP');
+function refuseUnbalanced(isGroup: boolean, { keepsStreamsAs72 }: RuleSet): never {
+  const [name, id] = isGroup ? ["'xreadgroup'", '>'] : ["'xread'", '$'];
+  const [shownName, shownId] = keepsStreamsAs72 ? [name, id] : ['XREAD', '$'];
+  return refuseCommand(
+    `ERR Unbalanced ${shownName} list of streams: for each stream key an ID or '${shownId}' must be specified.`,
+  );
+}
+
+/** Pairs the keys with their IDs. Null if there are not as many of each. */
+function sourcesOf(words: Args): Reading['sources'] | null {
+  if (words.length % 2 === 1) return null;
   const count = words.length / 2;
   return words.slice(0, count).map((key, at) => ({ key, from: words[count + at] ?? '' }));
 }

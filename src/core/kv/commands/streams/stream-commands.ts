@@ -101,7 +101,7 @@ function runXadd(store: Store, args: Args, nowMs: number): Reply {
   const dateMs = nowMs + (store.owner.dateAheadMs ?? 0);
   const id = nextId(stream?.lastId ?? 0n, given, dateMs);
   const trimmedCount = store.update(key, Stream, (changed) => {
-    changed.append({ id, fields });
+    changed.append({ id, fields }, store.owner.rules.keepsStreamsAs72);
     return trimming ? trim(changed, trimming, store.owner.rules) : 0;
   });
   store.announce('t', 'xadd', key);
@@ -125,8 +125,10 @@ function runXtrim(store: Store, args: Args): Reply {
   const { rules } = store.owner;
   const trimming = readTrimming(args, rules);
   // Most calls remove nothing, and `update` would copy the stream for a script.
-  if (trimmedMax(stream, trimming, rules) === 0) return integerReply(0);
-  return integerReply(store.update(key, Stream, (changed) => trim(changed, trimming, rules)));
+  if (trimmedMax(stream, trimming, rules) === 0 && !stream.hasEmptyNode) return integerReply(0);
+  const count = store.update(key, Stream, (changed) => trim(changed, trimming, rules));
+  if (count > 0) store.announce('t', 'xtrim', key);
+  return integerReply(count);
 }
 
 function runXdel(store: Store, [key = '', ...words]: Args): Reply {
@@ -225,6 +227,7 @@ export const streamCommands: readonly CommandSpec[] = [
     since: '5.0.0',
     summary: "Drops a stream's oldest entries, down to a length or up to an ID.",
     access: 'RW delete',
+    event: null,
     cost: { elements: trimmedEntries },
     check: checkBy(readTrimming),
     run: runXtrim,

@@ -5,8 +5,8 @@ import { type Args, integerOf, numberOf } from '../../arguments/arguments.ts';
 import { refuseCommand } from '../../replies/refusal.ts';
 import type { RuleSet } from '../../rule-sets.ts';
 import type { Stream } from '../../values/stream.ts';
-import { readId } from '../../values/stream-id.ts';
-import { nodeEntriesMax } from '../../values/stream-nodes.ts';
+import { idMax, readId } from '../../values/stream-id.ts';
+import { nodeEntriesMax } from '../../values/stream-node.ts';
 
 /** How many entries trimming with `~` removes at most, unless LIMIT says otherwise. */
 const limitDefault = 100 * nodeEntriesMax;
@@ -84,15 +84,15 @@ export function trimmedMax(stream: Stream, trimming: Trimming, rules: RuleSet): 
   const allowed = Math.max(0, Math.min(surplus, limit || surplus));
   if (!isApproximate || allowed === 0 || allowed === stream.size) return allowed;
   if (!rules.measuresStreamNodes) return allowed - (allowed % nodeEntriesMax);
-  return allowed < stream.nodeSizeAt(0) ? 0 : allowed;
+  return allowed < stream.nodeAt(0).size ? 0 : allowed;
 }
 
-/** Counts the entries of the oldest whole nodes that together hold at most `countMax`, which is less than all. */
-function inWholeNodes(stream: Stream, countMax: number): number {
+/** Counts the entries of the oldest whole nodes that together hold at most `countMax`, and never held `keptId` or more. */
+function inWholeNodes(stream: Stream, countMax: number, keptId: bigint): number {
   let count = 0;
   while (count < countMax) {
-    const size = stream.nodeSizeAt(count);
-    if (count + size > countMax) break;
+    const { size, lastId = -1n } = stream.nodeAt(count);
+    if (count + size > countMax || lastId >= keptId) break;
     count += size;
   }
   return count;
@@ -100,9 +100,12 @@ function inWholeNodes(stream: Stream, countMax: number): number {
 
 /** Removes the oldest entries, and returns their count. As in Redis, `~` removes only whole nodes. */
 export function trim(stream: Stream, trimming: Trimming, rules: RuleSet): number {
+  const { kind, bound, isApproximate } = trimming;
+  if (kind === 'maxlen' && stream.size <= bound) return 0;
+  const keptId = kind === 'minid' ? bound : idMax + 1n;
   const countMax = trimmedMax(stream, trimming, rules);
-  const isMeasured = trimming.isApproximate && rules.measuresStreamNodes && countMax < stream.size;
-  const count = isMeasured ? inWholeNodes(stream, countMax) : countMax;
-  stream.removeFirst(count);
+  const isMeasured = isApproximate && rules.measuresStreamNodes;
+  const count = isMeasured ? inWholeNodes(stream, countMax, keptId) : countMax;
+  stream.removeFirst(count, keptId);
   return count;
 }
