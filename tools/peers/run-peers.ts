@@ -11,6 +11,7 @@ import { labSection } from './lab-section.ts';
 import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.ts';
 import { givenServers } from './servers.ts';
 import { type PeerSettings, readPeerSettings } from './settings.ts';
+import { sweepSection } from './sweep-section.ts';
 
 const sections = {
   start: ['Start', startSection],
@@ -22,6 +23,7 @@ const sections = {
   bullmq: ['BullMQ', jobSection],
   restart: ['Restart, disk and memory', restartSection],
   value: ['Memory after a 64 MiB value', valueSection],
+  sweep: ['Every command', sweepSection],
 } as const;
 
 const givenServerWaitMs = 2000;

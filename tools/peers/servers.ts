@@ -12,7 +12,7 @@ import type { Build } from './builds.ts';
 import { type Load, type LoadFigures, sendLoad } from './load.ts';
 import { endProcess, launch, newFolder, removeFolder } from './processes.ts';
 import type { PeerSettings } from './settings.ts';
-import { cpuMs, memoryMiB } from './usage.ts';
+import { cpuMs, memoryMiB, threadsCpuUs } from './usage.ts';
 
 const writableMsMax = 60_000;
 const retryMs = 5;
@@ -108,6 +108,10 @@ export class OwnServer extends RespServer {
     return cpuMs(this.#process.pid);
   }
 
+  threadsCpuUs(): number {
+    return threadsCpuUs(this.#process.pid);
+  }
+
   diskMiB(): number {
     const { stdout } = spawnSync('du', ['-sk', this.folder], { encoding: 'utf8' });
     return Number.parseInt(stdout, 10) / 1024;
@@ -136,15 +140,18 @@ function flagsOf(values: Record<string, string | number>): string[] {
   return Object.entries(values).flatMap(([name, value]) => [`--${name}`, String(value)]);
 }
 
+/** Starts a cluster. Unless it `isDurable`, it writes its log without flushing it. */
 export async function startOurs(
   { name, programFile }: Build,
   { nodes, transport }: PeerSettings,
+  isDurable = true,
 ): Promise<OwnServer> {
   const port = await reservePorts(2 * nodes);
   const folder = newFolder();
   const raftPort = transport === 'tcp' ? { 'raft-port': port + nodes } : {};
   const flags = flagsOf({ name: `at-${port}`, nodes, transport, port, ...raftPort });
-  const command = [process.execPath, programFile, 'up', '--headless', '--data-dir', folder];
+  const data = isDurable ? ['--data-dir', folder] : [];
+  const command = [process.execPath, programFile, 'up', '--headless', ...data];
   const ports = Array.from({ length: nodes }, (_, at) => port + at);
   const server = new OwnServer(name, ports, folder, [...command, ...flags]);
   await server.leader();
@@ -152,16 +159,17 @@ export async function startOurs(
 }
 
 /**
- * Starts a redis-server that syncs each write before replying, as our nodes do. Returns an empty
- * list if Redis is not installed.
+ * Starts a redis-server. If it `isDurable`, it syncs each write before replying, as our nodes do, and otherwise it
+ * writes no files. Returns an empty list if Redis is not installed.
  */
-export async function startRedis({
-  hasRedis,
-}: Pick<PeerSettings, 'hasRedis'>): Promise<OwnServer[]> {
+export async function startRedis(
+  { hasRedis }: Pick<PeerSettings, 'hasRedis'>,
+  isDurable = true,
+): Promise<OwnServer[]> {
   if (!hasRedis) return [];
   const port = await reservePorts(1);
   const dir = newFolder();
-  const persistence = { appendonly: 'yes', appendfsync: 'always', save: '' };
+  const persistence = { appendonly: isDurable ? 'yes' : 'no', appendfsync: 'always', save: '' };
   const flags = flagsOf({ port, dir, bind: '127.0.0.1', ...persistence });
   const server = new OwnServer('redis-server', [port], dir, ['redis-server', ...flags]);
   await server.leader();

@@ -12,6 +12,10 @@ export interface PeerSettings {
   readonly rounds?: number;
   readonly seconds: number;
   readonly keys: readonly number[];
+  /** The commands and groups of commands that the sweep times. If this is not set, it times all. */
+  readonly commands?: readonly string[];
+  /** How many elements the sweep's small values have. */
+  readonly elements: number;
   readonly against: readonly { readonly name: string; readonly address: Address }[];
   /** This clone's build, followed by the baseline if there is one. */
   readonly builds: readonly Build[];
@@ -63,6 +67,11 @@ export function readPeerSettings(sections: readonly string[]): PeerSettings {
       (text) => text.split(',').map(wholeNumber(1, keysMax)),
       [100_000, 1_000_000],
     )
+    .option(
+      '--commands <name...>',
+      'limit the sweep to these commands or groups, such as sorted-set',
+    )
+    .option('--elements <count>', "size of the sweep's small values", wholeNumber(20, 2000), 100)
     .option(
       '--against <[name=]host:port>',
       'another RESP server, repeatable; its keys bench:* are overwritten',

@@ -48,16 +48,21 @@ export function comparison(
     const [ours = Number.NaN, ...others] = values.map(medianOf);
     return [label, ...values.map(withRange), ...others.map((other) => ratioOf(ours, other))];
   });
+  return table([heading, ...names, ...ratios], lines);
+}
+
+/** Returns a Markdown table whose first column has labels, and whose other columns have figures. */
+export function table(headings: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |\n`;
-  const rule = `|---|${'---:|'.repeat(names.length + ratios.length)}\n`;
-  return line([heading, ...names, ...ratios]) + rule + lines.map(line).join('');
+  const rule = `|---|${'---:|'.repeat(headings.length - 1)}\n`;
+  return line(headings) + rule + rows.map(line).join('');
 }
 
 export function namesOf(systems: readonly { readonly name: string }[]): string[] {
   return systems.map(({ name }) => name);
 }
 
-function medianOf(values: readonly number[]): number {
+export function medianOf(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = (sorted.length - 1) / 2;
   return (Number(sorted[Math.floor(middle)]) + Number(sorted[Math.ceil(middle)])) / 2;

@@ -43,6 +43,13 @@ export function cpuMs(pid: number | undefined): number {
   return statMs(pid, 11);
 }
 
+/** Returns the CPU time of a process's live threads. Unlike `cpuMs`, it is not rounded to ticks of 10 ms. */
+export function threadsCpuUs(pid: number | undefined): number {
+  const threads = readProc(`${pid}/stat`) === '' ? [] : readdirSync(`/proc/${pid}/task`);
+  const ranNs = threads.map((id) => Number(readProc(`${pid}/task/${id}/schedstat`).split(' ')[0]));
+  return ranNs.length === 0 ? Number.NaN : ranNs.reduce((sum, ns) => sum + ns) / 1000;
+}
+
 /** Returns the CPU time of the descendants that have ended and were waited for. */
 export function endedChildrenCpuMs(): number {
   return statMs('self', 13);

@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { thisBuild } from '../../../tools/peers/builds.ts';
+import { sweepRows } from '../../../tools/peers/sweep-rows.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
 import { RedisPeer } from '../redis/peers.ts';
@@ -95,4 +96,13 @@ test('the BullMQ benchmark deletes its jobs from an external server, and prints 
   // The jobs must have been deleted. The one remaining key is bench:probe, which the benchmark writes to find a node
   // that accepts writes.
   assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':1' }]);
+});
+
+test('every call of the sweep has work to do and gets no error, on leto-cluster and on Redis', {
+  skip: missing('redis-server'),
+}, async (t) => {
+  const flags = [...tinySize, '--elements', '20', '--only', 'sweep'];
+  const run = await promisify(execFile)(process.execPath, [script, ...flags], { signal: t.signal });
+  const rows = run.stdout.match(/^\| `.+`( \| [\d,.]+){2} \| (yes|no) \|/gm);
+  assert.equal(rows?.length, sweepRows.length);
 });
