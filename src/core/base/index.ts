@@ -37,6 +37,7 @@ export {
   type Reply,
   type Resp3Array,
   syntaxErrorReply,
+  textReply,
   type Wait,
 } from './reply.ts';
 export { excessIn, type ShapeLimits } from './shape-limits.ts';

@@ -8,8 +8,8 @@ export type Reply =
   /** `text` begins with Redis's error word, as in `ERR syntax error`. */
   | { readonly type: 'error'; readonly text: string }
   | { readonly type: 'integer'; readonly value: number | bigint }
-  /** A bulk string. With `resp3: 'double'` it holds a number, which RESP3 clients receive as a double. */
-  | { readonly type: 'bulk'; readonly bytes: ByteString; readonly resp3?: 'double' }
+  /** A bulk string. RESP3 clients may receive it as a double, or as a verbatim string of plain text. */
+  | { readonly type: 'bulk'; readonly bytes: ByteString; readonly resp3?: 'double' | 'text' }
   /**
    * A null reply. With `replaces: 'array'`, RESP2 encodes it as a null array instead of a null bulk string. `wait` is
    * set when a blocking command such as BLPOP found no data.
@@ -55,6 +55,11 @@ export function bulkReply(bytes: ByteString): Reply {
 /** Returns a floating-point reply. `digits` is the number, already formatted as Redis formats it. */
 export function doubleReply(digits: ByteString): Reply {
   return { type: 'bulk', bytes: digits, resp3: 'double' };
+}
+
+/** Returns a text for people to read, such as that of INFO. */
+export function textReply(text: ByteString): Reply {
+  return { type: 'bulk', bytes: text, resp3: 'text' };
 }
 
 export function integerReply(value: number | bigint): Reply {

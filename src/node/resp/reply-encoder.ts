@@ -24,6 +24,7 @@ const pieceBytesMax = 64 * 1024;
 const itemBytes = 10;
 
 const tooLargeReply = '-ERR the reply is too large: ask for less at once\r\n';
+const textFormat = 'txt:';
 const ok = '+OK\r\n';
 const nulls = { 2: '$-1\r\n', 3: '_\r\n' } as const;
 const nullArrays = { 2: '*-1\r\n', 3: '_\r\n' } as const;
@@ -86,7 +87,7 @@ export function* encodeReplyPieces(reply: Reply, protocol: 2 | 3): Generator<Byt
     yield header;
     for (const item of items) yield* encodeReplyPieces(item, protocol);
   } else if (reply.type === 'bulk' && reply.bytes.length > pieceBytesMax) {
-    yield `$${reply.bytes.length}\r\n`;
+    yield headerOf(reply, protocol);
     for (let at = 0; at < reply.bytes.length; at += pieceBytesMax) {
       yield reply.bytes.slice(at, at + pieceBytesMax);
     }
@@ -105,8 +106,7 @@ function encode(reply: Reply, protocol: 2 | 3): ByteString {
     case 'integer':
       return encodeInteger(reply.value);
     case 'bulk':
-      if (reply.resp3 && protocol === 3) return `,${reply.bytes}\r\n`;
-      return `$${reply.bytes.length}\r\n${reply.bytes}\r\n`;
+      return `${headerOf(reply, protocol)}${reply.bytes}\r\n`;
     case 'null':
       return reply.replaces === 'array' ? nullArrays[protocol] : nulls[protocol];
     case 'array':
@@ -117,6 +117,15 @@ function encode(reply: Reply, protocol: 2 | 3): ByteString {
     default:
       return unreachable(reply);
   }
+}
+
+/** Returns what precedes the bytes of a bulk string. */
+function headerOf(
+  { bytes, resp3 }: Extract<Reply, { readonly type: 'bulk' }>,
+  protocol: 2 | 3,
+): ByteString {
+  if (!resp3 || protocol === 2) return `$${bytes.length}\r\n`;
+  return resp3 === 'double' ? ',' : `=${textFormat.length + bytes.length}\r\n${textFormat}`;
 }
 
 function formOf(

@@ -15,6 +15,7 @@ import {
   nullArrayReply,
   nullReply,
   type Reply,
+  textReply,
 } from '../../core/base/index.ts';
 import { carriageReturn } from './lines.ts';
 
@@ -46,7 +47,7 @@ export class ReplyReader {
       case '(':
         return bulkReply(line);
       case '=':
-        return bulkReply(this.#readBytes(Number(line)).slice('txt:'.length));
+        return textReply(this.#readBytes(Number(line)).slice('txt:'.length));
       case ':':
         return toInteger(line);
       case '$':

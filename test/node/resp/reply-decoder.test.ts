@@ -13,6 +13,7 @@ import {
   nullReply,
   okReply,
   type Reply,
+  textReply,
 } from '../../../src/core/base/index.ts';
 import { encodeReply, ReplyDecoder } from '../../../src/node/resp/index.ts';
 import { bytes } from './decoding.ts';
@@ -52,9 +53,10 @@ test('every RESP2 type is decoded, and simple strings stay distinct from bulk st
   assert.deepEqual(decode(every), everyReply);
 });
 
-test('RESP3 doubles, nulls, sets and maps survive encoding and decoding', () => {
+test('RESP3 doubles, verbatim strings, nulls, sets and maps survive encoding and decoding', () => {
   const sent: readonly Reply[] = [
     doubleReply('1.5'),
+    textReply('a\r\nb'),
     nullReply,
     arrayReply([bulkReply('a'), doubleReply('inf')], 'set'),
     mapReply([[bulkReply('stream'), arrayReply([nullReply])]]),

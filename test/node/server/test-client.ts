@@ -148,6 +148,8 @@ export class TestClient {
         return null;
       case '$':
         return count < 0 ? null : (yield* this.#take(count + 2)).slice(0, -2);
+      case '=':
+        return (yield* this.#take(count + 2)).slice('txt:'.length, -2);
       case '*':
       case '>':
         return count < 0 ? null : yield* this.#values(count);

@@ -82,8 +82,7 @@ function textOf(reply: ReplyTree | undefined): string {
 
 /** Returns the RESP type of each part of a reply, by its path. */
 function typesOf(reply: ReplyTree, path = ''): [path: string, type: string][] {
-  // Clients treat a verbatim string like any other string.
-  if ('line' in reply) return [[path, reply.line.charAt(0).replace('=', '$')]];
+  if ('line' in reply) return [[path, reply.line.charAt(0)]];
   const { header, items } = reply;
   const isMap = header.startsWith('%');
   const parts = items.flatMap((item, at) => {

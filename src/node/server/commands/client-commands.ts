@@ -11,6 +11,7 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
+  textReply,
 } from '../../../core/base/index.ts';
 import { fieldsReply } from '../../../core/kv/index.ts';
 import { describeClient } from '../client/client-list.ts';
@@ -104,7 +105,7 @@ function typeFilter(type: ByteString): Filter | Reply {
 function listClients({ node }: CommandContext, [word = '', ...values]: Args) {
   const connections = [...node.connections];
   const list = (filter: Filter) =>
-    bulkReply(
+    textReply(
       connections
         .filter(filter)
         .map((connection) => `${describeClient(connection)}\n`)
@@ -262,7 +263,7 @@ const clientSubcommands = withSubcommands('client', {
   },
   info: {
     help: ['', "Returns this connection's line of CLIENT LIST."],
-    run: ({ connection }) => bulkReply(`${describeClient(connection)}\n`),
+    run: ({ connection }) => textReply(`${describeClient(connection)}\n`),
   },
   list: {
     categories: ['admin'],

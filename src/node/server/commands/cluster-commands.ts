@@ -10,6 +10,7 @@ import {
   integerReply,
   okReply,
   type Reply,
+  textReply,
 } from '../../../core/base/index.ts';
 import { fieldsReply } from '../../../core/kv/index.ts';
 import { keySlot, slotCount } from '../forward/redirection.ts';
@@ -86,7 +87,7 @@ function lineOf(node: NodeContext, topology: Topology, member: RedisNode): strin
 
 function nodes({ node }: CommandContext): Reply {
   const topology = topologyOf(node);
-  return bulkReply(topology.members.map((each) => `${lineOf(node, topology, each)}\n`).join(''));
+  return textReply(topology.members.map((each) => `${lineOf(node, topology, each)}\n`).join(''));
 }
 
 function info({ node }: CommandContext): Reply {
@@ -105,7 +106,7 @@ function info({ node }: CommandContext): Reply {
     cluster_current_epoch: currentTerm,
     cluster_my_epoch: currentTerm,
   };
-  return bulkReply(fieldLines(fields));
+  return textReply(fieldLines(fields));
 }
 
 function countKeys({ node }: CommandContext, [slot = '']: Args): Reply {

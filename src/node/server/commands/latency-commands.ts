@@ -8,6 +8,7 @@ import {
   mapReply,
   okReply,
   type Reply,
+  textReply,
 } from '../../../core/base/index.ts';
 import { fieldsReply } from '../../../core/kv/index.ts';
 import type { CommandCounts } from '../statistics/command-statistics.ts';
@@ -83,13 +84,13 @@ const disabledText =
 
 function diagnose({ node: { statistics } }: CommandContext): Reply {
   const { latency } = statistics;
-  if (latency.thresholdMs === 0) return bulkReply(disabledText);
+  if (latency.thresholdMs === 0) return textReply(disabledText);
   const lines = [...latency.kinds()].map(([name, { samples, maxMs }]) => {
     const sumMs = samples.reduce((sum, { tookMs }) => sum + tookMs, 0);
     const averageMs = Math.round(sumMs / samples.length);
     return `${name}: ${samples.length} seconds with latency spikes, ${averageMs} ms on average, ${maxMs} ms at most.`;
   });
-  return bulkReply(
+  return textReply(
     lines.length === 0
       ? `Nothing took ${latency.thresholdMs} ms or longer since the monitor was enabled.`
       : lines.join('\n'),
@@ -107,7 +108,7 @@ function drawGraph({ node: { statistics } }: CommandContext, [event = '']: Args)
     const bar = '#'.repeat(Math.ceil((tookMs / highestMs) * barCharsMax));
     return `${new Date(second * 1000).toISOString().slice(11, 19)} ${bar} ${tookMs} ms`;
   });
-  return bulkReply(lines.join('\n'));
+  return textReply(lines.join('\n'));
 }
 
 const server = { group: 'server', inTransaction: 'queued', arity: -2 } as const;

@@ -2,12 +2,12 @@
 
 import {
   assertPresent,
-  bulkReply,
   doubleReply,
   notAnIntegerReply,
   okReply,
   type Reply,
   syntaxErrorReply,
+  textReply,
 } from '../../../core/base/index.ts';
 import { fieldsReply, findCommand, keyAfterSubcommand } from '../../../core/kv/index.ts';
 import { noDatabaseReply } from '../client/client-state.ts';
@@ -68,7 +68,7 @@ function diagnose({ node }: CommandContext): Reply {
     ['the answers that clients do not read', clientBytes, budget.clientBytes],
   ];
   const high = parts.filter(([, bytes, bytesMax]) => bytes > highShare * bytesMax);
-  return bulkReply(
+  return textReply(
     high.length === 0
       ? 'No part of the memory is near its limit; INFO memory shows them all.'
       : high

@@ -1,11 +1,11 @@
 /** TIME, LOLWUT and DEBUG. */
 
 import {
-  bulkReply,
   errorReply,
   notAnIntegerReply,
   okReply,
   type Reply,
+  textReply,
 } from '../../../core/base/index.ts';
 import { timeReply } from '../../../core/kv/index.ts';
 import { PendingReply } from '../client/pending-command.ts';
@@ -37,7 +37,7 @@ const raft = [
 
 function lolwut(_context: CommandContext, [word = '', version = '0']: Args): Reply {
   if (word.toLowerCase() === 'version' && parseInteger(version) === null) return notAnIntegerReply;
-  return bulkReply(`${raft.join('\n')}\n\nRedis ver. ${redisVersion}\n`);
+  return textReply(`${raft.join('\n')}\n\nRedis ver. ${redisVersion}\n`);
 }
 
 /** The longest time that DEBUG SLEEP stops a node, in seconds. */

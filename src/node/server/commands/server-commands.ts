@@ -1,6 +1,6 @@
 /** INFO and COMMAND, and the table of all commands that do not go through the log. */
 
-import { bulkReply } from '../../../core/base/index.ts';
+import { textReply } from '../../../core/base/index.ts';
 import { allCommands, findCommand } from '../../../core/kv/index.ts';
 import { aclCommand } from './acl-commands.ts';
 import { clusterCommands } from './cluster-commands.ts';
@@ -29,7 +29,7 @@ const ownCommands: readonly ServerCommand[] = [
     summary: "Reports this node's state and counters as text, including a section on Raft.",
     categories: ['dangerous'],
     readsState: () => true,
-    run: ({ node }, sections) => bulkReply(infoText(node, sections)),
+    run: ({ node }, sections) => textReply(infoText(node, sections)),
   },
   configCommand,
   {
