@@ -23,14 +23,16 @@ export interface Wait {
   readonly keys: readonly ByteString[];
   /** The Redis type, such as `list`, that a key must hold to unblock the command. */
   readonly type: string;
-  /** If true, the blocked command fails when one of `keys` is deleted or changes type, as XREADGROUP does. */
-  readonly needsKeys?: boolean;
+  /** How many elements the command takes from a key at most. The default is 1. */
+  readonly countMax?: number;
+  /** For XREADGROUP, the consumer group whose unread entries it takes. */
+  readonly group?: ByteString;
+  /** For XREAD, the ID of each key after which it reads. */
+  readonly afterIds?: readonly ByteString[];
   /** How long to block; 0 means forever. */
   readonly timeoutMs: number;
   /** The arguments with which to retry the blocked command. */
   readonly args: readonly ByteString[];
-  /** The store's change count when the command blocked. A collection with a higher `version` has changed since. */
-  readonly changeCount: number;
 }
 
 /**

@@ -41,7 +41,7 @@ export {
   onBehalfOf,
   scriptOwnerOf,
 } from './commands/users/user-commands.ts';
-export { argsAfterWait, mayWait } from './commands/waiting.ts';
+export { argsAfterWait, type Demand, demandsOf, mayWait, supplyFor } from './commands/waiting.ts';
 export { isScript, mayMultiply, outOfMemoryText } from './costs/growth.ts';
 export {
   type CommandMetadata,

@@ -48,7 +48,7 @@ test('a timeout below one millisecond does not become an endless wait', () => {
   assert.equal('wait' in reply && reply.wait?.timeoutMs, 1);
 });
 
-test('changes to a key are reported until the last client has stopped waiting for it', () => {
+test('changes to a key are reported only while it is awaited', () => {
   const client = new MachineClient();
   const { awaited } = client.machine.store;
   const wokenBy = (line: string) => {
@@ -56,8 +56,6 @@ test('changes to a key are reported until the last client has stopped waiting fo
     return [...awaited.takeChanged()];
   };
   awaited.awaitKey('k');
-  awaited.awaitKey('k');
-  awaited.forget('k');
   for (const line of ['xadd k 1 f v', 'del k', 'flushdb', 'swapdb 0 1', 'rpush k a', 'rpush k b'])
     assert.deepEqual(wokenBy(line), ['k'], line);
   for (const line of ['rpush other a', 'del k']) assert.deepEqual(wokenBy(line), [], line);

@@ -1,7 +1,7 @@
 /** Tests blocking commands over a client connection, on a single node and on a cluster. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { stopTime, watchTimers } from '../runtime/stopped-time.ts';
 import { startElected } from './test-cluster.ts';
 import { settings, startLeader, type TestNode } from './test-node.ts';
@@ -342,4 +342,138 @@ test('a client that hangs up while its blocking command is in the log takes noth
   await node.until(() => hasAppended(4));
   node.resumeDisk();
   assert.deepEqual([await gone.closed(), await next.value()], ['', ['jobs', 'a']]);
+});
+
+/** Connects a client for each line, in which `;` separates commands, and blocks them at `leader` in that order. */
+async function block(t: TestContext, node: TestNode, lines: readonly string[], leader = node) {
+  const clients = [];
+  for (const line of lines) {
+    const client = await node.connect(t);
+    const { size } = leader.service.waitingClients;
+    client.send(...line.split(';'));
+    await waiting(leader, size + 1);
+    clients.push(client);
+  }
+  return clients;
+}
+
+const reading = (group: string, options = 'count 1', streams = 's >') =>
+  `xreadgroup group ${group} c ${options} block 0 streams ${streams}`;
+const adding = (...ids: number[]) => ids.map((id) => `xadd s ${id} f v`).join(';');
+
+/** Runs the commands, which `;` separates, in one log entry. */
+async function writeTogether(t: TestContext, node: TestNode, lines: string): Promise<void> {
+  const writer = await node.connect(t);
+  for (const line of ['multi', ...lines.split(';'), 'exec']) await writer.ask(line);
+}
+
+test('a write costs one more log entry for each client that it serves, and serves the first in line', async (t) => {
+  const each = (line: string) => [line, line, line, line];
+  const cases: readonly (readonly [waits: string[], write: string, served: number[]])[] = [
+    [each('blpop l 0'), 'rpush l a b', [0, 1]],
+    [each('blmove l m left left 0'), 'rpush l a', [0]],
+    [each('blmpop 0 1 l left count 3'), 'rpush l a b c d', [0, 1]],
+    [each('bzmpop 0 1 z min count 2'), 'zadd z 1 a 2 b', [0]],
+    [['bzpopmin l 0', 'blpop m l 0', 'blpop l 0'], 'rpush l a', [1]],
+    [['blpop l m 0', 'blpop m 0', 'blpop m 0'], 'rpush l a;rpush m b', [0, 1]],
+    [each(reading('g')), adding(1), [0]],
+    [each(reading('g', 'count 2')), adding(1, 2, 3), [0, 1]],
+    [each(reading('g', 'noack')), adding(1, 2, 3), [0]],
+    [[reading('g'), reading('g'), reading('h'), reading('h')], adding(1), [0, 2]],
+    [
+      [reading('g', 'count 1', 'r s > >'), ...each(reading('g'))],
+      `${adding(1, 2)};xadd r 1 f v`,
+      [0, 1],
+    ],
+    [each(reading('g')), `${adding(1)};xdel s 1`, []],
+    [each(reading('g')), 'xgroup createconsumer s g d;xgroup destroy s h', []],
+    [[reading('g'), reading('h'), reading('h')], 'xgroup destroy s h', [1, 2]],
+  ];
+  for (const [waits, write, served] of cases) {
+    const node = await startLeader(t);
+    await writeTogether(
+      t,
+      node,
+      'xgroup create s g $ mkstream;xgroup create s h $;xgroup create r g $ mkstream',
+    );
+    const clients = await block(t, node, waits);
+    const { lastIndex } = node.replica.raftState.log;
+    await writeTogether(t, node, write);
+    for (const at of served) assert.ok(await clients[at]?.value(), write);
+    // Any needless retry is in the log before this write.
+    await (await node.connect(t)).ask('set done 1');
+    assert.equal(node.service.waitingClients.size, waits.length - served.length, write);
+    assert.equal(node.replica.raftState.log.lastIndex - lastIndex, 2 + served.length, write);
+  }
+});
+
+test('an entry wakes every XREAD that it is new to', async (t) => {
+  const node = await startLeader(t);
+  const lines = ['$', '5', '$', '4'].map((id) => `xread count 1 block 0 streams s ${id}`);
+  const clients = await block(t, node, lines);
+  await writeTogether(t, node, adding(5));
+  for (const at of [0, 2, 3])
+    assert.deepEqual(await clients[at]?.value(), [['s', [['5-0', ['f', 'v']]]]]);
+  assert.equal(node.service.waitingClients.size, 1);
+});
+
+test('a consumer that is deleted while it is blocked stays deleted until it gets an entry', async (t) => {
+  const node = await startLeader(t);
+  const other = await node.connect(t);
+  await other.ask('xgroup create s g $ mkstream');
+  const [client] = await block(t, node, [reading('g')]);
+  await other.check(
+    ['xgroup delconsumer s g c', 0],
+    ['set a 1', '+OK'],
+    ['xinfo consumers s g', []],
+  );
+  await other.ask(adding(1));
+  assert.ok(await client?.value());
+  await other.check(['xgroup delconsumer s g c', 1]);
+});
+
+test('a client whose first try ends together with a push does not overtake those that wait', async (t) => {
+  const node = await startLeader(t);
+  const [first] = await block(t, node, ['blpop l 0']);
+  const { lastIndex } = node.replica.raftState.log;
+  node.isDiskWorking = false;
+  for (const [at, line] of ['set a 1', 'blpop l 0', 'rpush l a'].entries()) {
+    (await node.connect(t)).send(line);
+    await node.until(() => node.replica.raftState.log.lastIndex > lastIndex + at);
+  }
+  node.resumeDisk();
+  assert.deepEqual(await first?.value(), ['l', 'a']);
+});
+
+test('an entry goes to the next consumer if the first ones have lost their permission', async (t) => {
+  const node = await startLeader(t);
+  const other = await node.connect(t);
+  await other.check(
+    ['xgroup create s g $ mkstream', '+OK'],
+    ['acl setuser u on nopass ~* +@all', '+OK'],
+  );
+  const refused = await block(t, node, Array(3).fill(`auth u x;${reading('g')}`));
+  const [next] = await block(t, node, [reading('g')]);
+  await other.check(['acl setuser u -xreadgroup', '+OK'], [adding(1), '1-0']);
+  assert.deepEqual(await next?.value(), [['s', [['1-0', ['f', 'v']]]]]);
+  for (const client of refused) assert.match(String(await client.values(2)), /^\+OK,-NOPERM/);
+});
+
+test('consumers at a follower get one entry each, before and after a leader change', async (t) => {
+  const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
+  const [leader, next, follower] = nodes;
+  await writeTogether(t, leader, 'xgroup create s g $ mkstream');
+  const [gone, ...clients] = await block(t, follower, Array(5).fill(reading('g')), leader);
+  gone?.socket.resetAndDestroy();
+  await waiting(leader, 4);
+  await writeTogether(t, leader, adding(1));
+  await waiting(leader, 3);
+  assert.equal(await (await leader.connect(t)).ask('raft transfer n2'), '+OK');
+  await waiting(next, 3);
+  await writeTogether(t, next, adding(2, 3, 4));
+  const replies = await Promise.all(clients.map((client) => client.value()));
+  assert.deepEqual(
+    replies.map(String).sort(),
+    [1, 2, 3, 4].map((id) => `s,${id}-0,f,v`),
+  );
 });

@@ -80,7 +80,8 @@ export function blockingMultiPop<End extends string>(from: Popping<End>) {
       const timeoutMs = timeoutOf(args[0], store.owner.rules);
       const pop = readPop(from, args.slice(1));
       const popped = popFirst(from, store, pop);
-      return popped ?? waitReply(store, from.type, { keys: pop.keys, timeoutMs, args });
+      const countMax = pop.count ?? 1;
+      return popped ?? waitReply(from.type, { keys: pop.keys, countMax, timeoutMs, args });
     },
   } satisfies Partial<CommandSpec>;
 }
@@ -97,7 +98,7 @@ export function blockingPop<End extends string>(from: Popping<End>, end: End) {
       const timeoutMs = timeoutOf(args.at(-1), store.owner.rules);
       const keys = args.slice(0, -1);
       const popped = popFirst(from, store, { keys, end, count: null });
-      return popped ?? waitReply(store, from.type, { keys, timeoutMs, args });
+      return popped ?? waitReply(from.type, { keys, timeoutMs, args });
     },
   } satisfies Partial<CommandSpec>;
 }

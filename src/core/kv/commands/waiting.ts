@@ -1,6 +1,6 @@
 /**
  * Helpers for blocking commands such as BLPOP. The state machine never blocks: it returns a null reply that lists the
- * keys to wait for. When one of them changes, the server retries the blocked commands in arrival order.
+ * keys to wait for. When one of them gets data, the server retries as many blocked commands as that data can serve.
  */
 
 import {
@@ -17,6 +17,8 @@ import { refuseCommand } from '../replies/refusal.ts';
 import { latestRuleSet, type RuleSet } from '../rule-sets.ts';
 import type { Store } from '../store/store.ts';
 import type { CollectionType } from '../values/collection.ts';
+import { Stream } from '../values/stream.ts';
+import { parseId } from '../values/stream-id.ts';
 
 /** Parses a timeout in seconds, and returns it in whole ms; 0 means forever. */
 export function timeoutOf(text: ByteString | undefined, rules: RuleSet): number {
@@ -58,11 +60,38 @@ export function argsAfterWait({ spec, args }: Command, waitedMs: number): readon
 
 /** Returns a null reply that asks the server to block the client until one of the keys has new data of this type. */
 export function waitReply(
-  store: Store,
   type: CollectionType,
-  wait: Omit<Wait, 'type' | 'changeCount'>,
+  wait: Omit<Wait, 'type'>,
   empty: typeof nullReply | typeof nullArrayReply = nullArrayReply,
 ): Reply {
-  const { changeCount } = store.ownership;
-  return { ...empty, wait: { ...wait, type, changeCount } };
+  return { ...empty, wait: { ...wait, type } };
+}
+
+/** What a blocked command needs of one of its keys. Commands with equal demands are served by the same data. */
+export interface Demand {
+  readonly key: ByteString;
+  readonly type: string;
+  readonly group: ByteString | undefined;
+  readonly afterId: ByteString | undefined;
+}
+
+export function demandsOf({ keys, type, group, afterIds }: Wait): Demand[] {
+  return keys.map((key, at) => ({ key, type, group, afterId: afterIds?.[at] }));
+}
+
+/**
+ * Returns how many elements there are to take for the commands with this demand. Infinity means that all of them would
+ * get a reply: XREAD leaves the entries for others, and XREADGROUP fails without its group. Above 0, a command that ran
+ * now must not block, or it would be retried forever.
+ */
+export function supplyFor(store: Store, { key, type, group, afterId }: Demand): number {
+  const value = store.value(key);
+  const stream = value instanceof Stream ? value : undefined;
+  if (group !== undefined) {
+    const lastId = stream?.group(group)?.lastId;
+    return stream && lastId !== undefined ? stream.countAfter(lastId) : Number.POSITIVE_INFINITY;
+  }
+  if (afterId !== undefined)
+    return stream?.countAfter(parseId(afterId, latestRuleSet) ?? 0n) ? Number.POSITIVE_INFINITY : 0;
+  return typeof value === 'object' && value.type === type ? value.size : 0;
 }

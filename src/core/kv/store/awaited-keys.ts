@@ -5,22 +5,20 @@ import type { Value } from './store-snapshot.ts';
 
 /** The keys that this node's clients are blocked on. Not replicated. */
 export class AwaitedKeys {
-  readonly #counts = new Map<ByteString, number>();
+  readonly #keys = new Set<ByteString>();
   #changed = new Set<ByteString>();
 
   awaitKey(key: ByteString): void {
-    this.#counts.set(key, (this.#counts.get(key) ?? 0) + 1);
+    this.#keys.add(key);
   }
 
   forget(key: ByteString): void {
-    const count = (this.#counts.get(key) ?? 0) - 1;
-    if (count > 0) this.#counts.set(key, count);
-    else this.#counts.delete(key);
+    this.#keys.delete(key);
   }
 
   /** Marks a key so that clients blocked on it retry. Must be called when its collection is stored or modified. */
   changed(key: ByteString): void {
-    if (this.#counts.size > 0 && this.#counts.has(key)) this.#changed.add(key);
+    if (this.#keys.size > 0 && this.#keys.has(key)) this.#changed.add(key);
   }
 
   /**
@@ -33,7 +31,7 @@ export class AwaitedKeys {
 
   /** Makes all blocked clients retry. Must be called when any key may have changed, as after FLUSHDB or SWAPDB. */
   allChanged(): void {
-    for (const key of this.#counts.keys()) this.#changed.add(key);
+    for (const key of this.#keys) this.#changed.add(key);
   }
 
   get changedCount(): number {

@@ -211,6 +211,10 @@ export class Stream extends Collection {
     return id > idMax ? this.size : this.#entries.countBefore((other) => other.id < id);
   }
 
+  countAfter(id: bigint): number {
+    return this.size - this.countBefore(id + 1n);
+  }
+
   /** Returns up to `countMax` entries with IDs from `start` to `end`: oldest first, or newest first if `fromEnd`. */
   range(start: bigint, end: bigint, countMax: number, fromEnd = false): StreamEntry[] {
     const [from, to] = [this.countBefore(start), this.countBefore(end + 1n)];

@@ -1,17 +1,25 @@
 /**
  * Tracks clients blocked in BLPOP, XREAD BLOCK and similar commands. Each command has run and found nothing, and is
- * retried, in arrival order, when one of its keys gets data. Blocking leaves no replicated state, so a leader change
- * neither loses nor repeats anything.
+ * retried when one of its keys gets data. A retry that may take data is a log entry, so only as many commands are retried
+ * as the data can serve, in arrival order. Blocking leaves no replicated state, so a leader change neither loses nor
+ * repeats anything.
  */
 
 import {
+  assertPresent,
   type ByteString,
   errorReply,
   nullArrayReply,
   type Reply,
   type Wait,
 } from '../../../core/base/index.ts';
-import { databaseCount, type Keyspace, type Store } from '../../../core/kv/index.ts';
+import {
+  type Demand,
+  databaseCount,
+  demandsOf,
+  type Keyspace,
+  supplyFor,
+} from '../../../core/kv/index.ts';
 import { timerMsMax } from '../server-limits.ts';
 import type { CommandOrigin, PendingCommand } from './pending-command.ts';
 
@@ -19,7 +27,9 @@ export const unblockedReply = errorReply('UNBLOCKED client unblocked via CLIENT 
 
 interface WaitingClient {
   readonly command: PendingCommand;
-  wait: Wait;
+  readonly queues: Set<Queue>;
+  /** How many elements the command takes at most. */
+  readonly countMax: number;
   readonly timer: NodeJS.Timeout | null;
   /** True while the blocked command, such as BLPOP, has been resubmitted and its result is not yet known. */
   isTrying: boolean;
@@ -28,6 +38,18 @@ interface WaitingClient {
    * data, so this reply is held back, and sent only if it finds none.
    */
   lastReply: Reply | null;
+}
+
+/** The clients that wait for the same data, in arrival order. */
+interface Queue {
+  readonly database: number;
+  readonly demand: Demand;
+  readonly clients: Set<WaitingClient>;
+}
+
+/** Tells apart the queues of one key. */
+function nameOf({ type, group, afterId }: Demand): string {
+  return group === undefined ? `${type} ${afterId ?? ''}` : `group ${group}`;
 }
 
 interface Handlers {
@@ -40,11 +62,14 @@ interface Handlers {
 export class WaitingClients {
   readonly #handlers: Handlers;
   readonly #clients = new Map<CommandOrigin, WaitingClient>();
-  /** The blocked clients in arrival order, indexed by database number and then by key. */
-  readonly #byKey: Map<ByteString, Set<WaitingClient>>[] = Array.from(
+  /** The queues, indexed by database number, key and name. */
+  readonly #queues: Map<ByteString, Map<string, Queue>>[] = Array.from(
     { length: databaseCount },
     () => new Map(),
   );
+  /** The queues that `#serve` has yet to look at. */
+  readonly #due = new Set<Queue>();
+  #isServing = false;
   #keyspace: Keyspace;
 
   constructor(handlers: Handlers) {
@@ -59,13 +84,13 @@ export class WaitingClients {
   /** Blocks the client. Call whenever a blocking command has run and found no data. */
   foundNothing(command: PendingCommand, wait: Wait): void {
     const client = this.#clients.get(command.origin) ?? this.#add(command, wait);
-    client.wait = wait;
     client.isTrying = false;
     command.repeatWith(wait.args);
     if (client.lastReply) this.#finish(client, client.lastReply);
-    // Retry now if data arrived after the command ran, because that change did not wake this client.
-    else if (wait.keys.some((key) => this.#hasNews(this.#storeOf(client), key, wait)))
+    // Data may have arrived after the command ran, and that change did not wake this client.
+    else if ([...client.queues].some((queue) => this.#supplyOf(queue) === Number.POSITIVE_INFINITY))
       this.#try(client);
+    else this.#serve(client.queues);
   }
 
   /** Stops tracking a blocked client. Must be called when its command has a reply or its connection has closed. */
@@ -74,15 +99,9 @@ export class WaitingClients {
     if (!client) return;
     if (client.timer) clearTimeout(client.timer);
     this.#clients.delete(origin);
-    const store = this.#storeOf(client);
-    const byKey = this.#byKey[store.number];
-    for (const key of client.wait.keys) {
-      const others = byKey?.get(key);
-      if (!others?.delete(client)) continue;
-      store.awaited.forget(key);
-      if (others.size === 0) byKey?.delete(key);
-      else this.#wake(store, key);
-    }
+    for (const queue of client.queues) this.#leave(queue, client);
+    // The client may leave data that was meant for it. An endless supply has woken the others already.
+    this.#serve([...client.queues].filter((queue) => Number.isFinite(this.#supplyOf(queue))));
   }
 
   /** Ends a client's blocking command early, for CLIENT UNBLOCK. Returns false if it is not waiting for data. */
@@ -97,14 +116,15 @@ export class WaitingClients {
     const keyspace = this.#handlers.keyspace();
     if (keyspace !== this.#keyspace) {
       this.#keyspace = keyspace;
-      for (const client of this.#clients.values()) this.#awaitKeys(client);
+      for (const [database, byKey] of this.#queues.entries())
+        for (const key of byKey.keys()) keyspace.database(database).awaited.awaitKey(key);
       this.tryAll();
     }
     if (this.size === 0) return;
-    for (const [number, byKey] of this.#byKey.entries()) {
+    for (const [database, byKey] of this.#queues.entries()) {
       if (byKey.size === 0) continue;
-      const store = keyspace.database(number);
-      for (const key of store.awaited.takeChanged()) this.#wake(store, key);
+      for (const key of keyspace.database(database).awaited.takeChanged())
+        this.#serve(byKey.get(key)?.values() ?? []);
     }
   }
 
@@ -117,46 +137,70 @@ export class WaitingClients {
     const timeoutMs = Math.min(wait.timeoutMs, timerMsMax);
     const onTimeout = () => this.#end(client, nullArrayReply);
     const timer = timeoutMs > 0 ? setTimeout(onTimeout, timeoutMs) : null;
-    const client: WaitingClient = { command, wait, timer, isTrying: false, lastReply: null };
+    const { countMax = 1 } = wait;
+    const queues = new Set(
+      demandsOf(wait).map((demand) => this.#queueFor(command.database, demand)),
+    );
+    const client: WaitingClient = {
+      command,
+      queues,
+      countMax,
+      timer,
+      isTrying: false,
+      lastReply: null,
+    };
     this.#clients.set(command.origin, client);
-    const byKey = this.#byKey[command.database];
-    for (const key of new Set(wait.keys))
-      byKey?.getOrInsertComputed(key, () => new Set()).add(client);
-    this.#awaitKeys(client);
+    for (const { clients } of queues) clients.add(client);
     return client;
   }
 
-  #awaitKeys(client: WaitingClient): void {
-    const { awaited } = this.#storeOf(client);
-    for (const key of new Set(client.wait.keys)) awaited.awaitKey(key);
+  #queueFor(database: number, demand: Demand): Queue {
+    const byKey = assertPresent(this.#queues[database], 'a client waits in no database');
+    if (!byKey.has(demand.key)) this.#keyspace.database(database).awaited.awaitKey(demand.key);
+    return byKey
+      .getOrInsertComputed(demand.key, () => new Map())
+      .getOrInsertComputed(nameOf(demand), () => ({ database, demand, clients: new Set() }));
   }
 
-  #storeOf({ command }: WaitingClient): Store {
-    return this.#keyspace.database(command.database);
+  #leave({ database, demand, clients }: Queue, client: WaitingClient): void {
+    clients.delete(client);
+    if (clients.size > 0) return;
+    const byKey = this.#queues[database];
+    const byName = byKey?.get(demand.key);
+    byName?.delete(nameOf(demand));
+    if (byName?.size !== 0) return;
+    byKey?.delete(demand.key);
+    this.#keyspace.database(database).awaited.forget(demand.key);
+  }
+
+  #supplyOf({ database, demand }: Queue): number {
+    return supplyFor(this.#handlers.keyspace().database(database), demand);
+  }
+
+  /** A client that is refused leaves its queues, which calls this again. That only adds to the loop, to spare the stack. */
+  #serve(queues: Iterable<Queue>): void {
+    for (const queue of queues) this.#due.add(queue);
+    if (this.#isServing) return;
+    this.#isServing = true;
+    for (const queue of this.#due) {
+      this.#due.delete(queue);
+      this.#wakeFirst(queue);
+    }
+    this.#isServing = false;
   }
 
   /**
-   * Retries the commands of clients blocked on `key`, one client for each element of the key's value. For a stream, all
-   * clients are retried, because reading a stream does not consume its entries.
+   * Retries the first clients of a queue until they can take all that there is, counting the retries under way. A retry
+   * may take less, so the queue is served again whenever one ends.
    */
-  #wake(store: Store, key: ByteString): void {
-    const value = store.value(key);
-    const isCollection = typeof value === 'object';
-    const isCounted = isCollection && value.type !== 'stream';
-    let left = isCounted ? value.size : Number.POSITIVE_INFINITY;
-    for (const client of this.#byKey[store.number]?.get(key) ?? []) {
+  #wakeFirst(queue: Queue): void {
+    let left = this.#supplyOf(queue);
+    const isEndless = left === Number.POSITIVE_INFINITY;
+    for (const client of queue.clients) {
       if (left <= 0) return;
-      const { type, needsKeys } = client.wait;
-      const isWanted = isCollection && value.type === type;
-      if (isWanted) left -= 1;
-      if ((isWanted || needsKeys) && !client.isTrying) this.#try(client);
+      if (!client.isTrying) this.#try(client);
+      if (client.isTrying && !isEndless) left -= client.countMax;
     }
-  }
-
-  #hasNews(store: Store, key: ByteString, { type, needsKeys, changeCount }: Wait): boolean {
-    const value = store.value(key);
-    const isWanted = typeof value === 'object' && value.type === type;
-    return isWanted ? value.version > changeCount : needsKeys === true;
   }
 
   #try(client: WaitingClient): void {

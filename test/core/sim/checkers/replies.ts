@@ -28,14 +28,7 @@ export function isWaiting(reply: Reply): boolean {
 }
 
 function isSameWait(a: Wait | undefined, b: Wait | undefined): boolean {
-  if (!a || !b) return a === b;
-  return (
-    a.type === b.type &&
-    a.timeoutMs === b.timeoutMs &&
-    a.changeCount === b.changeCount &&
-    a.keys.join(' ') === b.keys.join(' ') &&
-    a.args.join(' ') === b.args.join(' ')
-  );
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
 
 /**

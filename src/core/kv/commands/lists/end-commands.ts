@@ -111,7 +111,7 @@ function moveOrWait(store: Store, args: Args, ends: readonly [End, End]): Reply 
   const timeoutMs = timeoutOf(args.at(-1), store.owner.rules);
   const [from = '', to = ''] = args;
   if (store.read(from, List)) return move(store, from, to, ends);
-  return waitReply(store, 'list', { keys: [from], timeoutMs, args }, nullReply);
+  return waitReply('list', { keys: [from], timeoutMs, args }, nullReply);
 }
 
 const moving = {

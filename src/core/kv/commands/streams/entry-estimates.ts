@@ -53,7 +53,7 @@ function readable(store: Store, args: Args, isGroup: boolean): number {
     const read = group ? stream.group(group.name) : undefined;
     const isHistory = read !== undefined && from !== '>';
     const after = read && !isHistory ? read.lastId : readId(from, store.owner.rules);
-    const count = isHistory ? read.pendingCount : stream.size - stream.countBefore(after + 1n);
+    const count = isHistory ? read.pendingCount : stream.countAfter(after);
     return sum + Math.min(count, countMax);
   }, 0);
 }

@@ -49,7 +49,7 @@ function runXread(store: Store, args: Args): Reply {
   const known = positions.map(({ after }) => formatId(after));
   const keys = sources.map(({ key }) => key);
   const again = [...args.slice(0, -known.length), ...known];
-  return waitReply(store, 'stream', { keys, timeoutMs, args: again });
+  return waitReply('stream', { keys, afterIds: known, timeoutMs, args: again });
 }
 
 /** Returns the ID after which a stream is to be read; `$` means from now on. */
@@ -92,10 +92,10 @@ function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
     });
     found.push([key, arrayReply(entries)]);
   }
-  const { sources, timeoutMs } = reading;
+  const { sources, countMax, timeoutMs } = reading;
   if (found.length > 0 || timeoutMs === null) return streamsReply(found);
   const keys = sources.map(({ key }) => key);
-  return waitReply(store, 'stream', { keys, needsKeys: true, timeoutMs, args });
+  return waitReply('stream', { keys, group: name, countMax, timeoutMs, args });
 }
 
 function checkGroupSource(store: Store, key: ByteString, name: ByteString, from: ByteString): void {
