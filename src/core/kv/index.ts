@@ -32,6 +32,7 @@ export {
 export {
   type Denial,
   denialOf,
+  describeDenial,
   type JudgedCommand,
   mayUseChannel,
 } from './commands/users/permissions.ts';

@@ -231,11 +231,6 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     connection.client.lastActiveMs = this.turns.latestMs;
     const { observer } = this.#options;
     if (observer.wantsCommands) observer.observe(toCommandActivity(connection.client.id, request));
-    if (!this.monitors.isEmpty) {
-      // The previous command may have deleted a monitor's user.
-      this.access.known.update();
-      this.monitors.show(connection, request, Date.now());
-    }
     dispatch(this, connection, request, this.#submitCommand);
   }
 

@@ -7,6 +7,7 @@ import { type ByteString, errorReply, printable, type Reply } from '../../core/b
 import {
   type Command,
   type CommandSpec,
+  categoriesOf,
   findCommand,
   hasRightArity,
   unknownCommand,
@@ -69,6 +70,17 @@ export function dispatch(
   const refusal = isRefused ? sessionRefused : run(context, verdict, name, args);
   client.request = null;
   if (refusal) refuse(node, connection, request, refusal);
+  else if (!node.monitors.isEmpty) showToMonitors(node, connection, request);
+}
+
+/** As in Redis, monitors see no command of the category `admin`. */
+function showToMonitors(node: NodeContext, connection: Connection, request: RawRequest): void {
+  const [name = '', first] = request;
+  const command = findServerCommand(name);
+  if (command && categoriesOf(command, first?.toLowerCase()).has('admin')) return;
+  // An earlier command may have deleted a monitor's user.
+  node.access.known.update();
+  node.monitors.show(connection, request, Date.now());
 }
 
 /**

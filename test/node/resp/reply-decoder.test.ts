@@ -146,6 +146,6 @@ test('RESP3 pushes, booleans, big numbers and verbatim strings are decoded', () 
     { type: 'array', items: [{ type: 'bulk', bytes: 'a' }], resp3: 'push' },
     { type: 'integer', value: 1 },
     { type: 'bulk', bytes: '12' },
-    { type: 'bulk', bytes: 'hi' },
+    { type: 'bulk', bytes: 'hi', resp3: 'text' },
   ]);
 });

@@ -18,9 +18,6 @@ const ownCategories = [
   'delete @keyspace @slow @write',
   ...['join', 'leave', 'snapshot', ...under('raft', 'chunk join leave log transfer')].map(admin),
   ...['raft', ...under('raft', 'follower help leader reads session status')].map(slow),
-  // Stored users rely on the categories that these commands had in earlier releases.
-  ...['wait', 'waitaof'].map((name) => `${name} @connection @keyspace @slow`),
-  slow('module|list'),
   // Redis does not list the subcommands of DEBUG, but gives them the same categories.
   ...under('debug', 'help sleep').map(admin),
   // A Sentinel has its own users. Here an application finds the leader as the user that it works with.
@@ -36,22 +33,6 @@ const ownCategories = [
 /** The commands of Redis that nodes lack. A rule that names one is refused, unlike one for a missing subcommand. */
 const absentCommands =
   'dump migrate pfdebug pfselftest psync replconf restore restore-asking sync'.split(' ');
-
-/** The rules that only one side accepts. */
-const acceptedOnlyBy = {
-  nodes: [
-    // Redis can only allow a first argument. Denying one works here, and released versions promised it.
-    ...['-get|foo', '-select|1', '-debug|sleep', '(+@all -select|1)'],
-    // So did a first argument that contains a bar.
-    ...['+get|b|c', '-get|b|c'],
-  ],
-  redis: [
-    // Nodes lack the command.
-    ...['+dump', '-dump'],
-    // Redis skips an empty rule.
-    '',
-  ],
-};
 
 test('every command and subcommand has the ACL categories that it has in Redis', async (t) => {
   const ours = await categoryLines(await (await startLeader(t)).connect(t));
@@ -78,21 +59,20 @@ test('ACL SETUSER refuses the rules that Redis refuses, with the same errors', a
   const ours = await ruleAnswers(await (await startLeader(t)).connect(t));
   const theirs = readRecording(rulesTable);
   assert.equal(ours.length, theirs.length);
-  const differences = ours.flatMap(({ call, answer }, at) => {
-    if (answer === theirs[at]) return [];
-    if (answer === '+OK') return [`nodes: ${call}`];
-    return [theirs[at] === '+OK' ? `redis: ${call}` : `${answer}, but Redis says ${theirs[at]}`];
-  });
-  const expected = Object.entries(acceptedOnlyBy).flatMap(([side, rules]) =>
-    rules.map((rule) => `${side}: ${rule}`),
+  const differences = ours.filter(({ answer }, at) => answer !== theirs[at]);
+  // Nodes lack the command.
+  assert.deepEqual(
+    differences.map(({ call }) => call),
+    ['+dump', '-dump'],
   );
-  assert.deepEqual(differences.sort(), expected.sort());
 });
 
 test('a rule may name any subcommand that Redis or a node has, but no misspelling of a name', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const lines = [...readRecording(categoriesTable), ...ownCategories];
-  const names = lines.map(nameIn).filter((name) => !absentCommands.includes(name));
+  const names = lines
+    .map(nameIn)
+    .filter((name) => !absentCommands.includes(name) && !name.startsWith('debug|'));
   await client.check([
     `acl setuser ann ${names.map((name) => `+${name} -${name}`).join(' ')}`,
     '+OK',
@@ -102,9 +82,12 @@ test('a rule may name any subcommand that Redis or a node has, but no misspellin
     assert.match(String(reply), /Unknown command or category name/);
 });
 
-test('the rules that only nodes accept do deny something', async (t) => {
+test('a stored rule that denies a first argument still holds', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  await client.check(['acl setuser ann ~* +@all -get|foo -select|1 -debug|sleep', '+OK']);
+  await client.check([
+    'user_set secret nopass ann ~* +@all -get|foo -select|1 -debug|sleep',
+    '+OK',
+  ]);
   for (const call of ['get foo', 'select 1', 'debug sleep 0'])
     await client.check([`acl dryrun ann ${call}`, /no permissions to run/]);
   await client.check(['acl dryrun ann select 2', '+OK']);

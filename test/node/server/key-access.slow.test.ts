@@ -26,9 +26,9 @@ test('a node checks every key that a call uses, also in MULTI, and COMMAND GETKE
     for (const use of uses) {
       const about = `${describeWords(words)}: ${use.key} (${use.needs})`;
       assert.equal(await ask(admin, 'acl', 'setuser', 'ann', ...rulesWithout(use, words)), '+OK');
-      assert.match(`${await ask(ann, ...words)}`, /^-NOPERM.* keys/, about);
+      assert.match(`${await ask(ann, ...words)}`, /^-NOPERM.* key$/, about);
       await ann.check(['multi', '+OK']);
-      assert.match(`${await ask(ann, ...words)}`, /^-NOPERM.* keys/, about);
+      assert.match(`${await ask(ann, ...words)}`, /^-NOPERM.* key$/, about);
       await ann.check(['exec', /^-EXECABORT/]);
       assert.match(
         `${await ask(admin, 'acl', 'dryrun', 'ann', ...words)}`,

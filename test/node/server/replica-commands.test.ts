@@ -105,6 +105,23 @@ test('FAILOVER TO transfers leadership to the named follower', async (t) => {
   assert.notEqual(other.replica.raftState.leaderId, n1);
 });
 
+test('FAILOVER replies when the transfer begins, and refuses the options that it cannot honour', async (t) => {
+  const cluster = await startElected(t);
+  const [leader, , other] = cluster.nodes;
+  const client = await leader.connect(t);
+  const to = `failover to 127.0.0.1 ${other.port}`;
+  await client.check([`${to} timeout 5`, /neither TIMEOUT nor FORCE/], [`${to} force`, /neither/]);
+  cluster.isolate(n3);
+  await client.check([to, '+OK']);
+  await leader.until(() => Boolean(leader.replica.raftState.leadership?.transfer));
+  await client.check(
+    [to, '-ERR FAILOVER already in progress.'],
+    ['failover abort', /cannot be aborted/],
+    ['raft follower moved', '+OK'],
+    [to, /not allowed in cluster mode/],
+  );
+});
+
 test('a WAIT that moves to a new leader keeps the rest of its timeout, and can be ended there with an error', async (t) => {
   const pass = stopTime(t);
   const [old, next] = (await startElected(t, { settings: { follower: 'proxy' } })).nodes;

@@ -333,7 +333,7 @@ test('a transaction that waits for its node to catch up runs only if its user ma
     ['-keys', '-del', /^0,7$/],
     ['-keys', '-exists', /^-NOPERM .* the 'exists' command/],
     ['-keys', '-eval_ro', /^-NOPERM .* the 'eval_ro' command/],
-    ['-keys', 'resetkeys ~a', /^-NOPERM .* one of the keys/],
+    ['-keys', 'resetkeys ~a', /^-NOPERM No permissions to access a key/],
     ['+@all', '-del', /^0,7$/],
   ] as const) {
     await admin.check([`acl setuser ann allkeys +@all ${before}`, '+OK']);

@@ -14,7 +14,7 @@ import { assertFields, fieldsOf, type Value } from './test-client.ts';
 import { startElected } from './test-cluster.ts';
 import { startLeader } from './test-node.ts';
 
-const noKey = '-NOPERM this user has no permissions to access one of the keys used as arguments';
+const noKey = '-NOPERM No permissions to access a key';
 const scriptNoKey =
   "-ERR The user executing the script can't access at least one of the keys mentioned in the command arguments";
 
@@ -36,7 +36,7 @@ test('a follower checks ACLs before it forwards a command, and forwarding works 
   assert.equal(await ann.ask('set x 1'), noKey);
   assert.equal(
     await ann.ask('transaction 0 3 set x 1'),
-    "-NOPERM this user has no permissions to run the 'transaction' command",
+    "-NOPERM User ann has no permissions to run the 'transaction' command",
   );
   assert.equal(await ann.ask("eval return(redis.pcall('set','x','1')) 0"), scriptNoKey);
   assert.equal(await ann.ask("eval return(redis.pcall('get','k1')) 0"), '1');
@@ -158,9 +158,9 @@ test('ACL GETUSER, LIST and DRYRUN show the rules that ACL SETUSER has set', asy
     ['acl getuser nobody', null],
     ['acl dryrun eve get k', '+OK'],
     ['acl dryrun eve set b 1', '+OK'],
-    ['acl dryrun eve get x', "This user has no permissions to access the 'x' key"],
-    ['acl dryrun eve publish x 1', "This user has no permissions to access the 'x' channel"],
-    ['acl dryrun eve del k', "This user has no permissions to run the 'del' command"],
+    ['acl dryrun eve get x', "User eve has no permissions to access the 'x' key"],
+    ['acl dryrun eve publish x 1', "User eve has no permissions to access the 'x' channel"],
+    ['acl dryrun eve del k', "User eve has no permissions to run the 'del' command"],
     ['acl dryrun eve get', "-ERR wrong number of arguments for 'get' command"],
     ['acl dryrun eve nonsense', "-ERR Command 'nonsense' not found"],
     ['acl dryrun nobody get k', "-ERR User 'nobody' not found"],
@@ -180,7 +180,7 @@ test('ACL GETUSER, LIST and DRYRUN show the rules that ACL SETUSER has set', asy
     ['auth bob x', /^-WRONGPASS/],
     ['auth eve one', /^-WRONGPASS/],
     ['auth eve two', '+OK'],
-    ['publish x 1', /^-NOPERM .* one of the channels/],
+    ['publish x 1', /^-NOPERM No permissions to access a channel/],
   );
 });
 

@@ -1,13 +1,13 @@
 /**
- * Sends the same ACL commands to a node and to redis-server 7.0, and compares all replies. Also checks the recordings
- * of Redis's categories and rules against 7.0 or 7.2. `RECORD=1 npm test -- redis/acl` records them again.
+ * Sends the same ACL commands to a node and to redis-server 7.2, and compares all replies. Also checks the recordings
+ * of Redis's categories and rules. `RECORD=1 npm test -- redis/acl` records them again.
  */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, type TestContext, test } from 'node:test';
-import { checkRecording, readRecording } from '../../core/kv/recordings.ts';
+import { checkRecording } from '../../core/kv/recordings.ts';
 import { type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
 import {
@@ -119,6 +119,16 @@ const dialogues: Readonly<Record<string, string>> = {
     acl setuser ann reset
     acl users
     acl setuser "a b"`,
+  'the flag sanitize-payload, and key patterns that are given twice': `
+    acl setuser ann skip-sanitize-payload nopass %R~a ~b %W~a %R~b %W~c %W~c +incr (%W~d %R~d)
+    acl getuser ann
+    acl dryrun ann incr a
+    acl setuser ann on >sesame %R~c
+    acl list
+    acl setuser ann sanitize-payload
+    acl getuser ann
+    acl setuser ann skip-sanitize-payload reset
+    acl list`,
   'ACL SETUSER with invalid rules': `
     acl setuser ann nonsense
     acl setuser ann +nothing
@@ -246,9 +256,6 @@ for (const [when, dialogue] of Object.entries(dialogues)) {
   });
 }
 
-/** Redis 7.0 lacks these, so their recorded categories are checked only where 7.2 is installed. */
-const addedIn72 = /^(waitaof|client\|no-touch|client\|setinfo|cluster\|myshardid) /;
-
 /** Starts Redis as a Sentinel, because only then does it have the command SENTINEL. */
 async function startSentinel(t: CleanupScope): Promise<RedisPeer> {
   const file = join(temporaryFolder(t), 'sentinel.conf');
@@ -265,11 +272,9 @@ test('commands and subcommands have the recorded ACL categories in real Redis', 
 }, async (t) => {
   const peer = await RedisPeer.start(t);
   const ofSentinel = await categoryLines(await connectTo(t, await startSentinel(t)));
-  const isOld = (await peer.version()).startsWith('7.0.');
   const lines = [
     ...(await categoryLines(await connectTo(t, peer))),
     ...ofSentinel.filter((line) => line.startsWith('sentinel')),
-    ...(isOld ? readRecording(categoriesTable).filter((line) => addedIn72.test(line)) : []),
   ];
   const answers = lines.sort().map((line) => ({ call: 'command', answer: line }));
   checkRecording(categoriesTable, answers, aclRecorder);

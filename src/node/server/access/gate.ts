@@ -5,6 +5,7 @@ import { notLeaderText } from '../../../core/control/index.ts';
 import {
   type Denial,
   denialOf,
+  describeDenial,
   findCommand,
   type JudgedCommand,
   mayDoAll,
@@ -109,7 +110,8 @@ export class Gate {
     if (!user) return noLogin;
     if (mayDoAll(user)) return unrestricted;
     const denial = denialIn(this.#commands, user, request);
-    return denial ? { ...refuse('denied', deniedText(denial)), denial } : { type: 'allow', user };
+    if (!denial) return { type: 'allow', user };
+    return { ...refuse('denied', `NOPERM ${describeDenial(user, denial)}`), denial };
   }
 
   #judgeForwarded(client: ForwardedClient, user: User | undefined, request: RawRequest): Verdict {
@@ -175,10 +177,4 @@ export function denialIn(commands: KnownCommands, user: User, request: RawReques
 
 function refuse(reason: Refuse['reason'], text: string): Refuse {
   return { type: 'refuse', reason, reply: errorReply(text) };
-}
-
-function deniedText({ reason, object }: Denial): string {
-  return reason === 'command'
-    ? `NOPERM this user has no permissions to run the '${object}' command`
-    : `NOPERM this user has no permissions to access one of the ${reason}s used as arguments`;
 }

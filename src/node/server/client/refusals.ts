@@ -6,10 +6,14 @@ import type { Refuse } from '../access/gate.ts';
 import { describeClient } from './client-list.ts';
 import type { Connection } from './connection.ts';
 
-const changedSinceMulti = errorReply(
+const changedSinceMulti =
   'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. This ' +
-    'command is no longer allowed for the following reason: no permission to execute the command or subcommand',
-);
+  'command is no longer allowed for the following reason: no permission to';
+const deniedActions = {
+  command: 'execute the command or subcommand',
+  key: 'touch the specified keys',
+  channel: 'access one of the channels used as arguments',
+};
 
 export function reportRefusal(
   log: AccessLog,
@@ -30,7 +34,7 @@ export function reportRefusalAtExec(
   refusal: Refuse,
 ): Reply {
   reportRefusal(log, connection, refusal);
-  return changedSinceMulti;
+  return errorReply(`${changedSinceMulti} ${deniedActions[refusal.denial?.reason ?? 'command']}`);
 }
 
 /** Wraps the error that rejected an EXEC in an EXECABORT reply. */

@@ -21,9 +21,9 @@ import {
   commandRuleProblem,
   configuredPasswordRule,
   countWords,
-  type Denial,
   defaultUserName,
   denialOf,
+  describeDenial,
   describeUser,
   fieldsReply,
   hasRightArity,
@@ -40,7 +40,7 @@ import { PendingCommand } from '../client/pending-command.ts';
 import { namesMax } from '../server-limits.ts';
 import { parseInteger } from './integers.ts';
 import type { Args, CommandContext, CommandTable, ServerCommand } from './server-command.ts';
-import { type Subcommand, withSubcommands } from './subcommands.ts';
+import { findCalled, type Subcommand, withSubcommands } from './subcommands.ts';
 
 const passwordBitsMax = 4096;
 const shownLogEntries = 10;
@@ -103,7 +103,7 @@ function joinSelectors(words: Args): ByteString[] | { readonly open: ByteString 
       open = null;
     }
   }
-  return open === null ? rules : { open };
+  return open === null ? rules : { open: open.split(' ', 1)[0] ?? '' };
 }
 
 /** Replaces a plaintext password in a rule with its hash, so that passwords never reach the log. */
@@ -118,23 +118,27 @@ function setUser(
   [name = '', ...words]: Args,
 ): Reply | null {
   const { access, settings, replica } = context.node;
-  if (name === '' || /[\s\0]/.test(name)) return badName;
-  const joined = joinSelectors(words);
+  if (name === '') return errorReply('ERR a user needs a name');
+  if (/[\s\0]/.test(name)) return badName;
+  const joined = joinSelectors(words.filter((word) => word !== ''));
   if ('open' in joined) {
     return errorReply(`ERR Unmatched parenthesis in acl selector starting at '${joined.open}'.`);
   }
   if (countWords(joined) > ruleWordsMax) return tooManyRules;
-  for (const rule of joined) {
-    const problem = commandRuleProblem(rule, commands.find);
-    if (problem) return errorReply(`ERR Error in ACL SETUSER modifier '${rule}': ${problem}`);
-  }
-  const rules = joined.map(hashed);
+  const problems = joined.map((rule) => commandRuleProblem(rule, commands.find));
+  const problemAt = problems.findIndex(Boolean);
+  // The error names the first bad rule, whichever check finds it.
+  const rules = joined.slice(0, problemAt < 0 ? undefined : problemAt).map(hashed);
   // The entry may switch the cluster to the latest rule set. Under an older one, applying it may still refuse it.
   const latest = replica.machine.ruleSets.at(-1);
   const refusal = refusalIn(() =>
     access.known.users.preview(name, rules, passwordRules(settings), latest),
   );
   if (refusal) return withPlainRule(refusal, joined, rules);
+  if (problemAt >= 0)
+    return errorReply(
+      `ERR Error in ACL SETUSER modifier '${joined[problemAt]}': ${problems[problemAt]}`,
+    );
   return change(context, setUserCommand(name, rules, settings));
 }
 
@@ -218,17 +222,13 @@ function tryCommand(
 ): Reply {
   const user = access.logins.userOf(name);
   if (!user) return errorReply(`ERR User '${name}' not found`);
-  const command = commands.find(word);
+  const command = findCalled(commands, word, args);
   if (!command) return errorReply(`ERR Command '${word}' not found`);
   if (!hasRightArity(command.arity, args.length)) return wrongArity(command.name);
+  const malformed = command.checkSubcommand?.(args);
+  if (malformed) return malformed;
   const denial = denialOf(user, command, args);
-  return denial ? bulkReply(describeDenial(denial)) : okReply;
-}
-
-function describeDenial({ reason, object }: Denial): string {
-  return reason === 'command'
-    ? `This user has no permissions to run the '${object}' command`
-    : `This user has no permissions to access the '${object}' ${reason}`;
+  return denial ? bulkReply(describeDenial(user, denial, true)) : okReply;
 }
 
 /** The subcommands that look up other commands. */

@@ -56,11 +56,11 @@ function setName({ connection }: CommandContext, [name = '']: Args): Reply {
 
 function setInfo({ connection }: CommandContext, args: Args): Reply {
   const [attribute = '', value = ''] = args;
+  if (!/^lib-(name|ver)$/i.test(attribute))
+    return errorReply(`ERR Unrecognized option '${attribute}'`);
   const refusal = refuseName(value, attribute);
   if (refusal) return refusal;
-  if (attribute.toLowerCase() === 'lib-name') connection.client.libName = value;
-  else if (attribute.toLowerCase() === 'lib-ver') connection.client.libVersion = value;
-  else return errorReply(`ERR Unrecognized option '${attribute}'`);
+  connection.client[attribute.toLowerCase() === 'lib-name' ? 'libName' : 'libVersion'] = value;
   return okReply;
 }
 
@@ -102,7 +102,7 @@ function typeFilter(type: ByteString): Filter | Reply {
   }
 }
 
-function listClients({ node }: CommandContext, [word = '', ...values]: Args) {
+function listClients({ node }: CommandContext, [word, ...values]: Args) {
   const connections = [...node.connections];
   const list = (filter: Filter) =>
     textReply(
@@ -112,7 +112,7 @@ function listClients({ node }: CommandContext, [word = '', ...values]: Args) {
         .join(''),
     );
   const [type = ''] = values;
-  if (word === '') return list(() => true);
+  if (word === undefined) return list(() => true);
   if (word.toLowerCase() === 'type' && values.length === 1) {
     const filter = typeFilter(type);
     return typeof filter === 'function' ? list(filter) : filter;
@@ -226,10 +226,9 @@ function pauseClients(
   return null;
 }
 
-function switchTracking(_context: CommandContext, [word = '']: Args): Reply {
-  const lower = word.toLowerCase();
-  if (lower === 'off') return okReply;
-  return lower === 'on' ? noTracking : syntaxErrorReply;
+function switchTracking(_context: CommandContext, [word = '', ...options]: Args): Reply {
+  if (options.length > 0 || word.toLowerCase() === 'on') return noTracking;
+  return word.toLowerCase() === 'off' ? okReply : syntaxErrorReply;
 }
 
 const trackingInfo = fieldsReply({

@@ -4,6 +4,7 @@
 
 import {
   arrayReply,
+  assertPresent,
   bulkReply,
   errorReply,
   integerReply,
@@ -26,11 +27,12 @@ import {
   matchesGlob,
   type SubcommandSpec,
   simpleReply,
-  wrongArity,
 } from '../../../core/kv/index.ts';
 import { namesMax } from '../server-limits.ts';
 import type { Args, CommandTable, NodeCommand } from './server-command.ts';
+import { findCalled } from './subcommands.ts';
 
+const noKeys = errorReply('ERR The command has no key arguments');
 const tooManyNames = errorReply(`ERR too many names: at most ${namesMax} are allowed`);
 
 /** The `since` version reported for commands that Redis does not have. */
@@ -102,7 +104,7 @@ function describeSubcommands(
 }
 
 const anyCount = { min: 0, max: namesMax };
-const fullCommand = { min: 2, max: namesMax };
+const fullCommand = { min: 1, max: namesMax };
 
 const queries = {
   count: { help: ['', 'Counts the commands that this node knows.'] },
@@ -140,7 +142,11 @@ const queries = {
   },
 } satisfies Record<string, SubcommandSpec>;
 
-const { subcommands: commandSubcommands, help } = containerFields('command', queries);
+const {
+  subcommands: commandSubcommands,
+  help,
+  checkSubcommand,
+} = containerFields('command', queries);
 
 export { commandSubcommands };
 
@@ -156,9 +162,9 @@ export class CommandDocs {
     list: (args) => this.#list(args),
     info: (args) => arrayReply((args.length > 0 ? this.#named(args) : this.#commands).map(infoOf)),
     docs: (args) => this.#docs(args),
-    getkeys: (args) => this.#findKeys('getkeys', args, ({ key }) => bulkReply(key)),
+    getkeys: (args) => this.#findKeys(args, ({ key }) => bulkReply(key)),
     getkeysandflags: (args) =>
-      this.#findKeys('getkeysandflags', args, ({ key, flags }) =>
+      this.#findKeys(args, ({ key, flags }) =>
         arrayReply([bulkReply(key), arrayReply(flags.split(' ').map(simpleReply), 'set')]),
       ),
     help: () => helpReply(help),
@@ -174,8 +180,8 @@ export class CommandDocs {
   answer([name, ...args]: Args): Reply {
     if (args.length > namesMax) return tooManyNames;
     const word = name?.toLowerCase() ?? 'info';
-    const answer = Object.hasOwn(this.#answers, word) ? this.#answers[word] : undefined;
-    return answer?.(args) ?? errorReply(`ERR unknown subcommand '${name}'. Try COMMAND HELP.`);
+    const malformed = checkSubcommand([name ?? word, ...args]);
+    return malformed ?? assertPresent(this.#answers[word], 'a subcommand has no answer')(args);
   }
 
   #list([word, ...filter]: Args): Reply {
@@ -196,17 +202,15 @@ export class CommandDocs {
     }
   }
 
-  #findKeys(subcommand: string, [name = '', ...args]: Args, show: (key: KeyAccess) => Reply) {
-    if (args.length === 0) return wrongArity(`command|${subcommand}`);
-    const command = this.#table.find(name);
+  #findKeys([name = '', ...args]: Args, show: (key: KeyAccess) => Reply) {
+    const command = findCalled(this.#table, name, args);
     if (!command || command.internalTo) return errorReply('ERR Invalid command specified');
+    if (!command.keys && !command.findKeys) return noKeys;
     if (!hasRightArity(command.arity, args.length))
       return errorReply('ERR Invalid number of arguments specified for command');
     const keys = keysOf(command, args);
     // COMMAND GETKEYS fails for a command without keys, except for scripts such as EVAL, whose keys are optional.
-    return keys.length > 0 || command.group === 'scripting'
-      ? arrayReply(keys.map(show))
-      : errorReply('ERR The command has no key arguments');
+    return keys.length > 0 || command.group === 'scripting' ? arrayReply(keys.map(show)) : noKeys;
   }
 
   #docs(names: Args): Reply {

@@ -6,10 +6,11 @@ import {
   mapReply,
   okReply,
   type Reply,
+  syntaxErrorReply,
   valueBytesMax,
 } from '../../../core/base/index.ts';
 import { hasOnlyEventLetters, keyspaceEventLetters, size } from '../../../core/control/index.ts';
-import { databaseCount, matchesGlob, wrongArity } from '../../../core/kv/index.ts';
+import { databaseCount, matchesGlob } from '../../../core/kv/index.ts';
 import type { NodeContext } from '../node-context.ts';
 import { namesMax } from '../server-limits.ts';
 import { parseInteger } from './integers.ts';
@@ -108,7 +109,7 @@ function runGet({ node }: CommandContext, patterns: Args): Reply {
 
 /** CONFIG SET: changes all the given parameters or none. An immutable one accepts only its current value. */
 function runSet({ node }: CommandContext, words: Args): Reply {
-  if (words.length % 2 === 1) return wrongArity('config|set');
+  if (words.length % 2 === 1) return syntaxErrorReply;
   const changes = new Map<string, (node: NodeContext) => void>();
   for (let at = 0; at < words.length; at += 2) {
     const [given = '', value = ''] = words.slice(at, at + 2);

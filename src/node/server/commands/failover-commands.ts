@@ -1,13 +1,21 @@
 /**
- * SENTINEL FAILOVER and CLUSTER FAILOVER. Both use leadership transfer (dissertation 3.10), so no write is lost. Redis
- * replies OK when a failover begins; these commands reply when it is done.
+ * FAILOVER, SENTINEL FAILOVER and CLUSTER FAILOVER. All use leadership transfer (dissertation 3.10), so no write is lost.
+ * As in Redis, FAILOVER replies when the transfer begins. The other two may have to ask the leader, which replies when it
+ * is done.
  */
 
-import { errorReply, type Reply, syntaxErrorReply } from '../../../core/base/index.ts';
+import {
+  errorReply,
+  notAnIntegerReply,
+  okReply,
+  type Reply,
+  syntaxErrorReply,
+} from '../../../core/base/index.ts';
 import { bestTransferTarget, type NodeId, ownHealthProblem } from '../../../core/raft/index.ts';
 import { submitAdminCommand } from '../admin-reply.ts';
 import { PendingReply } from '../client/pending-command.ts';
 import { masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.ts';
+import { parseInteger } from './integers.ts';
 import type { Args, CommandContext } from './server-command.ts';
 
 export const noSuchMasterReply = errorReply('ERR No such master with that name');
@@ -19,6 +27,69 @@ const notVoter = errorReply('ERR A learner cannot lead; promote it first');
 const noMajority = errorReply(
   'NOQUORUM No node can lead without a majority, not even with FORCE or TAKEOVER; bring back more nodes',
 );
+const notInCluster = errorReply(
+  'ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.',
+);
+const noOwnTimeout = errorReply(
+  'ERR FAILOVER supports neither TIMEOUT nor FORCE: a transfer gives up after an election timeout, and never loses a write',
+);
+const noAbort = errorReply(
+  'ERR a transfer of leadership cannot be aborted; it gives up after an election timeout',
+);
+
+interface FailoverOptions {
+  to?: { readonly host: string; readonly port: number };
+  timeoutMs?: number;
+  isForced?: true;
+}
+
+/** Parses [TO host port] [TIMEOUT ms] [FORCE], in any order. */
+function parseFailover(args: Args): FailoverOptions | Reply {
+  const options: FailoverOptions = {};
+  for (let at = 0; at < args.length; at += 1) {
+    const [word = '', first, second] = args.slice(at, at + 3);
+    const name = word.toLowerCase();
+    if (name === 'timeout' && first !== undefined && !options.timeoutMs) {
+      const timeoutMs = parseInteger(first);
+      if (timeoutMs === null) return notAnIntegerReply;
+      if (timeoutMs <= 0) return errorReply('ERR FAILOVER timeout must be greater than 0');
+      options.timeoutMs = timeoutMs;
+      at += 1;
+    } else if (name === 'to' && second !== undefined && !options.to) {
+      const port = parseInteger(second);
+      if (port === null) return notAnIntegerReply;
+      options.to = { host: first ?? '', port };
+      at += 2;
+    } else if (name === 'force' && !options.isForced) options.isForced = true;
+    else return syntaxErrorReply;
+  }
+  return options;
+}
+
+export function runFailover({ connection, node }: CommandContext, args: Args): Reply {
+  const { raftState: raft } = node.replica;
+  if (connection.client.followerMode === 'moved') return notInCluster;
+  if (args.join(' ').toLowerCase() === 'abort')
+    return raft.leadership?.transfer ? noAbort : errorReply('ERR No failover in progress.');
+  const options = parseFailover(args);
+  if ('type' in options) return options;
+  if (!raft.leadership) return errorReply('ERR FAILOVER is not valid when server is a replica.');
+  if (raft.leadership.transfer) return errorReply('ERR FAILOVER already in progress.');
+  const candidates = topologyOf(node).replicas.filter(mayLead);
+  if (candidates.length === 0) return errorReply('ERR FAILOVER requires connected replicas.');
+  const { to, timeoutMs, isForced } = options;
+  if (timeoutMs || isForced) return noOwnTimeout;
+  const target = to
+    ? candidates.find(({ address }) => address.host === to.host && address.port === to.port)?.id
+    : bestTransferTarget(raft);
+  if (!target) return errorReply('ERR FAILOVER target HOST and PORT is not a replica.');
+  node.admin({ command: { type: 'transfer', target }, settle: () => {} });
+  return okReply;
+}
+
+function mayLead({ isVoter, isDown }: RedisNode): boolean {
+  return isVoter && !isDown;
+}
 
 /** Transfers leadership to `target`. A follower forwards the request to the current or next leader. */
 function transferTo({ connection, node }: CommandContext, target: NodeId): null {
@@ -37,9 +108,7 @@ export function sentinelFailover(context: CommandContext, [name = '']: Args): Re
   // Only the leader knows the health of the others, so a follower prefers itself if it is healthy.
   const preferred = raft.leadership ? bestTransferTarget(raft) : !ownHealthProblem(raft) && raft.id;
   const rankOf = ({ id, isSelf }: RedisNode) => (id === preferred ? 1 : -Number(isSelf));
-  const [best] = replicas
-    .filter(({ isVoter, isDown }) => isVoter && !isDown)
-    .sort((a, b) => rankOf(b) - rankOf(a));
+  const [best] = replicas.filter(mayLead).sort((a, b) => rankOf(b) - rankOf(a));
   if (!best || isInMinority) return noGoodReplica;
   if (!hasLeader || raft.leadership?.transfer) return inProgress;
   return transferTo(context, best.id);

@@ -119,7 +119,8 @@ export const latencyCommands: readonly ServerCommand[] = [
     arity: 1,
     group: 'server',
     since: '1.0.0',
-    summary: 'Shows each command that this node receives, without passwords.',
+    summary:
+      'Shows the commands that this node accepts, other than those in @admin, without passwords.',
     categories: ['admin'],
     run: ({ connection, node }) => {
       node.monitors.add(connection, node.access.known.admission);

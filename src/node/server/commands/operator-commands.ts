@@ -35,8 +35,8 @@ function saveNow({ connection, node }: CommandContext): null {
 }
 
 function saveSoon(text: string) {
-  return ({ node }: CommandContext, [word = 'schedule']: readonly string[]): Reply => {
-    if (word.toLowerCase() !== 'schedule') return syntaxErrorReply;
+  return ({ node }: CommandContext, args: readonly string[]): Reply => {
+    if (args.length > 0 && args.join(' ').toLowerCase() !== 'schedule') return syntaxErrorReply;
     save(node, () => {});
     return { type: 'simple', text };
   };
@@ -136,8 +136,8 @@ export const operatorCommands: readonly ServerCommand[] = [
     arity: -2,
     summary: 'Reports that no modules are loaded. None can be.',
     ...withSubcommands('module', {
-      // Unlike in Redis, this is not in `admin`: users that were stored with `-@dangerous` must keep it.
       list: {
+        categories: ['admin'],
         help: ['', 'Returns an empty list, because modules are not supported.'],
         run: () => arrayReply([]),
       },

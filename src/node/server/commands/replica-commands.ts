@@ -5,15 +5,14 @@ import {
   errorReply,
   notAnIntegerReply,
   type Reply,
-  syntaxErrorReply,
 } from '../../../core/base/index.ts';
-import { beforeLog, bestTransferTarget, type NodeId } from '../../../core/raft/index.ts';
-import { submitAdminCommand } from '../admin-reply.ts';
+import { beforeLog } from '../../../core/raft/index.ts';
 import type { Connection } from '../client/connection.ts';
 import { PendingReply } from '../client/pending-command.ts';
 import { knownLeader } from '../forward/known-leader.ts';
 import { notLeaderReply } from '../forward/redirection.ts';
 import type { NodeContext } from '../node-context.ts';
+import { runFailover } from './failover-commands.ts';
 import { parseInteger } from './integers.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
@@ -108,47 +107,6 @@ function forwardWait(
   });
 }
 
-/** Returns the other voter that serves clients at `address`, if there is one. */
-function voterAt({ replica, addresses }: NodeContext, address: string): NodeId | null {
-  const { configuration, id } = replica.raftState;
-  const isThere = (voter: NodeId) => {
-    const known = addresses.get(voter);
-    return known !== undefined && `${known.host}:${known.port}` === address;
-  };
-  return configuration.voters.find((voter) => voter !== id && isThere(voter)) ?? null;
-}
-
-/** FAILOVER [TO host port] [TIMEOUT ms]. TIMEOUT is ignored, because leadership transfer has its own timeout. */
-function runFailover({ connection, node }: CommandContext, args: Args) {
-  const words = args.map((arg) => arg.toLowerCase());
-  if (words[0] === 'abort') return errorReply('ERR No failover in progress.');
-  const to = words.indexOf('to');
-  const isKnown = words.every(
-    (word, at) =>
-      ['to', 'timeout', 'force'].includes(word) ||
-      words[at - 1] === 'to' ||
-      words[at - 2] === 'to' ||
-      words[at - 1] === 'timeout',
-  );
-  if (!isKnown || (to >= 0 && words.length < to + 3)) return syntaxErrorReply;
-  if (!node.replica.raftState.leadership)
-    return errorReply('ERR FAILOVER is not valid when server is a replica.');
-  const target =
-    to < 0
-      ? bestTransferTarget(node.replica.raftState)
-      : voterAt(node, `${args[to + 1]}:${args[to + 2]}`);
-  if (target === null)
-    return errorReply(
-      to < 0
-        ? 'ERR FAILOVER requires connected replicas.'
-        : 'ERR FAILOVER target HOST and PORT is not a replica.',
-    );
-  return submitAdminCommand(connection, node, { type: 'transfer', target });
-}
-
-/** Redis has these commands only in `connection`, but users that were stored with `+@keyspace` must keep them. */
-const waitCategories = ['connection', 'keyspace'] as const;
-
 export const replicaCommands: readonly ServerCommand[] = [
   {
     name: 'wait',
@@ -157,7 +115,7 @@ export const replicaCommands: readonly ServerCommand[] = [
     since: '3.0.0',
     summary:
       "Waits until a number of followers have stored this connection's last write, or until a timeout.",
-    categories: waitCategories,
+    categories: ['connection'],
     readsState: () => true,
     run: runWait,
   },
@@ -167,7 +125,7 @@ export const replicaCommands: readonly ServerCommand[] = [
     group: 'generic',
     since: '7.2.0',
     summary: "Like WAIT, and can also wait for the leader's own disk.",
-    categories: waitCategories,
+    categories: ['connection'],
     readsState: () => true,
     run: runWaitAof,
   },
@@ -177,7 +135,7 @@ export const replicaCommands: readonly ServerCommand[] = [
     group: 'server',
     since: '6.2.0',
     summary:
-      'Transfers leadership to the given voter, or to the best successor, and replies when that is done.',
+      'Starts a transfer of leadership to the given voter, or to the best successor. TIMEOUT, FORCE and ABORT are refused.',
     categories: ['admin'],
     run: runFailover,
   },

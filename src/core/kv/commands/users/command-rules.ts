@@ -7,7 +7,7 @@ import type { ByteString } from '../../../base/index.ts';
 import type { AccessFacts } from '../../command-spec/command.ts';
 import { isCategory } from './categories.ts';
 
-type NamedCommand = AccessFacts & { readonly name: string; readonly arity: number };
+type NamedCommand = AccessFacts & { readonly name: string };
 type Find = (name: string) => NamedCommand | undefined;
 
 const unknownName = 'Unknown command or category name in ACL';
@@ -50,18 +50,16 @@ function nameProblem(named: string, allows: boolean, find: Find): string | null 
 
 /** Checks the words that follow the command's name and a `|`. */
 function argumentProblem(
-  { name, subcommands, isContainer, arity }: NamedCommand,
+  { name, subcommands, isContainer }: NamedCommand,
   [first = '', ...more]: readonly string[],
   allows: boolean,
 ): string | null {
   const isSubcommand =
-    Object.hasOwn(subcommands ?? {}, first) || absentSubcommands.has(`${name}|${first}`);
-  // Unlike in Redis, a first argument such as a channel's name may contain `|`.
-  const takesArgument = !subcommands && arity !== 1;
-  if (more.length > 0 && !takesArgument)
-    return allows && isContainer && isSubcommand ? argumentOfSubcommand : unknownName;
+    isContainer &&
+    (Object.hasOwn(subcommands ?? {}, first) || absentSubcommands.has(`${name}|${first}`));
+  if (more.length > 0)
+    return allows && isSubcommand && more.length === 1 ? argumentOfSubcommand : unknownName;
   if (first === '') return allows ? emptyArgument : unknownName;
-  if (isSubcommand || (allows && !isContainer)) return null;
-  // Unlike in Redis, a rule such as `-select|1` denies a first argument, unless the command takes none or only subcommands.
-  return takesArgument ? null : unknownName;
+  // A rule can allow any first argument of a command that has no subcommands, as `+select|1` does, but cannot deny one.
+  return isSubcommand || (allows && !isContainer) ? null : unknownName;
 }

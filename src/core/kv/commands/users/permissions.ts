@@ -22,6 +22,19 @@ export interface Denial {
   readonly object: ByteString;
 }
 
+/** Words a denial as Redis does. Only ACL DRYRUN, which needs an administrator, names the key or channel. */
+export function describeDenial(
+  user: User,
+  { reason, object }: Denial,
+  namesObject = false,
+): string {
+  if (reason === 'command')
+    return `User ${user.name} has no permissions to run the '${object}' command`;
+  return namesObject
+    ? `User ${user.name} has no permissions to access the '${object}' ${reason}`
+    : `No permissions to access a ${reason}`;
+}
+
 /** Returns a command's name as ACL rules spell it, such as `get` or `config|set`. */
 function ruleWordOf({ name, isContainer }: JudgedCommand, [subcommand]: Args): string {
   return isContainer && subcommand !== undefined ? `${name}|${subcommand.toLowerCase()}` : name;
