@@ -244,3 +244,9 @@ test('the timeout of an earlier CLIENT PAUSE does not end a longer one', async (
   t.mock.timers.tick(1);
   assert.equal(clientPause.holds(client, ['ping']), false);
 });
+
+test('CLIENT UNPAUSE is answered in the order of its pipeline', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  client.send('client pause 100000 write', 'client unpause', 'ping');
+  assert.deepEqual(await client.values(3), ['+OK', '+OK', '+PONG']);
+});

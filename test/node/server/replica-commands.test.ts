@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { n1, n2 } from '../../core/raft/node.ts';
+import { n1, n2, n3 } from '../../core/raft/node.ts';
 import { stopTime, watchTimers } from '../runtime/stopped-time.ts';
 import { startElected } from './test-cluster.ts';
 

@@ -383,7 +383,7 @@ test('CONFIG GET shows the defaults of Redis, and CONFIG SET changes all given p
     ['config set slowlog-max-len 10001', /must be between 0 and 10000 inclusive$/],
     ['config set slowlog-max-len -1', /must be between/],
     ['config set latency-monitor-threshold -1', /must be between 0 and/],
-    ['config set slowlog-max-len 5 timeout', arity('config|set')],
+    ['config set slowlog-max-len 5 timeout', '-ERR syntax error'],
     ['config set notify-keyspace-events KQ', /Invalid event class character/],
   );
   assertFields(fieldsOf(await client.ask('config get *')), {

@@ -103,23 +103,23 @@ test('MEMORY USAGE estimates the size of a key in the selected database', async 
   );
 });
 
-test('MONITOR shows each command, but no password', async (t) => {
+test('MONITOR shows each command that is accepted, but no password, nothing in @admin, and not its own RESET', async (t) => {
   const node = await startLeader(t);
   const [client, monitor] = [await node.connect(t), await node.connect(t)];
   assert.equal(await monitor.ask('monitor'), '+OK');
   client.write('*3\r\n$3\r\nSET\r\n$2\r\nk"\r\n$2\r\n\u0000\n\r\n');
-  client.send('select 1', 'auth default secret', 'ping');
-  await client.values(4);
+  client.send('select 1', 'auth default secret', 'nonsense', 'config get save', 'ping');
+  await client.values(6);
   const lines = (await monitor.values(4)).map((line) =>
     String(line).replace(/^\+[0-9]+\.[0-9]{6} \[([0-9]+) 127\.0\.0\.1:[0-9]+\]/, '$1'),
   );
   assert.deepEqual(lines, [
     '0 "SET" "k\\"" "\\x00\\n"',
-    '0 "select" "1"',
+    '1 "select" "1"',
     '1 "auth" "(redacted)"',
     '1 "ping"',
   ]);
-  await monitor.ask('reset');
+  await monitor.check(['reset', '+RESET'], ['ping', '+PONG']);
   assert.equal(node.service.monitors.isEmpty, true);
 });
 

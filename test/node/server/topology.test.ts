@@ -333,6 +333,7 @@ test('a failover never chooses a learner', async (t) => {
   await (await learner.connect(t)).check(['cluster failover force', /^-ERR A learner cannot lead/]);
   await (await leader.connect(t)).check(
     ['sentinel failover mymaster', /^-NOGOODSLAVE/],
-    [`failover to 127.0.0.1 ${learner.port}`, /is not a replica/],
+    ['raft follower error', '+OK'],
+    [`failover to 127.0.0.1 ${learner.port}`, /requires connected replicas/],
   );
 });

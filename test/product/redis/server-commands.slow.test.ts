@@ -13,9 +13,12 @@ import { RedisPeer } from './peers.ts';
 
 type Words = readonly string[];
 
-/** These would end, block, silence or rewire the server or the connection. A standalone Redis lacks SENTINEL. */
+/**
+ * These would end, block, silence or rewire the server or the connection. Wrong passwords are throttled, and a standalone
+ * Redis lacks SENTINEL.
+ */
 const leftOut =
-  /^(shutdown|replicaof|slaveof|quit|monitor|debug|sentinel|reset|[ps]?(un)?subscribe|client (reply|pause)|module (un)?load)( |$)/;
+  /^(auth|shutdown|replicaof|slaveof|quit|monitor|debug|sentinel|reset|[ps]?(un)?subscribe|client (reply|pause)|module (un)?load)( |$)/;
 
 const values = ['', 'x', '0', '1', '-1', '1.5', '9223372036854775807'];
 
@@ -27,7 +30,6 @@ const keywords: Readonly<Record<string, string>> = {
   'acl deluser': 'default',
   'acl log': 'reset',
   'acl setuser': 'on reset ( ) % %~a %RR~a & ~ + - # > <',
-  auth: 'default',
   bgsave: 'schedule',
   'client caching': 'yes no',
   'client kill': 'id addr laddr user type skipme maxage pubsub',
@@ -46,20 +48,18 @@ const keywords: Readonly<Record<string, string>> = {
   hello: '2 auth setname default',
   lolwut: 'version',
   'memory usage': 'samples',
+  waitaof: '0 2',
 };
 
+/** Returns the calls with up to two arguments, or three if there are keywords. */
 function callsOf(start: string): Words[] {
   const own = keywords[start]?.split(' ') ?? [];
-  const words = [...values, ...own];
-  const longer = (calls: Words[]) => calls.flatMap((call) => words.map((word) => [...call, word]));
-  const one = longer([start.split(' ')]);
-  const two = longer(one);
-  return [
-    start.split(' '),
-    ...one,
-    ...two,
-    ...(own.length > 0 || start === 'waitaof' ? longer(two) : []),
-  ];
+  const longer = (calls: Words[], words: Words) =>
+    calls.flatMap((call) => [...words, ...own].map((word) => [...call, word]));
+  const none = [start.split(' ')];
+  const one = longer(none, values);
+  const three = own.length > 0 ? longer(longer(longer(none, ['x']), ['x']), ['x', '1', '-1']) : [];
+  return [...none, ...one, ...longer(one, values), ...three];
 }
 
 /** True for a call that would wait for a replica, or that has a long timeout in which to do so. */
@@ -80,7 +80,7 @@ const starts = commandTable
 
 /** The errors with which a node refuses what it does not support, or what is beyond its limits. */
 const ownRefusal =
-  /client side caching is not|there is no ACL file|a user needs a name|argument must be between|for 'failover'. Try CLUSTER/;
+  /client side caching is not|there is no ACL file|Usernames can't contain|argument must be between|for 'failover'. Try CLUSTER/;
 /** Redis was started without an ACL file, and is often still busy with an earlier BGSAVE. */
 const circumstance =
   /not configured to use an ACL file|Background .* in progress|Another child process/;

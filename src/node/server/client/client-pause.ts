@@ -69,6 +69,11 @@ export class ClientPause {
     clearTimeout(this.#timer);
     this.#scope = null;
     this.#endMs = 0;
+    // Otherwise the next commands of the client that sent CLIENT UNPAUSE would be answered ahead of it.
+    queueMicrotask(() => this.#resume());
+  }
+
+  #resume(): void {
     this.turnEnded();
     for (const resume of this.#waiting) resume();
     this.#waiting.clear();

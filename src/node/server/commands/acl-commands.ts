@@ -118,8 +118,7 @@ function setUser(
   [name = '', ...words]: Args,
 ): Reply | null {
   const { access, settings, replica } = context.node;
-  if (name === '') return errorReply('ERR a user needs a name');
-  if (/[\s\0]/.test(name)) return badName;
+  if (name === '' || /[\s\0]/.test(name)) return badName;
   const joined = joinSelectors(words.filter((word) => word !== ''));
   if ('open' in joined) {
     return errorReply(`ERR Unmatched parenthesis in acl selector starting at '${joined.open}'.`);

@@ -14,6 +14,7 @@ import {
 import { bestTransferTarget, type NodeId, ownHealthProblem } from '../../../core/raft/index.ts';
 import { submitAdminCommand } from '../admin-reply.ts';
 import { PendingReply } from '../client/pending-command.ts';
+import { hostAndPort } from '../forward/redirection.ts';
 import { masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.ts';
 import { parseInteger } from './integers.ts';
 import type { Args, CommandContext } from './server-command.ts';
@@ -37,31 +38,23 @@ const noAbort = errorReply(
   'ERR a transfer of leadership cannot be aborted; it gives up after an election timeout',
 );
 
-interface FailoverOptions {
-  to?: { readonly host: string; readonly port: number };
-  timeoutMs?: number;
-  isForced?: true;
-}
+/** How many values follow each option of FAILOVER. The last one is a number. */
+const valueCounts = new Map(Object.entries({ to: 2, timeout: 1, force: 0 }));
 
-/** Parses [TO host port] [TIMEOUT ms] [FORCE], in any order. */
-function parseFailover(args: Args): FailoverOptions | Reply {
-  const options: FailoverOptions = {};
-  for (let at = 0; at < args.length; at += 1) {
-    const [word = '', first, second] = args.slice(at, at + 3);
-    const name = word.toLowerCase();
-    if (name === 'timeout' && first !== undefined && !options.timeoutMs) {
-      const timeoutMs = parseInteger(first);
-      if (timeoutMs === null) return notAnIntegerReply;
-      if (timeoutMs <= 0) return errorReply('ERR FAILOVER timeout must be greater than 0');
-      options.timeoutMs = timeoutMs;
-      at += 1;
-    } else if (name === 'to' && second !== undefined && !options.to) {
-      const port = parseInteger(second);
-      if (port === null) return notAnIntegerReply;
-      options.to = { host: first ?? '', port };
-      at += 2;
-    } else if (name === 'force' && !options.isForced) options.isForced = true;
-    else return syntaxErrorReply;
+/** Returns the values of each given option, by its name. */
+function parseFailover(args: Args): Map<string, Args> | Reply {
+  const options = new Map<string, Args>();
+  for (let at = 0; at < args.length;) {
+    const name = args[at]?.toLowerCase() ?? '';
+    const end = at + 1 + (valueCounts.get(name) ?? Infinity);
+    if (end > args.length || options.has(name)) return syntaxErrorReply;
+    const values = args.slice(at + 1, end);
+    const number = parseInteger(values.at(-1) ?? '0');
+    if (number === null) return notAnIntegerReply;
+    if (name === 'timeout' && number <= 0)
+      return errorReply('ERR FAILOVER timeout must be greater than 0');
+    options.set(name, values);
+    at = end;
   }
   return options;
 }
@@ -77,10 +70,10 @@ export function runFailover({ connection, node }: CommandContext, args: Args): R
   if (raft.leadership.transfer) return errorReply('ERR FAILOVER already in progress.');
   const candidates = topologyOf(node).replicas.filter(mayLead);
   if (candidates.length === 0) return errorReply('ERR FAILOVER requires connected replicas.');
-  const { to, timeoutMs, isForced } = options;
-  if (timeoutMs || isForced) return noOwnTimeout;
+  if (options.has('timeout') || options.has('force')) return noOwnTimeout;
+  const to = options.get('to')?.join(':');
   const target = to
-    ? candidates.find(({ address }) => address.host === to.host && address.port === to.port)?.id
+    ? candidates.find(({ address }) => hostAndPort(address) === to)?.id
     : bestTransferTarget(raft);
   if (!target) return errorReply('ERR FAILOVER target HOST and PORT is not a replica.');
   node.admin({ command: { type: 'transfer', target }, settle: () => {} });
