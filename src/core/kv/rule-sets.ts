@@ -113,10 +113,17 @@ export interface RuleSet {
    */
   readonly runsScriptsAs72: boolean;
   /**
-   * Whether a stream keeps all that Redis 7.2 shows of it, such as when a consumer last tried to read.
+   * Whether streams have lost their last differences from Redis 7.2: they record their nodes and both times of a consumer,
+   * XINFO shows Unix times in a log entry too, and a group's lag follows the newer formula.
    * @internal
    */
   readonly keepsStreamsAs72: boolean;
+  /**
+   * Whether XCLAIM without JUSTID, XAUTOCLAIM and ZADD with INCR need the permission to read their key. If not, as in
+   * Redis, they show its data to a user who may only write it.
+   * @internal
+   */
+  readonly hidesDataFromWriters: boolean;
   /**
    * Whether WATCH notices a write that leaves a key as it was. If not, it compares a string's value and expiry time.
    * @internal
@@ -160,6 +167,7 @@ export const firstRuleSet: RuleSet = {
   repliesAs72: false,
   runsScriptsAs72: false,
   keepsStreamsAs72: false,
+  hidesDataFromWriters: false,
   watchesEveryWrite: false,
   chunksLongStrings: false,
   refusesForgottenSessions: false,
@@ -213,6 +221,7 @@ export const latestRuleSet: RuleSet = {
   repliesAs72: true,
   runsScriptsAs72: true,
   keepsStreamsAs72: true,
+  hidesDataFromWriters: true,
   watchesEveryWrite: true,
   chunksLongStrings: true,
   refusesForgottenSessions: true,

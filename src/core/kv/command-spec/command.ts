@@ -107,12 +107,18 @@ export interface AccessFacts {
   readonly access?:
     | KeyFlags
     | readonly [first: KeyFlags, others: KeyFlags]
-    | ((args: readonly ByteString[]) => KeyFlags);
+    | ((args: readonly ByteString[], rules: RuleSet) => KeyFlags);
   /**
    * Returns whether the command reads keys that it does not name. It then needs permission to read all keys.
    * @internal
    */
   readonly readsOtherKeys?: (args: readonly ByteString[]) => boolean;
+  /**
+   * Returns whether an admin command shows values of any key, as MONITOR does. It needs no key pattern, but is denied
+   * together with one that only allows writing.
+   * @internal
+   */
+  readonly showsAnyValue?: (args: readonly ByteString[]) => boolean;
   /**
    * Which arguments are Pub/Sub channels; `patterns` means that all are channel patterns.
    * @internal

@@ -116,6 +116,7 @@ const server = { group: 'server', inTransaction: 'queued', arity: -2 } as const;
 export const latencyCommands: readonly ServerCommand[] = [
   {
     name: 'monitor',
+    showsAnyValue: () => true,
     arity: 1,
     group: 'server',
     since: '1.0.0',
@@ -130,6 +131,7 @@ export const latencyCommands: readonly ServerCommand[] = [
   {
     ...server,
     name: 'slowlog',
+    showsAnyValue: ([word = '']) => /^get$/i.test(word),
     since: '2.2.12',
     summary: 'Shows the commands that this node was slow to answer.',
     ...withSubcommands('slowlog', {

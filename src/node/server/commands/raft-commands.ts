@@ -349,6 +349,7 @@ export const raftCommands: readonly ServerCommand[] = [
   },
   {
     name: 'raft',
+    showsAnyValue: ([word = '']) => /^(log|chunk)$/i.test(word),
     arity: -2,
     group: 'raft',
     summary: 'Inspects and controls Raft, and sets how this connection uses it.',

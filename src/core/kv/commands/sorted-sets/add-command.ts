@@ -92,6 +92,8 @@ export const addCommands: readonly CommandSpec[] = [
     since: '1.2.0',
     summary: 'Gives members their scores in a sorted set, adding those that are new.',
     categories: ['fast'],
+    access: (args, rules) =>
+      rules.hidesDataFromWriters && hasIncrement(args) ? 'RW access update' : 'RW update',
     event: (args) => (hasIncrement(args) ? 'zincr' : 'zadd'),
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree', 'searching'] },
     check: checkBy(readAddition),

@@ -94,6 +94,11 @@ function readClaim({ owner }: Store, [, , consumer = '', idle, ...words]: Args, 
   return { ids, claim, isForced: given.force ?? false, lastId: given.lastid ?? 0n };
 }
 
+/** After the minimum idle time, the word can only be the option: as an ID or an option's value, it fails the command. */
+function hasJustId(args: Args): boolean {
+  return args.some((word, at) => at > 3 && /^justid$/i.test(word));
+}
+
 function runXclaim(store: Store, args: Args, nowMs: number): Reply {
   const [key = '', name = '', consumer = ''] = args;
   checkGroup(store, key, name, consumer);
@@ -169,6 +174,8 @@ export const streamClaimCommands: readonly CommandSpec[] = [
     summary:
       'Reassigns the given pending entries to a consumer, if they have been idle long enough.',
     categories: ['fast'],
+    access: (args, rules) =>
+      rules.hidesDataFromWriters && !hasJustId(args) ? 'RW access update' : 'RW update',
     event: null,
     cost: {
       elements: null,
@@ -189,7 +196,8 @@ export const streamClaimCommands: readonly CommandSpec[] = [
     summary:
       "Searches a group's pending entries from an ID on, and reassigns the idle ones to a consumer.",
     categories: ['fast'],
-    access: 'RW delete',
+    // Even with JUSTID it lists IDs that the caller does not know.
+    access: (_, rules) => (rules.hidesDataFromWriters ? 'RW access delete' : 'RW delete'),
     event: null,
     cost: {
       elements: autoClaimedEntries,

@@ -28,7 +28,7 @@ export function hasMovableKeys(command: KeyedCommand): boolean {
 
 export function keysOf(command: KeyedCommand, args: Args, rules = latestRuleSet): KeyAccess[] {
   const { kind, access = kind === 'write' ? 'RW update' : 'RO access' } = command;
-  const chosen = typeof access === 'function' ? access(args) : access;
+  const chosen = typeof access === 'function' ? access(args, rules) : access;
   const [first, others] = typeof chosen === 'string' ? [chosen, chosen] : chosen;
   return keyNamesOf(command, args, rules).map((key, at) => {
     const flags = at === 0 ? first : others;

@@ -75,9 +75,9 @@ function denialBy(
   if (!mayRun(selector, command, word, args)) return { reason: 'command', object: word };
   const key = keys.find((each) => !mayUseKey(selector, each));
   if (key) return { reason: 'key', object: key.key };
-  if (command.readsOtherKeys?.(args) && !mayReadAll(selector)) {
-    return { reason: 'key', object: '*' };
-  }
+  const needsAll =
+    command.readsOtherKeys?.(args) || (command.showsAnyValue?.(args) && hasWriteOnlyKeys(selector));
+  if (needsAll && !mayReadAll(selector)) return { reason: 'key', object: '*' };
   const isPattern = command.channels === 'patterns';
   const channel = channels.find((each) => !mayUseChannel(selector, each, isPattern));
   return channel === undefined ? null : { reason: 'channel', object: channel };
@@ -108,6 +108,10 @@ function mayUseKey({ keys }: Selector, { key, isRead, isWritten }: KeyAccess): b
 
 function mayReadAll({ keys }: Selector): boolean {
   return keys.some((rule) => rule === everyKey || rule === '%R~*');
+}
+
+function hasWriteOnlyKeys({ keys }: Selector): boolean {
+  return keys.some((rule) => rule.startsWith('%W'));
 }
 
 function channelsOf({ channels }: JudgedCommand, args: Args): readonly ByteString[] {
