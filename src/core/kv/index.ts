@@ -80,6 +80,13 @@ export { type KeyEvent, type KeyEventKind, KeyEvents } from './store/key-events.
 export type { Keyspace } from './store/keyspace.ts';
 export type { ScriptRefusal } from './store/script-cache.ts';
 export type { Store } from './store/store.ts';
-export { countWords, describeUser, mayDoAll, type Selector, type User } from './store/user.ts';
+export {
+  countWords,
+  describeUser,
+  flagsOfUser,
+  mayDoAll,
+  type Selector,
+  type User,
+} from './store/user.ts';
 export { Users } from './store/users.ts';
 export { flatten, longCopyBytesMin, longCopyUs } from './values/ropes.ts';

@@ -139,6 +139,11 @@ export interface RuleSet {
    * @internal
    */
   readonly refusesForgottenSessions: boolean;
+  /**
+   * Whether an ACL user keeps the flag `skip-sanitize-payload`, and its rules for one key pattern are joined.
+   * @internal
+   */
+  readonly keepsUsersAs72: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -171,6 +176,7 @@ export const firstRuleSet: RuleSet = {
   watchesEveryWrite: false,
   chunksLongStrings: false,
   refusesForgottenSessions: false,
+  keepsUsersAs72: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -225,6 +231,7 @@ export const latestRuleSet: RuleSet = {
   watchesEveryWrite: true,
   chunksLongStrings: true,
   refusesForgottenSessions: true,
+  keepsUsersAs72: true,
 };
 
 export const allRuleSets: readonly RuleSet[] = [

@@ -256,3 +256,16 @@ test("a script has its user's permissions, which do not carry over to the next s
   ] as const)
     assert.match(show(run(machine, lineOf(line).words)), reply, line);
 });
+
+test('from rule set 8 on, a user keeps skip-sanitize-payload and joins the rules for one key pattern', () => {
+  for (const [ruleSet, keys, skips] of [
+    [7, ['%R~a', '%W~a'], undefined],
+    [8, ['~a'], true],
+  ] as const) {
+    const machine = newMachine({ ruleSet });
+    for (const rules of ['skip-sanitize-payload %R~a', '%W~a'])
+      run(machine, ['user_set', 'secret', 'nopass', 'ann', ...rules.split(' ')]);
+    const user = restore(slicesOf(machine.beginSnapshot(), 100)).keyspace.users.get('ann');
+    assert.deepEqual([user?.keys, user?.skipsSanitizing], [keys, skips]);
+  }
+});

@@ -33,7 +33,7 @@ const calls: readonly [line: string, reply: Value][] = [
   ['command getkeys xread streams a b 1 2', ['a', 'b']],
   ['command getkeys sort a by b store c', ['a', 'c']],
   ['command getkeys zunionstore a 2 b c', ['a', 'b', 'c']],
-  ['command getkeys get', "-ERR wrong number of arguments for 'command|getkeys' command"],
+  ['command getkeys get', '-ERR Invalid number of arguments specified for command'],
   ['command getkeys nonsense a', '-ERR Invalid command specified'],
   ['command getkeys get a b', '-ERR Invalid number of arguments specified for command'],
   ['command getkeys echo a', '-ERR The command has no key arguments'],

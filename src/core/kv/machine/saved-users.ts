@@ -14,29 +14,36 @@ import type { Selector, User } from '../store/user.ts';
 import { Users } from '../store/users.ts';
 import { encodeDigits, listItems, type SnapshotItem, textItem } from './store-snapshot-items.ts';
 
+/** The fields of a user that only later snapshot versions have. */
+interface UserFields {
+  readonly hasOpenByRule: boolean;
+  readonly hasSanitizing: boolean;
+}
+
 /**
  * Encodes the ACL users: how many were ever created, the nodes' secret for forwarding commands, and the count. Per
  * user: name, creation number, `on` and `nopass` (1 or 0), passwords, the number of extra selectors, the root selector,
  * and the extra ones. A selector is three count-prefixed lists: commands, keys and channels. With `hasOpenByRule`, the flag
- * `isOpenByRule` follows `nopass`, and is empty if absent.
+ * `isOpenByRule` follows `nopass`, and is empty if absent. With `hasSanitizing`, the flag `skipsSanitizing` comes next.
  */
-export function userItems(users: Users, hasOpenByRule: boolean): Iterable<SnapshotItem> {
+export function userItems(users: Users, fields: UserFields): Iterable<SnapshotItem> {
   // User objects are immutable, so they can be serialized lazily while later entries are applied.
-  return itemsOf(users.births, users.secret, users.all(), hasOpenByRule);
+  return itemsOf(users.births, users.secret, users.all(), fields);
 }
 
 function* itemsOf(
   births: number,
   secret: ByteString,
   all: readonly User[],
-  hasOpenByRule: boolean,
+  fields: UserFields,
 ): Generator<SnapshotItem> {
   yield [encodeDigits(births), ...textItem(secret), encodeDigits(all.length)];
   for (const user of all) {
     yield textItem(user.name);
     yield [user.birth, Number(user.isOn), Number(user.isOpen)].map(encodeDigits);
-    if (hasOpenByRule)
+    if (fields.hasOpenByRule)
       yield textItem(user.isOpenByRule === undefined ? '' : `${Number(user.isOpenByRule)}`);
+    if (fields.hasSanitizing) yield [encodeDigits(user.skipsSanitizing ? 1 : 0)];
     yield* listItems(user.passwords);
     yield [encodeDigits(user.selectors.length)];
     for (const { commands, keys, channels } of [user, ...user.selectors])
@@ -44,27 +51,28 @@ function* itemsOf(
   }
 }
 
-export function* restoreUsers(hasOpenByRule: boolean): Restoration<Users> {
+export function* restoreUsers(fields: UserFields): Restoration<Users> {
   const births = parseDigits(yield);
   const secret = yield;
   const all: User[] = [];
-  for (let left = parseDigits(yield); left > 0; left -= 1)
-    all.push(yield* restoreUser(hasOpenByRule));
+  for (let left = parseDigits(yield); left > 0; left -= 1) all.push(yield* restoreUser(fields));
   return new Users(births, secret, all);
 }
 
-function* restoreUser(hasOpenByRule: boolean): Restoration<User> {
+function* restoreUser(fields: UserFields): Restoration<User> {
   const name = yield;
   const birth = parseDigits(yield);
   const isOn = parseFlag(yield);
   const isOpen = parseFlag(yield);
-  const openByRule = hasOpenByRule ? yield : '';
+  const openByRule = fields.hasOpenByRule ? yield : '';
+  const flags =
+    fields.hasSanitizing && parseFlag(yield) ? ({ skipsSanitizing: true } as const) : {};
   const passwords = yield* restoreTexts();
   const count = parseDigits(yield);
   const own = yield* restoreSelector();
   const selectors: Selector[] = [];
   while (selectors.length < count) selectors.push(yield* restoreSelector());
-  const user = { ...own, name, birth, isOn, isOpen, passwords, selectors };
+  const user = { ...own, ...flags, name, birth, isOn, isOpen, passwords, selectors };
   return openByRule === '' ? user : { ...user, isOpenByRule: parseFlag(openByRule) };
 }
 

@@ -45,6 +45,7 @@ import {
   snapshotFormatVersionWithShards,
   snapshotFormatVersionWithTypes,
   snapshotFormatVersionWithUsers,
+  userFieldsIn,
 } from './state-machine-snapshot.ts';
 
 /**
@@ -126,7 +127,7 @@ function* restoreRuleSet(version: number, ruleSets: readonly RuleSet[]): Restora
 
 function* restoreAnyUsers(version: number): Restoration<Users> {
   if (version >= snapshotFormatVersionWithRuleSet)
-    return yield* restoreUsers(version >= snapshotFormatVersionWithOwners);
+    return yield* restoreUsers(userFieldsIn(version));
   return version >= snapshotFormatVersionWithUsers
     ? usersOfLines(yield* restoreTexts())
     : new Users();

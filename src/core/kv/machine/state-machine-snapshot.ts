@@ -86,8 +86,15 @@ export const snapshotFormatVersionWithRuleSet = 10;
  */
 export const snapshotFormatVersionWithOwners = 12;
 
-/** The snapshot format from rule set 8 on. */
+/** The snapshot format from rule set 8 on. Each user has the flag `skipsSanitizing`. */
 export const latestSnapshotFormatVersion = 13;
+
+export function userFieldsIn(version: number) {
+  return {
+    hasOpenByRule: version >= snapshotFormatVersionWithOwners,
+    hasSanitizing: version >= latestSnapshotFormatVersion,
+  };
+}
 
 /** The most strings joined into one slice of a snapshot. A byte limit alone would let tiny strings take too long. */
 const slicePiecesMax = 32_768;
@@ -218,7 +225,7 @@ function headerOf(
   ];
   const savedUsers =
     version >= snapshotFormatVersionWithRuleSet
-      ? userItems(users, version >= snapshotFormatVersionWithOwners)
+      ? userItems(users, userFieldsIn(version))
       : since(snapshotFormatVersionWithUsers, () => listItems(users.toTexts()));
   const savedParts = since(snapshotFormatVersionWithParts, () => listItems(parts));
   return { version, sections: [items, savedUsers, savedParts] };

@@ -25,6 +25,8 @@ export interface User extends Selector {
    * `isOpen` dates from before rule set 5.
    */
   readonly isOpenByRule?: boolean;
+  /** The flag `skip-sanitize-payload`. It is only shown, because nodes have no RESTORE. */
+  readonly skipsSanitizing?: true;
   /** The SHA-256 hashes of the user's passwords, in hexadecimal. */
   readonly passwords: readonly string[];
   /** Additional selectors. A command is allowed if any one selector permits it with all its keys and channels. */
@@ -106,6 +108,29 @@ export function withRule(user: User, rule: ByteString): User {
   return { ...user, selectors: [...user.selectors, selector] };
 }
 
+/** Completes a user to whom `withRule` has applied `rules`, with what rule set 8 added. */
+export function asIn72(user: User, rules: readonly ByteString[]): User {
+  const { skipsSanitizing, ...rest } = user;
+  const flag = rules.findLast((rule) => /^(reset|(skip-)?sanitize-payload)$/i.test(rule));
+  const skips = flag === undefined ? skipsSanitizing : /^skip/i.test(flag);
+  return {
+    ...rest,
+    ...(skips && { skipsSanitizing: true }),
+    keys: joinKeyRules(user.keys),
+    selectors: user.selectors.map((each) => ({ ...each, keys: joinKeyRules(each.keys) })),
+  };
+}
+
+/** Turns `%R~a %W~a` into `~a`. Neither of the two allows a command that both reads and writes a key. */
+function joinKeyRules(keys: readonly ByteString[]): readonly ByteString[] {
+  const byPattern = new Map<ByteString, ByteString>();
+  for (const rule of keys) {
+    const pattern = rule.slice(rule.indexOf('~'));
+    byPattern.set(pattern, byPattern.has(pattern) ? pattern : rule);
+  }
+  return byPattern.get(everyKey) === everyKey ? [everyKey] : [...byPattern.values()];
+}
+
 /** Counts ACL rules, including each rule inside a parenthesized selector. */
 export function countWords(rules: readonly ByteString[]): number {
   let count = rules.length;
@@ -172,19 +197,30 @@ function withCommand(commands: readonly string[], rule: string): readonly string
   return [...commands.filter((other) => !isReplaced(other)), rule];
 }
 
-/** Formats a user as one line of ACL LIST. */
-export function describeUser(user: User): ByteString {
-  return wordsOfUser(user).join(' ');
+/** Returns the flags that ACL LIST and ACL GETUSER show. */
+export function flagsOfUser(user: User): string[] {
+  return [...loginFlagsOf(user), `${user.skipsSanitizing ? 'skip-' : ''}sanitize-payload`];
 }
 
-/** Returns the tokens of a user's ACL LIST line. Each parenthesized selector is a single token. */
-export function wordsOfUser(user: User): ByteString[] {
-  const { name, isOn, isOpen, passwords, selectors } = user;
+function loginFlagsOf({ isOn, isOpen }: User): string[] {
+  return [isOn ? 'on' : 'off', ...(isOpen ? ['nopass'] : [])];
+}
+
+/** Formats a user as one line. ACL LIST passes `flagsOfUser`; digests, limits and old snapshots know fewer flags. */
+export function describeUser(user: User, flags?: readonly string[]): ByteString {
+  return wordsOfUser(user, flags).join(' ');
+}
+
+/** Returns the tokens of a user's line. Each parenthesized selector is a single token. */
+export function wordsOfUser(
+  user: User,
+  flags: readonly string[] = loginFlagsOf(user),
+): ByteString[] {
+  const { name, passwords, selectors } = user;
   return [
     'user',
     name,
-    isOn ? 'on' : 'off',
-    ...(isOpen ? ['nopass'] : []),
+    ...flags,
     ...passwords.map((hash) => `#${hash}`),
     ...wordsOfSelector(user),
     ...selectors.map((selector) => `(${wordsOfSelector(selector).join(' ')})`),

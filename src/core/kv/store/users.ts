@@ -8,7 +8,7 @@ import { digestOfAll } from '../hashing/digest.ts';
 import { refuseCommand } from '../replies/refusal.ts';
 import { firstRuleSet } from '../rule-sets.ts';
 import { defaultUserName, defaultUserWith } from './default-user.ts';
-import { describeUser, newUser, type User, withRule } from './user.ts';
+import { asIn72, describeUser, newUser, type User, withRule } from './user.ts';
 
 /** The maximum number of users, and the maximum size of one user's ACL LIST line. */
 export const usersMax = 1000;
@@ -66,8 +66,11 @@ export class Users {
   ): User {
     const stored = this.#users.get(name);
     const birth = this.#births + 1;
-    if (name === defaultUserName) return defaultUserWith(stored, birth, rules, password, ruleSet);
-    return rules.reduce(withRule, stored ?? newUser(name, birth));
+    const user =
+      name === defaultUserName
+        ? defaultUserWith(stored, birth, rules, password, ruleSet)
+        : rules.reduce(withRule, stored ?? newUser(name, birth));
+    return ruleSet.keepsUsersAs72 ? asIn72(user, rules) : user;
   }
 
   /** @internal */
@@ -120,8 +123,8 @@ export class Users {
 const userDigests = new WeakMap<User, number>();
 
 export function digestOfUser(user: User): number {
-  const digest =
-    userDigests.get(user) ?? digestOfAll(describeUser(user) + (user.isOpenByRule ? ' nopass' : ''));
+  const marks = `${user.isOpenByRule ? ' nopass' : ''}${user.skipsSanitizing ? ' skip' : ''}`;
+  const digest = userDigests.get(user) ?? digestOfAll(describeUser(user) + marks);
   userDigests.set(user, digest);
   return digest;
 }

@@ -26,6 +26,7 @@ import {
   describeDenial,
   describeUser,
   fieldsReply,
+  flagsOfUser,
   hasRightArity,
   isCategory,
   refusalIn,
@@ -168,9 +169,8 @@ function describeSelector({ commands, keys, channels }: Selector): Record<string
 function getUser({ node: { access } }: CommandContext, [name = '']: Args): Reply {
   const user = access.logins.userOf(name);
   if (!user) return nullReply;
-  const flags = [user.isOn ? 'on' : 'off', ...(user.isOpen ? ['nopass'] : [])];
   return fieldsReply({
-    flags: arrayReply(flags.map(bulkReply), 'set'),
+    flags: arrayReply(flagsOfUser(user).map(bulkReply), 'set'),
     passwords: arrayReply(user.passwords.map(bulkReply)),
     ...describeSelector(user),
     selectors: arrayReply(user.selectors.map(describeSelector).map(fieldsReply)),
@@ -284,7 +284,8 @@ const otherSubcommands: Readonly<Record<string, Subcommand>> = {
   list: {
     categories: ['admin'],
     help: ['', 'Shows every user as a line of rules.'],
-    run: ({ node: { access } }) => arrayReply(allUsers(access).map(describeUser).map(bulkReply)),
+    run: ({ node: { access } }) =>
+      arrayReply(allUsers(access).map((user) => bulkReply(describeUser(user, flagsOfUser(user))))),
   },
   load: {
     categories: ['admin'],
